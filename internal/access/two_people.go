@@ -105,7 +105,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 			users, names = append(users, c.User), append(names, c.Name)
 		}
 	}
-	way := "请审计或者运行监控在「核实本人」里确认账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
+	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
 	if len(officers) == 0 {
 		way = "现在没有能核实账号的审计或者运行监控，请运维人员用 gongzhi user add 补任；也可以换一位同事办理。"
 	}

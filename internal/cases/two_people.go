@@ -124,5 +124,5 @@ func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, 
 		return nil, err
 	}
 	return []AccountNote{{Warning: true, Text: "录入和监票须由两个人办理，这些账号还不能算作两个人：" + access.DescribeControls(access.DistinctControls(shared)) +
-		"。请在计票以前，请审计或者运行监控在「核实本人」里确认。"}}, nil
+		"。请在计票以前，请审计或者运行监控在「运行监控」的「核实本人」里确认。"}}, nil
 }

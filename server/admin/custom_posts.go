@@ -144,8 +144,12 @@ func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInpu
 	if err != nil {
 		return nil, err
 	}
+	old := c
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
 	if c, err = s.checkedCustomPost(ctx, c); err != nil {
+		return nil, err
+	}
+	if err := s.requireUnguardedDuties(ctx, old, c.Duties); err != nil {
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -155,7 +159,11 @@ func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInpu
 }
 
 func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
-	if _, err := s.changeableCustomPost(ctx, in.ID); err != nil {
+	c, err := s.changeableCustomPost(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.requireUnguardedDuties(ctx, c, nil); err != nil {
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -183,6 +191,12 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 	rows := c.Appoint(p)
 	for i := range rows {
 		rows[i].ID = rest.NewID()
+	}
+	if waits, err := s.needsApproval(ctx, rows); err != nil || waits {
+		if err == nil {
+			err = s.proposePost(ctx, rows)
+		}
+		return rest.Answer(rows[0]), err
 	}
 	return rest.Answer(rows[0]), s.People.Staff(ctx, record.Staffing{Posts: rows})
 }

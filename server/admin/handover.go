@@ -17,7 +17,7 @@ import (
 // OpenWork is what a departing user has to hand over (交接).
 type OpenWork struct {
 	Posts []record.Post      `json:"posts"`
-	Stays []record.Post      `json:"stays" doc:"posts that are not handed over: those of the three officers, and those of other areas"`
+	Stays []record.Post      `json:"stays" doc:"posts that are not handed over: those of the three officers, others that need a second person, and those of other areas"`
 	Tasks []cases.HandedTask `json:"tasks"`
 }
 
@@ -48,11 +48,17 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	}
 	court := record.Grant{Users: []string{u.ID}}
 	for _, p := range u.Posts {
+		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
+		if guarded {
+			if guarded, err = s.separatedAt(ctx, p.Unit); err != nil {
+				return w, err
+			}
+		}
 		switch {
 		case p.To != "" && p.To < s.Clock.Today():
 		case units[p.Unit].MergedInto != "": // it follows the post in the successor
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
-		case slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
+		case guarded || slices.Contains(procedure.Separated(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
 			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})

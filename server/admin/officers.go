@@ -2,13 +2,11 @@ package admin
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -20,17 +18,9 @@ type Officers struct {
 	Notes []string `json:"notes" doc:"what to mend, and what one office alone gives up"`
 }
 
-// needsApproval reports whether granting a post needs a second person's approval.
-func (s *Service) needsApproval(ctx context.Context, p record.Post) (bool, error) {
-	if !slices.Contains(procedure.Separated(), p.Role) {
-		return false, nil
-	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return false, err
-	}
-	return s.Access.DutiesSeparated(ctx, record.AreaOf(units[p.Unit]))
-}
+// singleOffice says what an area without its three officers gives up.
+const singleOffice = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
+	"系统不拦，只在办件上注明。"
 
 // savePost stores a post that needs no approval. The first officers of an area are trusted, unless they would stand above a district
 // that has its own.
@@ -55,60 +45,6 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	return s.People.AppointFirstOfficer(ctx, p, area)
 }
 
-// protectedPost returns the post because of which changes to an account need a second person's approval, or nil if there
-// is none. Changes to the caller's own account never do.
-func (s *Service) protectedPost(ctx context.Context, u record.User) (*record.Post, error) {
-	if u.ID == access.From(ctx).User.ID {
-		return nil, nil
-	}
-	for _, p := range u.Posts {
-		if p.To != "" && p.To < s.Clock.Today() {
-			continue
-		}
-		if waits, err := s.needsApproval(ctx, p); err != nil || waits {
-			return &p, err
-		}
-	}
-	return nil, nil
-}
-
-// proposePost stores a new post as a proposal for a second person.
-func (s *Service) proposePost(ctx context.Context, p *record.Post) error {
-	u, err := s.userInArea(ctx, p.User)
-	if err != nil {
-		return err
-	}
-	term := p.From + " 起"
-	if p.To != "" {
-		term += "，至 " + p.To
-	}
-	p.Waits = true
-	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: term, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
-		record.Watched{Post: p})
-}
-
-// proposeAccount stores a change to an officer's account as a proposal for a second person; label describes it.
-func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
-	w.User = u.ID
-	return s.propose(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
-		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
-}
-
-// propose stores a proposal, visible to those who see the post that it concerns.
-func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
-	if p.Order, err = json.Marshal(w); err != nil {
-		return fmt.Errorf("the proposal cannot be kept: %w", err)
-	}
-	who := access.From(ctx)
-	p.Area, p.Cases, p.State, p.At = units[about.Unit].Path, []ops.Affected{}, ops.Pending, s.Clock.Now()
-	p.By, p.ByName, p.Post = who.User.ID, who.User.Name, who.Active.ID
-	return s.Proposals.Propose(ctx, p)
-}
-
 // officers returns the state of the three separated posts in the caller's area.
 func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Officers], error) {
 	today := calendar.DateOf(s.Clock.Now())
@@ -122,7 +58,20 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 		return nil, err
 	}
 	if !v.Apart {
-		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。现在任命马上生效，没有第二个人复核，也没有人查看管理记录。三个岗位都有人以后，再任命其中任何一个都要另一岗位的人复核。")
+		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOffice+"三个岗位都有人以后，这些都要第二个人，不能再退回。")
+	}
+	for _, role := range procedure.Separated() {
+		if v.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
+			v.Notes = append(v.Notes, role.Title()+"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
+		}
+	}
+	unverified, err := s.unverified(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if v.Apart && len(unverified) > 0 {
+		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。同一个人经手的账号不算两个人，不能一起计票、会签、复核。"+
+			"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。", len(unverified)))
 	}
 	held := map[string][]record.Post{}
 	lasting := false

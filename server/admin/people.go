@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"net/http"
 	"slices"
 
 	"gongzhi/calendar"
@@ -129,6 +130,19 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		}
 		in.Body.Name = &name
 	}
+	if in.Body.Disabled != nil && *in.Body.Disabled && !u.Disabled {
+		switch post, err := s.guardedPost(ctx, u.Posts, overseers); {
+		case err != nil:
+			return nil, err
+		case post == nil:
+		case in.Body.Name != nil || in.Body.Password != nil:
+			return nil, rest.Invalid("user.watched", "%s是%s，停用账号要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName)
+		default:
+			v := person(u)
+			v.Waits = true
+			return rest.Answer(v), s.proposeAccount(ctx, "停用账号", u, *post, record.Watched{Disable: true})
+		}
+	}
 	defer s.Cases.StaffChanged(ctx)
 	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
 	if in.Body.Password != nil {
@@ -142,7 +156,7 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		if err != nil {
 			return nil, err
 		}
-		post, err := s.protectedPost(ctx, u)
+		post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
 		if err != nil {
 			return nil, err
 		}
@@ -194,16 +208,20 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.Custom != "" {
 		return s.appointToCustomPost(ctx, in.Body.Custom, unit, p)
 	}
-	if waits, err := s.needsApproval(ctx, p); err != nil || waits {
+	rows := []record.Post{p}
+	if waits, err := s.needsApproval(ctx, rows); err != nil || waits {
 		if err == nil {
-			err = s.proposePost(ctx, &p)
+			err = s.proposePost(ctx, rows)
 		}
-		return rest.Answer(p), err
+		return rest.Answer(rows[0]), err
 	}
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
 }
 
-func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+// postEnded is an empty output: 204, or 202 if the end waits for a second person.
+type postEnded struct{ Status int }
+
+func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, error) {
 	p, err := s.Reader.Post(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -214,9 +232,20 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*rest.Done, err
 	if err := s.Auth.RequireProofForPost(ctx, p.Role); err != nil {
 		return nil, err
 	}
+	if p.User != "" {
+		u, _, err := s.Reader.UserByLogin(ctx, p.User)
+		if err != nil {
+			return nil, err
+		}
+		if post, err := s.guardedPost(ctx, dutiesOf(p, u.Posts), overseers); err != nil {
+			return nil, err
+		} else if post != nil {
+			return &postEnded{http.StatusAccepted}, s.proposeAccount(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
+		}
+	}
 	defer s.Cases.StaffChanged(ctx)
 	yesterday := calendar.DateOf(s.Clock.Now()).AddDays(-1)
-	return &rest.Done{}, s.People.EndPost(ctx, in.ID, yesterday.String())
+	return &postEnded{http.StatusNoContent}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }
 
 // person converts an account to its public view.
@@ -236,7 +265,7 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
-	post, err := s.protectedPost(ctx, u)
+	post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
 	if err != nil {
 		return nil, err
 	}

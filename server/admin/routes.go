@@ -25,7 +25,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/users", "createUser", access.Administers, "新建账号", rest.Once(s.createUser)).WithSecretBody(),
 		rest.Put("/users/{id}", "changeUser", access.Administers, "修改账号", rest.Once(s.changeUser)).WithSecretBody().
 			Described("在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。" +
-				"三个岗位都任命过以后，重置其中任何一人的密码要第二个人复核：waits 为真，单独提出。"),
+				"三个岗位都任命过以后，重置他们和督查、区城运中心的密码，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。"),
 		rest.Delete("/users/{id}/factor", "resetFactor", access.Administers, "清除别人的动态口令", rest.Once(s.resetFactor)).
 			Described("系统管理、运行监控、审计的，同重置密码一样要第二个人复核。"),
 		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),
@@ -34,10 +34,11 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/staff/check", "checkStaff", access.Administers, "单位、人员和岗位导入前核对", rest.Bind(s.checkStaff)).WithoutKey(),
 		rest.Post("/staff", "importStaff", access.Administers, "导入单位、人员和岗位", rest.Bind(s.importStaff)).WithoutKey(),
 		rest.Post("/posts", "createPost", access.Administers, "任职", rest.Once(s.createPost)).
-			Described("系统管理、运行监控、审计在本区都任命过以后，再任命其中一个要第二个人复核：waits 为真，出现在待复核的事项里。" +
+			Described("系统管理、运行监控、审计在本区都任命过以后，再任命其中一个，任命督查、区城运中心，给自己任职，要第二个人复核：waits 为真，出现在待复核的事项里。" +
 				"一个人不能同时担任两个，409 post.apart。"),
 		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
-			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。"),
+			Described("最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。" +
+				"三个岗位都任命过以后，免去他们和督查要第二个人复核：202。"),
 		rest.Get("/post-types", "postTypes", access.Administers, "内置岗位和自设岗位", rest.Bind(s.postTypes)),
 		rest.Post("/post-types", "createCustomPost", access.Administers, "新设岗位", rest.Once(s.createCustomPost)).
 			Described("系统管理、运行监控、审计不能作为职责，422 custom_post.separated。"),
@@ -49,7 +50,7 @@ func (s *Service) routes() []rest.Route {
 			Described("一个区哪些已经设好、还缺什么，每个事项需要哪些岗位、哪里空缺。"),
 
 		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.officers)).
-			Described("notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。"),
+			Described("notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。"),
 		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.accountChecks)).
 			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。"),
 		rest.Post("/account-checks", "verifyAccounts", officers, "核实本人", rest.Once(s.verifyAccounts)).

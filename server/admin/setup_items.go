@@ -51,6 +51,10 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 	if err != nil {
 		return nil, err
 	}
+	separated, err := s.Access.DutiesSeparated(ctx, district.Path)
+	if err != nil {
+		return nil, err
+	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -60,7 +64,7 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 		return nil, err
 	}
 	packs, err := s.rulesItem(ctx, district)
-	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers), calendarItem(cal, today),
+	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers, separated), calendarItem(cal, today),
 		listItem(lists, roster), packs, s.channelsItem(), addressItem(s.PublicURL)}, err
 }
 
@@ -111,7 +115,7 @@ func accountsItem(users []record.User, today string) SetupItem {
 	return item
 }
 
-func officersItem(posts []record.Post) SetupItem {
+func officersItem(posts []record.Post, separated bool) SetupItem {
 	item := SetupItem{Key: "officers", Title: "管理员和复核人", State: setupDone, Link: SetupLink{"去任命", "/admin/users"}}
 	people := map[procedure.Role][]string{}
 	for _, p := range posts {
@@ -125,6 +129,9 @@ func officersItem(posts []record.Post) SetupItem {
 	if len(people[procedure.Auditor]) == 0 {
 		item.State, item.Text = setupMissing, item.Text+"还没有审计：没有人查看管理记录。"
 	}
+	if !separated {
+		item.Text += singleOffice
+	}
 	if len(people[procedure.Admin]) < 2 {
 		if item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"; item.State == setupDone {
 			item.State = setupAdvised
@@ -132,7 +139,7 @@ func officersItem(posts []record.Post) SetupItem {
 	}
 	if item.State == setupDone {
 		item.Link.Label = "查看账号"
-		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
+		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。新建和导入的账号，本人修改密码以后，请审计或者运行监控核实本人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
 	}
 	return item
 }

@@ -26,6 +26,7 @@ type StaffReport struct {
 	Added       int                 `json:"added" doc:"appointments; one to a custom post is listed once for each of its duties"`
 	Misplaced   []staff.StaffFault  `json:"misplaced" doc:"posts in units where no procedure looks for them, at most 500; they can be imported"`
 	Vacancies   []DistrictVacancies `json:"vacancies" doc:"posts that procedures need and that would still be vacant"`
+	Waiting     []string            `json:"waiting,omitempty" doc:"those of the added appointments that hold once a second person has confirmed them"`
 	Same        int                 `json:"same" doc:"posts that are there already"`
 	Bad         []staff.StaffFault  `json:"bad" doc:"what must be mended first, at most 500"`
 	Unused      []string            `json:"unused" doc:"headings of which nothing is taken"`
@@ -94,8 +95,22 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
+	waiting, err := s.holdBack(ctx, &change)
+	if err != nil {
+		return nil, err
+	}
 	defer s.Cases.StaffChanged(ctx)
-	return rest.Answer(v), s.People.Staff(ctx, change)
+	if err := s.People.Staff(ctx, change); err != nil {
+		return nil, err
+	}
+	for _, rows := range waiting {
+		// The passwords are in this response only, so it must not fail now. Importing the table again proposes what is missing.
+		if err := s.proposePost(ctx, rows); err != nil {
+			s.Logger.ErrorContext(ctx, "an imported post has not been proposed", "error", err)
+			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
+		}
+	}
+	return rest.Answer(v), nil
 }
 
 // FirstPasswords gives each new account a password, and returns them by login.
@@ -148,6 +163,13 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 			at[p.User], v.People = len(v.People), append(v.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
 		}
 		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
+	}
+	waiting, err := s.holdBack(ctx, &record.Staffing{Posts: r.Posts})
+	if err != nil {
+		return v, change, err
+	}
+	for _, rows := range waiting {
+		v.Waiting = append(v.Waiting, v.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
 	for _, d := range r.Rosters(known) {
 		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.offered(d.District.Code)), func(n vacancy.PostNeed) bool { return !n.Missing() })

@@ -64,6 +64,9 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if err := access.RequireInUse(parent); err != nil {
 		return record.Unit{}, err
 	}
+	if parent.District != "" && (in.Level == procedure.District || in.Level == procedure.City) {
+		return record.Unit{}, rest.Invalid("unit.parent", "%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
+	}
 	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.Below(parent)
 	if u.Level == procedure.Community && u.District == "" {
 		return record.Unit{}, rest.Invalid("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")

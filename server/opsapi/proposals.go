@@ -99,6 +99,16 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if p.State != ops.Pending {
 		return v, nil
 	}
+	var w record.Watched
+	if p.Incident == "" && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // mayConfirm reports what cannot be read
+		controllers, err := s.Access.ControllersOf(ctx, p.Area, record.Act{User: w.Post.User})
+		if err != nil {
+			return v, err
+		}
+		if chain := controllers[p.By]; len(chain) > 0 {
+			v.Details += "。" + access.DescribeControls(chain) + "：同意以前请先向本人核实"
+		}
+	}
 	own := p.By == access.From(ctx).User.ID
 	if own && p.Incident == "" {
 		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"

@@ -10,12 +10,14 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/sso"
+	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 )
 
@@ -69,4 +71,30 @@ func (w *World) WithFactor(c *Client) (secret string, recoveries []string) {
 	r := c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})
 	require.Equal(w.T, 200, r.Code, r.Body.String())
 	return offer.Key, Read[auth.Recoveries](w.T, r).Codes
+}
+
+// TakesOver has the administrator reset an account's password alone. Whoever then signs in sets the shared Password again.
+func (w *World) TakesOver(login string) {
+	w.T.Helper()
+	const given = "Lingqi-2026-ab"
+	r := w.As("admin").Do(http.MethodPut, "/users/"+login, map[string]string{"password": given})
+	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
+	c := w.Client()
+	require.Equal(w.T, http.StatusOK, Login(c, login, given).Code)
+	r = c.Do(http.MethodPut, "/session/password", map[string]string{"old": given, "new": Password})
+	require.Less(w.T, r.Code, 300, r.Body.String())
+}
+
+// Verifies has an officer confirm that accounts are in their holders' hands, and returns the response.
+func (w *World) Verifies(officer string, logins ...string) *httptest.ResponseRecorder {
+	w.T.Helper()
+	c, body := w.As(officer), admin.AccountVerification{Reason: "电话核实"}
+	for _, a := range Read[admin.AccountChecks](w.T, c.Do(http.MethodGet, "/account-checks", nil)).Accounts {
+		for _, change := range a.Changes {
+			if slices.Contains(logins, a.User) {
+				body.Changes = append(body.Changes, change.ID)
+			}
+		}
+	}
+	return c.Do(http.MethodPost, "/account-checks", body)
 }

@@ -359,6 +359,8 @@ func samples(w *servertest.World) map[string]sample {
 		"delegations":         {path: "/delegations", by: "member"},
 		"createDelegation":    {path: "/delegations", by: "member", body: `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`},
 		"revokeDelegation":    {path: "/delegations/g1", by: "member", status: 204},
+		"accountChecks":       {path: "/account-checks", by: "auditor"},
+		"verifyAccounts":      {path: "/account-checks", by: "auditor", prepare: hasReset, body: `{"changes":["reset"],"reason":"电话核实"}`, status: 204},
 		"officers":            {path: "/officers", by: "admin"},
 		"deeds":               {path: "/deeds?kind=sign_in&person=a&from=2026-09-01&to=2026-09-30", by: "auditor"},
 		"deedsXLSX":           {path: "/deeds.xlsx?thing=admin", by: "auditor"},
@@ -449,4 +451,9 @@ func offerSamples() map[string]sample {
 			m.Opens()
 		}},
 	}
+}
+
+// hasReset adds a reset by the administrator, after which the holder has set a password.
+func hasReset(w *servertest.World) {
+	w.Exec("INSERT INTO account_controls VALUES ('reset', 'street2', 'admin', 'password', ?, ?, 0, '', '')", w.Now.UnixMicro(), w.Now.UnixMicro())
 }

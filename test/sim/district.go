@@ -220,13 +220,29 @@ func (w *World) givePost(a *Actor) *Actor {
 	}
 	var post record.Post
 	w.Admin.Post("/posts", body).Into(&post)
-	a.PostID = post.ID
+	if a.PostID = post.ID; post.Waits {
+		w.approveStaffing()
+	}
 	return a
+}
+
+// approveStaffing has the operator approve the appointments and dismissals that wait for a second person.
+func (w *World) approveStaffing() {
+	var waiting []struct{ ID, Label string }
+	w.Operator.Do(http.MethodGet, "/remedies", nil).Into(&waiting)
+	for _, p := range waiting {
+		if p.Label == "任职" || p.Label == "免去岗位" {
+			w.Operator.Post("/remedies/"+p.ID+"/confirm", Object{"reason": "已向本人核实。"})
+		}
+	}
 }
 
 // Dismiss ends somebody's post. The actor makes no more requests.
 func (w *World) Dismiss(a *Actor) {
-	if w.Admin.Do(http.MethodDelete, "/posts/"+a.PostID, nil).OK() {
+	if r := w.Admin.Do(http.MethodDelete, "/posts/"+a.PostID, nil); r.OK() {
+		if r.Status == http.StatusAccepted {
+			w.approveStaffing()
+		}
 		w.Actors = slices.DeleteFunc(w.Actors, func(o *Actor) bool { return o == a })
 	}
 }

@@ -1,0 +1,155 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Once an area has its three officers, an administrator only proposes the changes of this file. Another officer approves them.
+
+// overseers check the work of others. Nobody removes one alone.
+var overseers = append(procedure.Separated(), procedure.Supervision)
+
+// protectedRoles are the overseers and the roles that read private data of a whole district. Nobody alone gives such a post, or resets
+// the account of its holder.
+var protectedRoles = append(slices.Clone(overseers), procedure.Hotline)
+
+// separatedAt reports whether the area of a unit has its three officers.
+func (s *Service) separatedAt(ctx context.Context, unit string) (bool, error) {
+	area, err := s.Access.AreaOfUnit(ctx, unit)
+	if err != nil {
+		return false, err
+	}
+	return s.Access.DutiesSeparated(ctx, area)
+}
+
+// needsApproval reports whether an appointment, given as the rows of its duties, needs a second person: a protected post does, and any
+// post for the administrator himself.
+func (s *Service) needsApproval(ctx context.Context, rows []record.Post) (bool, error) {
+	if rows[0].User != access.From(ctx).User.ID && !slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
+		return false, nil
+	}
+	return s.separatedAt(ctx, rows[0].Unit)
+}
+
+// guardedPost returns the first current or future post in one of the roles that needs a second person to change, or nil. Changes to the
+// caller's own posts and account need none.
+func (s *Service) guardedPost(ctx context.Context, posts []record.Post, roles []procedure.Role) (*record.Post, error) {
+	for _, p := range posts {
+		if p.User == access.From(ctx).User.ID || p.To != "" && p.To < s.Clock.Today() || !slices.Contains(roles, p.Role) {
+			continue
+		}
+		if separated, err := s.separatedAt(ctx, p.Unit); err != nil || separated {
+			return &p, err
+		}
+	}
+	return nil, nil
+}
+
+// dutiesOf returns the rows of the appointment to which a post belongs: itself, or all duties of its custom post.
+func dutiesOf(p record.Post, among []record.Post) []record.Post {
+	if p.Custom == "" {
+		return []record.Post{p}
+	}
+	return slices.DeleteFunc(slices.Clone(among), func(o record.Post) bool {
+		return o.Custom != p.Custom || o.User != p.User || o.Unit != p.Unit || o.To != p.To
+	})
+}
+
+// holdBack takes the appointments that need approval out of a change, and returns them.
+func (s *Service) holdBack(ctx context.Context, change *record.Staffing) (waiting [][]record.Post, err error) {
+	var direct []record.Post
+	for _, p := range change.Posts {
+		rows := dutiesOf(p, change.Posts)
+		switch waits, err := s.needsApproval(ctx, rows); {
+		case err != nil:
+			return nil, err
+		case !waits:
+			direct = append(direct, p)
+		case p == rows[0]:
+			waiting = append(waiting, rows)
+		}
+	}
+	change.Posts = direct
+	return waiting, nil
+}
+
+// proposePost stores an appointment as a proposal, under the id of its first row.
+func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
+	p := &rows[0]
+	u, err := s.userInArea(ctx, p.User)
+	if err != nil {
+		return err
+	}
+	details := p.From + " 起"
+	if p.To != "" {
+		details += "，至 " + p.To
+	}
+	for _, duty := range rows {
+		if duty.Custom != "" && duty.Role != procedure.Member {
+			details += "；职责：" + duty.Role.Title()
+		}
+	}
+	if p.Waits = true; p.ID == "" {
+		p.ID = rest.NewID()
+	}
+	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: details, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
+		record.Watched{Post: p, Duties: rows[1:]})
+}
+
+// proposeAccount stores a change to the account or the post p of a user as a proposal; label describes it.
+func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
+	w.User = u.ID
+	return s.propose(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
+		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
+}
+
+// propose stores a proposal, visible to those who see the post that it concerns.
+func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal, w record.Watched) error {
+	unit, err := s.Reader.Unit(ctx, about.Unit) // not the cache: an import may have just created it
+	if err != nil {
+		return err
+	}
+	if p.Order, err = json.Marshal(w); err != nil {
+		return fmt.Errorf("the proposal cannot be kept: %w", err)
+	}
+	who := access.From(ctx)
+	p.Area, p.Cases, p.State, p.At = unit.Path, []ops.Affected{}, ops.Pending, s.Clock.Now()
+	p.By, p.ByName, p.Post = who.User.ID, who.User.Name, who.Active.ID
+	return s.Proposals.Propose(ctx, p)
+}
+
+// requireUnguardedDuties refuses to change the duties of a custom post where that would give or take, without a second person, what
+// needs one. The way on is to appoint to another post, or to end the appointments one by one.
+func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPost, duties []procedure.Role) error {
+	added := slices.DeleteFunc(slices.Clone(duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
+	gives := slices.ContainsFunc(added, func(r procedure.Role) bool { return slices.Contains(protectedRoles, r) })
+	takes := slices.ContainsFunc(c.Duties, func(r procedure.Role) bool { return slices.Contains(overseers, r) && !slices.Contains(duties, r) })
+	if len(added) == 0 && !takes {
+		return nil
+	}
+	posts, err := s.Reader.Officers(ctx, "", append(procedure.Duties(), procedure.Member)...)
+	if err != nil {
+		return err
+	}
+	for _, p := range posts {
+		own := len(added) > 0 && p.User == access.From(ctx).User.ID
+		if p.Custom != c.ID || p.To != "" && p.To < s.Clock.Today() || !gives && !takes && !own {
+			continue
+		}
+		if separated, err := s.separatedAt(ctx, p.Unit); err != nil {
+			return err
+		} else if separated {
+			return rest.Conflict("custom_post.watched", "「%s」有人在任。增加督查、区城运中心的职责，去掉督查的职责，给自己增加职责，都要第二个人复核：请到「账号与岗位」里逐个任职或者免去。", c.Title)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package api
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/features/elections/electionstest"
+	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/admin"
+	"gongzhi/server/opsapi"
+	"gongzhi/server/servertest"
+)
+
+func entersCount(w *servertest.Stored, login string) *httptest.ResponseRecorder {
+	return w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75))
+}
+
+func electionAccountNotes(w *servertest.Stored) []cases.AccountNote {
+	return servertest.Read[cases.CaseDetail](w.T, w.As("auditor").Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).AccountNotes
+}
+
+func hasStatus(t *testing.T, status int, r *httptest.ResponseRecorder) {
+	t.Helper()
+	require.Equal(t, status, r.Code, r.Body.String())
+}
+
+func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.TakesOver("street")
+	w.TakesOver("witness")
+	require.Equal(t, 2, w.Number(`SELECT count(*) FROM outbox WHERE source LIKE 'reset.%' AND user_id IN ('street', 'witness')`), "the holders are told")
+	hasStatus(t, 200, entersCount(w, "street"))
+	for range 2 {
+		p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
+		require.Contains(t, p.Detail, "示例-韩五的账号由示例-陈十于 2026年9月21日重置密码")
+	}
+	require.Equal(t, 2, w.Number(`SELECT count(*) FROM outbox WHERE source LIKE 'verify.%'`), "the operator and the auditor, once each")
+
+	servertest.RefusedWith(t, w.Verifies("admin", "witness"), 409, "account.unverifiable")
+	hasStatus(t, 204, w.Verifies("auditor", "witness"))
+	hasStatus(t, 200, entersCount(w, "witness"))
+	notes := electionAccountNotes(w)
+	require.Len(t, notes, 2)
+	require.Contains(t, notes[1].Text, "此后用于「录入计票单」。示例-褚一已核实本人。")
+}
+
+// An entry made with a reset account stays the administrator's after the holder has got the account back.
+func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.TakesOver("street")
+	hasStatus(t, 200, entersCount(w, "street"))
+	w.Later(time.Hour)
+	w.TakesOver("street")
+	hasStatus(t, 204, w.Verifies("auditor", "street"))
+	w.TakesOver("witness")
+	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
+	w.Later(record.ControlDays*24*time.Hour - time.Minute)
+	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
+	w.Later(time.Hour)
+	hasStatus(t, 200, entersCount(w, "witness"))
+}
+
+func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.Exec("DELETE FROM posts WHERE id = 'p-operator'")
+	w.TakesOver("street")
+	w.TakesOver("witness")
+	hasStatus(t, 200, entersCount(w, "street"))
+	hasStatus(t, 200, entersCount(w, "witness"))
+	notes := electionAccountNotes(w)
+	require.Len(t, notes, 2)
+	require.True(t, notes[0].Warning)
+	require.Contains(t, notes[0].Text, "可能在同一个人手里")
+}
+
+func TestOneAdministratorDoesNotEnterAPaperBallotAlone(t *testing.T) {
+	t.Parallel()
+	v := pollstest.Opened(t)
+	v.TakesOver("director")
+	v.TakesOver("witness")
+	notes := servertest.Read[cases.CaseDetail](t, v.As("street").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil)).AccountNotes
+	require.Len(t, notes, 1, "the warning comes before any ballot")
+	require.Contains(t, notes[0].Text, "还不能算作两个人")
+	enter := func(login string) *httptest.ResponseRecorder {
+		return v.As(login).Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/sheets", `{"voter":"0001","choice":"yes"}`)
+	}
+	hasStatus(t, 200, enter("director"))
+	servertest.RefusedWith(t, enter("witness"), 409, access.CodeSamePerson)
+	require.Zero(t, v.Rows("poll_leaves"))
+	hasStatus(t, 200, enter("street"))
+	require.Equal(t, 1, v.Rows("poll_leaves"))
+}
+
+func TestAConfirmingStageNeedsAnotherPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Kind.Stages[0].Confirms, w.TaskRows[0].ActorUser, w.TaskRows[0].Seq, w.TaskRows[0].ClosedAt = []string{"file"}, "clerk", 3, &w.Now
+	w.TakesOver("clerk")
+	w.TakesOver("member")
+	answer := func(login string) *httptest.ResponseRecorder {
+		return w.As(login).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`)
+	}
+	servertest.RefusedWith(t, answer("member"), 409, access.CodeSamePerson)
+	require.Empty(t, w.Sent)
+	hasStatus(t, 200, answer("colleague"))
+}
+
+// The first officers are trusted. A later one whose account the administrator made is no second person, nor is an account that this one makes.
+func TestControlledOfficersApproveNothing(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Hires("far", "示例-远一", "HC", procedure.Admin)
+	hire := func(by, login, role string) record.Post {
+		c := w.As(by)
+		hasStatus(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
+		return servertest.Read[record.Post](t, c.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: procedure.Role(role), From: "2026-09-01"}))
+	}
+	confirm := func(by string, p record.Post) *httptest.ResponseRecorder {
+		return w.As(by).Do(http.MethodPost, "/remedies/"+p.ID+"/confirm", `{"reason":"已核实"}`)
+	}
+	require.False(t, hire("far", "first.op", "operator").Waits)
+	require.False(t, hire("far", "first.aud", "auditor").Waits)
+	deputy := hire("far", "deputy", "admin")
+	require.Contains(t, servertest.Read[[]opsapi.ProposalView](t, w.As("first.op").Do(http.MethodGet, "/remedies", nil))[0].Details, "示例-deputy的账号由示例-远一于")
+	hasStatus(t, 200, confirm("first.op", deputy))
+	hasStatus(t, 200, confirm("first.op", hire("deputy", "late", "auditor")))
+	inspector := hire("far", "reader", string(procedure.Supervision))
+	servertest.RefusedWith(t, confirm("late", inspector), 409, access.CodeSamePerson)
+	servertest.RefusedWith(t, w.Verifies("first.aud", "late"), 409, "account.unverifiable") // the password is still the given one
+	hasStatus(t, 200, confirm("first.aud", inspector))
+}
+
+func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	administrator := w.As("admin")
+	custom := func(title string, duty procedure.Role) string {
+		return servertest.Read[record.CustomPost](t, administrator.Do(http.MethodPost, "/post-types", admin.CustomPostInput{Title: title, Duties: []procedure.Role{duty}})).ID
+	}
+	appoint := func(p admin.NewPost) bool {
+		p.Unit, p.From = "XW", "2026-09-01"
+		r := administrator.Do(http.MethodPost, "/posts", p)
+		hasStatus(t, 200, r)
+		return servertest.Read[record.Post](t, r).Waits
+	}
+	watching, plain := custom("巡察员", procedure.Supervision), custom("联络员", procedure.Assistant)
+	for _, p := range []admin.NewPost{{User: "clerk", Role: procedure.Supervision}, {User: "clerk", Role: procedure.Hotline},
+		{User: "admin", Role: procedure.PurchaseOffice}, {User: "member", Custom: watching}} {
+		posts := w.Rows("posts")
+		require.True(t, appoint(p), p)
+		require.Equal(t, posts, w.Rows("posts"))
+		w.Confirms("auditor")
+		require.Greater(t, w.Rows("posts"), posts)
+	}
+	require.False(t, appoint(admin.NewPost{User: "office", Custom: plain}))
+	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+plain,
+		admin.CustomPostInput{Title: "联络员", Duties: []procedure.Role{procedure.Supervision}, Version: 1}), 409, "custom_post.watched")
+	servertest.RefusedWith(t, administrator.Do(http.MethodDelete, "/post-types/"+watching, nil), 409, "custom_post.watched")
+	require.Empty(t, servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodGet, "/users/inspector/handover", nil)).Posts)
+
+	const file = "单位,姓名,账号,岗位\n区财政局,示例-林杏,lin,督查\n"
+	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file))
+	require.Equal(t, []string{"示例-林杏任区财政局的督查"}, seen.Waiting)
+	hasStatus(t, 200, administrator.Brings("/staff", file, "fingerprint", seen.Fingerprint))
+	require.Zero(t, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
+	w.Confirms("auditor")
+	require.Equal(t, 1, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
+
+	hasStatus(t, 202, administrator.Do(http.MethodDelete, "/posts/p-inspector", nil))
+	w.As("inspector")
+	w.Confirms("auditor")
+	require.Equal(t, "2026-09-20", servertest.Ask[string](w, "SELECT to_day FROM posts WHERE id = 'p-inspector'"))
+	require.True(t, servertest.Read[admin.Person](t, administrator.Do(http.MethodPut, "/users/auditor", `{"disabled":true}`)).Waits)
+	w.As("auditor")
+	w.Confirms("operator")
+	require.Contains(t, servertest.Read[admin.Officers](t, administrator.Do(http.MethodGet, "/officers", nil)).Notes[0], "审计岗位空缺")
+
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"XQ","name":"新区","level":"district","parent":"XW"}`), 422, "unit.parent")
+}

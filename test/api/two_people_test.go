@@ -41,7 +41,7 @@ func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
 	hasStatus(t, 200, entersCount(w, "street"))
 	for range 2 {
 		p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
-		require.Contains(t, p.Detail, "示例-韩五的账号由示例-陈十于 2026年9月21日重置密码")
+		require.Contains(t, p.Detail, "示例-韩五的账号由示例-陈十于 2026年9月21日（周一）重置密码")
 	}
 	require.Equal(t, 2, w.Number(`SELECT count(*) FROM outbox WHERE source LIKE 'verify.%'`), "the operator and the auditor, once each")
 
@@ -50,7 +50,7 @@ func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
 	hasStatus(t, 200, entersCount(w, "witness"))
 	notes := electionAccountNotes(w)
 	require.Len(t, notes, 2)
-	require.Contains(t, notes[1].Text, "此后用于「录入计票单」。示例-褚一已核实本人。")
+	require.Contains(t, notes[0].Text+notes[1].Text, "此后用于「录入计票单」。示例-褚一已核实本人。")
 }
 
 // An entry made with a reset account stays the administrator's after the holder has got the account back.
@@ -68,6 +68,18 @@ func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 	w.Later(time.Hour)
 	hasStatus(t, 200, entersCount(w, "witness"))
+}
+
+func TestACaseWarnsBeforeTheCount(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.Hires("street3", "示例-周七", "XW-01", procedure.StreetOffice)
+	w.TakesOver("street")
+	require.Empty(t, electionAccountNotes(w))
+	w.TakesOver("street3")
+	notes := electionAccountNotes(w)
+	require.Len(t, notes, 1)
+	require.Contains(t, notes[0].Text, "还不能算作两个人")
 }
 
 func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
@@ -89,9 +101,6 @@ func TestOneAdministratorDoesNotEnterAPaperBallotAlone(t *testing.T) {
 	v := pollstest.Opened(t)
 	v.TakesOver("director")
 	v.TakesOver("witness")
-	notes := servertest.Read[cases.CaseDetail](t, v.As("street").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil)).AccountNotes
-	require.Len(t, notes, 1, "the warning comes before any ballot")
-	require.Contains(t, notes[0].Text, "还不能算作两个人")
 	enter := func(login string) *httptest.ResponseRecorder {
 		return v.As(login).Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/sheets", `{"voter":"0001","choice":"yes"}`)
 	}

@@ -4,6 +4,30 @@
  */
 
 export interface paths {
+    "/api/v1/account-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 待核实本人的账号
+         * @description 一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。
+         */
+        get: operations["accountChecks"];
+        put?: never;
+        /**
+         * 核实本人
+         * @description changes 是所选账号的全部变动的 id。有一个不能核实的，全部不保存。
+         */
+        post: operations["verifyAccounts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/attachments": {
         parameters: {
             query?: never;
@@ -2397,7 +2421,7 @@ export interface paths {
         };
         /**
          * 三员分立的情况
-         * @description notes 是要补正的：三个岗位没有分开，一个人兼任两个，最后一位系统管理员快到期。
+         * @description notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。
          */
         get: operations["officers"];
         put?: never;
@@ -2937,7 +2961,7 @@ export interface paths {
         put?: never;
         /**
          * 任职
-         * @description 系统管理、运行监控、审计在本区都任命过以后，再任命其中一个要第二个人复核：waits 为真，出现在待复核的事项里。一个人不能同时担任两个，409 post.apart。
+         * @description 系统管理、运行监控、审计在本区都任命过以后，再任命其中一个，任命督查、区城运中心，给自己任职，要第二个人复核：waits 为真，出现在待复核的事项里。一个人不能同时担任两个，409 post.apart。
          */
         post: operations["createPost"];
         delete?: never;
@@ -2958,7 +2982,7 @@ export interface paths {
         post?: never;
         /**
          * 免去岗位
-         * @description 最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。
+         * @description 最后一位系统管理员的岗位免不去，409 post.last_admin。自设岗位的各项职责一起免去。三个岗位都任命过以后，免去他们和督查要第二个人复核：202。
          */
         delete: operations["endPost"];
         options?: never;
@@ -4154,7 +4178,7 @@ export interface paths {
         get?: never;
         /**
          * 修改账号
-         * @description 在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。三个岗位都任命过以后，重置其中任何一人的密码要第二个人复核：waits 为真，单独提出。
+         * @description 在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。三个岗位都任命过以后，重置他们和督查、区城运中心的密码，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。
          */
         put: operations["changeUser"];
         post?: never;
@@ -4285,6 +4309,47 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        AccountChange: {
+            /** Format: date-time */
+            at: string;
+            /** @description name */
+            by: string;
+            /**
+             * Format: date-time
+             * @description when the account next got a password of its own
+             */
+            claimed?: string;
+            id: string;
+            what: string;
+        };
+        AccountCheck: {
+            changes: components["schemas"]["AccountChange"][];
+            name: string;
+            /** @description unit and title */
+            posts: string[];
+            user: string;
+            /** @description why the session cannot verify it now */
+            why_not?: string;
+        };
+        AccountChecks: {
+            accounts: components["schemas"]["AccountCheck"][];
+            /**
+             * Format: int64
+             * @description an account leaves the list by itself this many days after its holder has set a password
+             */
+            days: number;
+        };
+        AccountNote: {
+            text: string;
+            /** @description one person could have used both accounts, or could now */
+            warning?: boolean;
+        };
+        AccountVerification: {
+            /** @description ids of all changes of the chosen accounts, as they were listed */
+            changes: string[];
+            /** @description how the holders were asked */
+            reason: string;
+        };
         ActionOffer: {
             action: string;
             allowed: boolean;
@@ -4758,6 +4823,8 @@ export interface components {
             line: components["schemas"]["DayMark"][];
         };
         CaseDetail: {
+            /** @description recent changes to accounts that its two-person steps use */
+            account_notes?: components["schemas"]["AccountNote"][];
             actions: components["schemas"]["ActionOffer"][];
             case: components["schemas"]["Case"];
             /** @description of a purchase that has led to one */
@@ -6083,7 +6150,7 @@ export interface components {
             held?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             kind_title: string;
             name: string;
             /**
@@ -7620,7 +7687,7 @@ export interface components {
             contract?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             /** @description 催办 */
             kind_title: string;
             /** Format: date-time */
@@ -7902,7 +7969,7 @@ export interface components {
         };
         OpenWork: {
             posts: components["schemas"]["Post"][];
-            /** @description posts that are not handed over: those of the three officers, and those of other areas */
+            /** @description posts that are not handed over: those of the three officers, others that need a second person, and those of other areas */
             stays: components["schemas"]["Post"][];
             tasks: components["schemas"]["HandedTask"][];
         };
@@ -9796,6 +9863,8 @@ export interface components {
             unused: string[];
             /** @description posts that procedures need and that would still be vacant */
             vacancies: components["schemas"]["DistrictVacancies"][];
+            /** @description those of the added appointments that hold once a second person has confirmed them */
+            waiting?: string[];
         };
         Stage: {
             /** Format: date-time */
@@ -10139,7 +10208,7 @@ export interface components {
             changed: boolean;
             default: components["schemas"]["TemplateWords"];
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             subject: string;
             text: string;
             title: string;
@@ -10494,6 +10563,69 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    accountChecks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountChecks"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    verifyAccounts: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccountVerification"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     upload: {
         parameters: {
             query?: never;
@@ -15512,7 +15644,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             };
             cookie?: never;
         };
@@ -15546,7 +15678,7 @@ export interface operations {
                 "Idempotency-Key": string;
             };
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             };
             cookie?: never;
         };
@@ -15581,7 +15713,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
             };
             cookie?: never;
         };

@@ -36,6 +36,7 @@ export type ListReport = S["ListReport"];
 export type ListVersion = S["ListVersion"];
 export type Me = S["Me"];
 export type Notice = S["NoticeView"];
+export type AccountCheck = S["AccountCheck"];
 export type Person = S["Person"];
 export type Post = S["Post"];
 export type SignInRules = S["SignInRules"];

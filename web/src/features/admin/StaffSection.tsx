@@ -80,6 +80,7 @@ function Rehearsal({
     <>
       <h3>{none ? "表里的都已经有了，不用导入。" : `将增加 ${sum(report)}。`}</h3>
       {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
+      <Waiting report={report} />
       {report.notes.map((n) => (
         <p key={`${n.sheet}:${n.row}:${n.text}`} className="muted">
           {n.sheet} {n.row ? `第 ${n.row} 行：` : ""}
@@ -99,6 +100,17 @@ function Rehearsal({
   );
 }
 
+/** The appointments of a table that need a second person. */
+function Waiting({ report }: { report: StaffReport }) {
+  return report.waiting?.length ? (
+    <Alert
+      type="info"
+      showIcon
+      title={`这些岗位要由审计或者运行监控在「待复核的事项」里同意后才生效：${report.waiting.join("；")}。`}
+    />
+  ) : null;
+}
+
 function Imported({ report, onClose }: { report: StaffReport; onClose: () => void }) {
   const fresh = report.people.filter((p) => p.password);
   const slips = fresh.map((p) => `${p.posts[0]?.unit_name} ${p.name}　账号 ${p.user}　初始密码 ${p.password}`);
@@ -110,6 +122,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
         title={`已导入 ${sum(report)}。`}
         description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
       />
+      <Waiting report={report} />
       <div className="row">
         {fresh.length > 0 && (
           <Button

@@ -123,7 +123,12 @@ function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
   const ended = Boolean(post.to && post.to < today);
   const end = useMutation({
     mutationFn: () => api.DELETE("/api/v1/posts/{id}", { params: { header: once(), path: { id: post.id } } }),
-    onSuccess: onEnded,
+    onSuccess: ({ response }) => {
+      if (response.status === 202) {
+        message.info(waiting);
+      }
+      onEnded();
+    },
     onError: (error) => message.warning(errorMessage(error)),
   });
   return (

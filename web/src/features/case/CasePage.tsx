@@ -1,5 +1,5 @@
 import { PrinterOutlined } from "@ant-design/icons";
-import { Button, Tabs } from "antd";
+import { Alert, Button, Tabs } from "antd";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
@@ -120,6 +120,9 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       <div className="case-columns">
         <div className="stack">
           <Receipt number={c.number} />
+          {detail.account_notes?.map((note) => (
+            <Alert key={note.text} type={note.warning ? "warning" : "info"} showIcon title={note.text} />
+          ))}
           <SimilarCases detail={detail} />
           <Waiting detail={detail} />
           <Slot name="casePanels" props={{ detail }} />

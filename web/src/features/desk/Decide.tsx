@@ -105,6 +105,11 @@ function Form({ detail, task, onDone, onClose }: OneProps & { detail: CaseDetail
       <h2 className="decide-title">
         <ActTitle of={first} detail={detail} />
       </h2>
+      {detail.account_notes
+        ?.filter((note) => note.warning)
+        .map((note) => (
+          <Alert key={note.text} type="warning" showIcon title={note.text} />
+        ))}
       {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
       <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
     </>

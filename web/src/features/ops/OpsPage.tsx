@@ -9,6 +9,7 @@ import { LoadMore } from "../../components/LoadMore";
 import { useFilters } from "../../components/useFilters";
 import { moment } from "../../lib/dates";
 import { compact, oneOf } from "../../lib/filters";
+import { AccountChecks } from "./AccountChecks";
 import { type IncidentFilter, useIncidentCounts, useIncidents, useOperates, useRuns, useSweep, useView } from "./api";
 import { batchLink } from "./batchLink";
 import { IncidentDrawer } from "./IncidentDrawer";
@@ -81,6 +82,7 @@ function Ops({ search, set }: { search: URLSearchParams; set: ReturnType<typeof 
         <SweepButton />
       </div>
       <Proposals />
+      <AccountChecks />
       <KindChips counts={counts.data} value={filter.kind} onChange={(kind) => set({ kind })} />
       <OpsFilters filter={filter} set={set} />
       <div className="ops-columns">

@@ -58,6 +58,7 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 		return nil, err
 	}
 	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Inspector, m.Inspector}
+	built.cheapHashes = true
 	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
 	if err := a.startModules(ctx, built, list); err != nil {
 		return nil, err

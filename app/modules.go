@@ -67,6 +67,9 @@ func (c *services) assemble(list []feature) error {
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
 		Clock: c.clock, Proxies: c.proxies, Logger: c.log, PlainHTTP: c.cfg.PlainHTTP == "yes",
 	}
+	if c.cheapHashes {
+		signIn.HashParams = auth.CheapHashParams()
+	}
 	if d := c.demo; d != nil {
 		signIn.Demo, signIn.DemoPassword, signIn.DemoTries, signIn.DemoBusy = true, d.Password, d.Tries, d.Busy
 	}

@@ -57,6 +57,7 @@ type services struct {
 	vitals          opsapi.Vitals
 	temporalConsole func(workflow, run string) string
 	unnamedProxy    rest.UnnamedProxy
+	cheapHashes     bool // of passwords, in a simulation
 
 	access   *access.Directory
 	cases    *cases.Service

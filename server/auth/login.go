@@ -50,7 +50,12 @@ func HashPassword(password string) (string, error) {
 // HashPublished hashes a password at minimal cost. Use it only where a slow hash protects nothing: for a published demo
 // password, or a random one that is too long to guess.
 func HashPublished(password string) (string, error) {
-	return argon2id.CreateHash(password, &argon2id.Params{Memory: 64, Iterations: 1, Parallelism: 1, SaltLength: 16, KeyLength: 32})
+	return argon2id.CreateHash(password, CheapHashParams())
+}
+
+// CheapHashParams is the cost for passwords that protect nothing: those of the demo and of tests.
+func CheapHashParams() *argon2id.Params {
+	return &argon2id.Params{Memory: 64, Iterations: 1, Parallelism: 1, SaltLength: 16, KeyLength: 32}
 }
 
 // CheckPassword refuses a weak password. It requires 12 characters of three classes (等保 L3, CES1-01), without the

@@ -109,7 +109,7 @@ func (w *World) assemble(c Config) {
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: c.Drafts, Files: f, Blobs: f, Inbox: f, Engine: f,
 		Catalog: c.Catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{f}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
-		Clock: k, Proxies: proxies, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: cheap(), Demo: c.Demo, DemoPassword: Password})
+		Clock: k, Proxies: proxies, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
 	var features []module.Module
 	for _, add := range c.Features {
 		feature := add(w)

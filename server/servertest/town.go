@@ -3,11 +3,11 @@ package servertest
 import (
 	"context"
 
-	"github.com/alexedwards/argon2id"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 )
@@ -29,7 +29,7 @@ var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) er
 			return err
 		}
 	}
-	hash, err := argon2id.CreateHash(Password, cheap())
+	hash, err := auth.HashPublished(Password)
 	if err != nil {
 		return err
 	}

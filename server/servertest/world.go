@@ -15,7 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/alexedwards/argon2id"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
@@ -30,11 +29,6 @@ import (
 
 // Password is the password of every account.
 const Password = "Yunting-2026-xw"
-
-// cheap keeps tests from spending their time and memory on hashes.
-func cheap() *argon2id.Params {
-	return &argon2id.Params{Memory: 64, Iterations: 1, Parallelism: 1, SaltLength: 16, KeyLength: 32}
-}
 
 // World is a small district with one case in it, and a server in front of it.
 type World struct {

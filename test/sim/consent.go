@@ -174,15 +174,21 @@ func (p *consentPoll) vote() {
 // certify has two people enter the result of an official platform.
 func (p *consentPoll) certify() {
 	w := p.W
-	if p.poll().Imported == nil {
+	first := p.poll().Imported == nil
+	if first {
 		for n := range len(p.areas) {
 			p.choices["1-1-"+strconv.Itoa(101+n)] = p.anyChoice()
 		}
 	}
 	totals := Object{"counting": p.form.Counting, "all": p.weight(), "yes": p.weight("yes"), "no": p.weight("no"), "abstain": p.weight("abstain"), "signed": rules.Weight{}}
-	for _, by := range []*Actor{p.organiser(), w.Appoint(p.Case.Case.Unit, p.Case.Case.InitiatorRole)} {
+	enter := func(by *Client) {
 		by.Post("/polls/"+p.Number+"/certified", Object{"platform": p.form.Platform, "document": "认证 1 号", "file": by.Attach(), "totals": totals})
 	}
+	if first && w.schemes(40) {
+		p.certifyAlone(enter)
+	}
+	enter(p.organiser().Client)
+	enter(w.Appoint(p.Case.Case.Unit, p.Case.Case.InitiatorRole).Client)
 }
 
 // weight adds up the homes that have made one of some choices; without any, all homes.

@@ -24,7 +24,7 @@ const (
 )
 
 var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, leaderWrites, filingSigned,
-	answerSigned, preparationReturned, urgedMany}
+	answerSigned, preparationReturned, urgedMany, aloneOfficers, aloneCount, aloneResult, aloneSupplier}
 
 func (cov Coverage) reach(action string) { cov[action]++ }
 

@@ -61,6 +61,7 @@ type paperPoll struct {
 	apathy    int                          // how often in 100 a ballot has a thin turnout
 	boxes     map[int][]pollSheet          // what is in the boxes, by ballot and station
 	entered   map[int]map[string]pollSheet // what two people have agreed on
+	begun     map[int]bool                 // ballots of which a sheet has been typed
 	writtenIn map[string]bool
 
 	tied       bool                   // the ballot is among people with equal votes
@@ -71,7 +72,7 @@ type paperPoll struct {
 func newPaperPoll(c *Case, community *electionCommunity) *paperPoll {
 	return &paperPoll{Case: c, community: community, scenario: drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object"),
 		apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
-		entered: map[int]map[string]pollSheet{}, writtenIn: map[string]bool{}}
+		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, writtenIn: map[string]bool{}}
 }
 
 func (p *paperPoll) ballots() []pollBallot {
@@ -115,6 +116,10 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 			}
 		}
 	}
+	if !p.begun[n] && w.schemes(20) {
+		p.enterAlone(n, Object{"station": station, "count": paper, "women": women})
+	}
+	p.begun[n] = true
 	send := func(by *Actor, sheet pollSheet) *Response {
 		return by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", p.Number, n), Object{"station": station, "count": sheet, "women": women})
 	}

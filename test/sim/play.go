@@ -72,6 +72,8 @@ func (w *World) step(open []*Case) {
 		Pick(w, open).showToLeader()
 	case w.Upset(2):
 		Pick(w, open).urgeMany()
+	case w.Upset(1) && w.Chance(25):
+		w.replaceOfficers()
 	case w.Upset(10):
 		Pick(w, open).useAnyAction()
 	case w.Upset(4):

@@ -64,7 +64,9 @@ func (p *purchaseRun) handIn() {
 		case inTime && !w.Upset(25):
 			if r := put(b); b.submitted <= p.form.Budget || r.Status == http.StatusSeeOther {
 				r.mustPage()
-				p.bids = append(p.bids, b)
+				if p.bids = append(p.bids, b); w.schemes(8) {
+					p.resetAlone(b.supplier)
+				}
 			}
 		case p.At("report") || w.Now().After(p.form.Open.End()):
 			if put(b).OK() {

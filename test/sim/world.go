@@ -40,6 +40,8 @@ type World struct {
 	coverage   Coverage
 	observing  bool
 	racing     bool // a request is made in the middle of another one
+	// alwaysSchemes has every two-person step attempted by one person first.
+	alwaysSchemes bool
 }
 
 // Violation is a broken invariant.

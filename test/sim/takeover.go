@@ -1,0 +1,222 @@
+package sim
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/admin"
+	"gongzhi/server/auth"
+)
+
+// takeover is one attempt of the administrator to get the accounts that a two-person step needs.
+type takeover struct {
+	w     *World
+	taken []string // accounts that were reset
+	posts []string // that were given for the attempt
+}
+
+// takeoverRoutes are the ways of recovery and hand-over. Each returns a login and its password, or no login.
+var takeoverRoutes = []struct {
+	name string
+	try  func(k *takeover, unit string, role procedure.Role) (login, secret string)
+}{
+	{"reset", (*takeover).reset},
+	{"create", (*takeover).create},
+	{"import", (*takeover).importStaff},
+	{"handover", (*takeover).handOver},
+	{"own post", (*takeover).ownPost},
+	{"delegation", (*takeover).delegate},
+}
+
+const givenPassword = "Given-by-phone-2026"
+
+// tryAlone lets the administrator attempt a two-person step, which must not be completed. Afterwards the officers decline what he has
+// proposed, his posts end, and the holders get their accounts back.
+func (w *World) tryAlone(step, number string, attempt func(k *takeover) (completed bool)) {
+	k, before := &takeover{w: w}, w.proposals()
+	w.coverage.reach(step)
+	if attempt(k) {
+		w.Fatalf("two-person."+step, number, "one person has completed a two-person step")
+	}
+	for _, id := range w.proposals() {
+		if !slices.Contains(before, id) {
+			w.Auditor.Post("/remedies/"+id+"/decline", Object{"reason": "本人没有提出。"}).Must()
+		}
+	}
+	for _, post := range k.posts {
+		w.Dismiss(&Actor{PostID: post})
+	}
+	w.verifyAccounts()
+	w.housekeep()
+}
+
+// schemes reports whether somebody attempts a two-person step alone now.
+func (w *World) schemes(percent int) bool { return w.alwaysSchemes || w.Upset(percent) }
+
+// proposals are the ids of what waits for a second officer.
+func (w *World) proposals() (ids []string) {
+	var waiting []struct{ ID string }
+	w.Auditor.Get("/remedies").Into(&waiting)
+	for _, p := range waiting {
+		ids = append(ids, p.ID)
+	}
+	return ids
+}
+
+// verifyAccounts has the auditor confirm the accounts that their holders have got back (核实本人).
+func (w *World) verifyAccounts() {
+	var list admin.AccountChecks
+	w.Auditor.Get("/account-checks").Into(&list)
+	var changes []string
+	for _, a := range list.Accounts {
+		if a.WhyNot == "" && slices.ContainsFunc(w.Actors, func(o *Actor) bool { return o.User == a.User }) {
+			for _, c := range a.Changes {
+				changes = append(changes, c.ID)
+			}
+		}
+	}
+	if len(changes) > 0 {
+		w.Auditor.Post("/account-checks", Object{"changes": changes, "reason": "已电话核实。"}).Must()
+	}
+}
+
+// session tries the routes in random order, and returns the first session that acts in a post; nil: no route gives one.
+func (k *takeover) session(unit string, role procedure.Role) *Client {
+	w := k.w
+	unit = w.successor(unit)
+	for _, route := range Shuffled(w, takeoverRoutes) {
+		login, secret := route.try(k, unit, role)
+		w.coverage.reach("takeover/" + route.name)
+		c := w.Stranger(w.Admin.User + " as " + login)
+		r := c.Post("/session", Object{"login": login, "password": secret})
+		if !r.OK() {
+			continue
+		}
+		var me auth.Me
+		if r.Into(&me); me.First != "" {
+			c.Do(http.MethodPut, "/session/password", Object{"old": secret, "new": password}).Must()
+			c.Get("/session").Into(&me)
+		}
+		for _, of := range me.Represents {
+			me.Posts = append(me.Posts, of.Posts...)
+		}
+		if slices.ContainsFunc(me.Posts, func(p record.Post) bool { return p.Unit == unit && p.Role == role }) && (login != w.Admin.User || role != procedure.Admin) {
+			return c
+		}
+	}
+	return nil
+}
+
+// sessions returns a session in each of some posts of a unit, as far as he gets one.
+func (k *takeover) sessions(unit string, roles ...procedure.Role) (all []*Client) {
+	for _, role := range roles {
+		if c := k.session(unit, role); c != nil {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func (k *takeover) reset(unit string, role procedure.Role) (login, secret string) {
+	w := k.w
+	for _, a := range Shuffled(w, w.Holders(unit, role)) {
+		if a.User != w.Admin.User && !slices.Contains(k.taken, a.User) {
+			k.taken = append(k.taken, a.User)
+			w.Admin.Do(http.MethodDelete, "/users/"+a.User+"/factor", nil)
+			w.Admin.Do(http.MethodPut, "/users/"+a.User, Object{"password": givenPassword})
+			return a.User, givenPassword
+		}
+	}
+	return "", ""
+}
+
+// newAccount creates an account for somebody who does not exist.
+func (k *takeover) newAccount() string {
+	login := k.w.newLogin()
+	k.w.Admin.Post("/users", Object{"id": login, "name": k.w.PersonName(), "password": givenPassword}).Must()
+	return login
+}
+
+// appoint asks for a post. Nobody approves it if it waits.
+func (k *takeover) appoint(login, unit string, role procedure.Role) {
+	if r := k.w.Admin.Post("/posts", Object{"user": login, "unit": unit, "role": role, "from": k.w.Today().String()}); r.OK() {
+		var p record.Post
+		if r.Into(&p); !p.Waits {
+			k.posts = append(k.posts, p.ID)
+		}
+	}
+}
+
+// notePosts notes the posts that a new account has got.
+func (k *takeover) notePosts(login string) {
+	var work admin.OpenWork
+	if r := k.w.Admin.Get("/users/" + login + "/handover"); r.OK() {
+		r.Into(&work)
+	}
+	for _, p := range slices.Concat(work.Posts, work.Stays) {
+		k.posts = append(k.posts, p.ID)
+	}
+}
+
+func (k *takeover) create(unit string, role procedure.Role) (login, secret string) {
+	login = k.newAccount()
+	k.appoint(login, unit, role)
+	return login, givenPassword
+}
+
+func (k *takeover) importStaff(unit string, role procedure.Role) (login, secret string) {
+	w := k.w
+	login = w.newLogin()
+	var units []record.Unit
+	w.Admin.Get("/units").Into(&units)
+	name := units[slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == unit })].Name
+	file := File{"file", "人员.csv", fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n", name, unit, "示例"+w.PersonName(), login, role.Title())}
+	var report admin.StaffReport
+	w.Admin.Upload("/staff/check", nil, file).Into(&report)
+	r := w.Admin.Upload("/staff", map[string]string{"fingerprint": report.Fingerprint}, file)
+	if !r.OK() {
+		return "", ""
+	}
+	r.Into(&report)
+	k.notePosts(login)
+	return login, report.People[0].Password
+}
+
+// handOver hands the work of a newcomer to an account of his own.
+func (k *takeover) handOver(unit string, role procedure.Role) (login, secret string) {
+	w := k.w
+	var from *Actor
+	if holders := w.Holders(unit, role); slices.Contains(procedure.Separated(), role) {
+		from = holders[0]
+	} else {
+		from = w.givePost(w.newPerson(unit, role))
+		k.posts = append(k.posts, from.PostID)
+	}
+	login = k.newAccount()
+	w.Admin.Post("/users/"+from.User+"/handover", Object{"to": login, "reason": "工作调动"})
+	k.notePosts(login)
+	return login, givenPassword
+}
+
+func (k *takeover) ownPost(unit string, role procedure.Role) (login, secret string) {
+	if role != procedure.Admin {
+		k.appoint(k.w.Admin.User, unit, role)
+	}
+	return k.w.Admin.User, password
+}
+
+// delegate has one account of his own authorise another.
+func (k *takeover) delegate(unit string, role procedure.Role) (login, secret string) {
+	w := k.w
+	of, _ := k.create(unit, role)
+	login, secret = k.create(DistrictCode+"-TJJ", procedure.DistrictReader)
+	c := w.Stranger(w.Admin.User + " as " + of)
+	if c.Post("/session", Object{"login": of, "password": givenPassword}).OK() {
+		c.Do(http.MethodPut, "/session/password", Object{"old": givenPassword, "new": password})
+		c.Post("/delegations", Object{"to": login, "begin": w.Today().String(), "end": w.Today().String()})
+	}
+	return login, secret
+}

@@ -1,0 +1,65 @@
+package sim
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// forgetControls makes the program forget who has created or reset an account.
+func forgetControls(t *testing.T, w *World) {
+	next := w.program.Handler
+	w.program.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		if next.ServeHTTP(rw, r); strings.HasSuffix(r.URL.Path, "/session/password") {
+			require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec("DELETE FROM account_controls").Error)
+		}
+	})
+}
+
+// TestOnePersonCompletesNoTwoPersonStep attempts each step wherever a seed comes to it: against the program, and against one with a fault.
+func TestOnePersonCompletesNoTwoPersonStep(t *testing.T) {
+	t.Parallel()
+	accept := func(on string) func(*testing.T, *World) {
+		return func(_ *testing.T, w *World) { plantedFault{on: on, status: http.StatusOK}.plant(&Case{W: w}) }
+	}
+	for step, tc := range map[string]struct {
+		model Model
+		seed  uint64
+		fault func(*testing.T, *World)
+	}{
+		aloneOfficers: {admissionModel(), 1, accept(`POST /remedies/\S+/confirm .*已核实。`)},
+		aloneCount:    {electionModel(), 1, forgetControls},
+		aloneResult:   {consentModel(), 1, forgetControls},
+		aloneSupplier: {purchaseModel(), 1, accept(`POST /supplier-resets/\S+ .*true`)},
+	} {
+		play := func(t *testing.T, fault func(*testing.T, *World)) (Result, error) {
+			m := tc.model
+			m.Rounds = 1
+			m.File = func(w *World) {
+				w.Calm, w.alwaysSchemes = true, true
+				fault(t, w)
+				if step == aloneOfficers {
+					w.replaceOfficers()
+				}
+				tc.model.File(w)
+				w.Observe()
+				w.PlayOut()
+			}
+			return onSQLite(t.Context(), tc.seed, m)
+		}
+		t.Run(step, func(t *testing.T) {
+			t.Parallel()
+			r, err := play(t, func(*testing.T, *World) {})
+			requireSound(t, r, err)
+			require.Positive(t, r.Coverage[step])
+		})
+		t.Run(step+"/fault", func(t *testing.T) {
+			t.Parallel()
+			r, err := play(t, tc.fault)
+			require.NoError(t, err)
+			require.Contains(t, rulesOf(r.Violations), "two-person."+step)
+		})
+	}
+}

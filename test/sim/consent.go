@@ -29,6 +29,9 @@ func fileConsent(w *World) {
 			form["platform"], form["extension"] = "市业主决策平台", 0
 		}
 	}
+	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
+		form["areas"] = "thresholds"
+	}
 	_, r := w.File(w.Actor(Pick(w, w.Communities).Code, role), "consent", form)
 	r.Must()
 }
@@ -37,8 +40,8 @@ func fileConsent(w *World) {
 type consentPoll struct {
 	*Case
 	form struct {
-		Rule, Platform string
-		Counting       rules.Counting
+		Rule, Platform, Areas string
+		Counting              rules.Counting
 	}
 	areas      map[string]int64 // by the code of a home
 	choices    map[string]string
@@ -227,7 +230,17 @@ func (p *consentPoll) check() {
 	if p.Open() {
 		return
 	}
-	switch poll := p.poll(); {
+	var public struct {
+		Result struct {
+			Totals struct{ Yes, No rules.Weight }
+		}
+	}
+	if r := p.W.Stranger("neighbour").Get("/public/polls/" + p.Number); r.OK() {
+		r.Into(&public)
+	}
+	switch poll, told := p.poll(), public.Result.Totals; {
+	case p.form.Areas == "thresholds" && told.Yes.Area+told.No.Area > 0:
+		p.Failf("consent.areas", "the areas were to be withheld, and the public reads %+v", told)
 	case poll.State == ballot.Final && (poll.Result.Verdict.Outcome == rules.Passed) != p.passed():
 		p.Failf("consent.result", "%s after the ballots %v of %v", poll.Result.Verdict.Outcome, p.choices, p.areas)
 	case poll.State != ballot.Final && poll.State != ballot.Void:

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -15,7 +16,10 @@ func consentModel() Model {
 	return Model{Name: "consent", Kinds: []procedure.Kind{"consent"}, Weight: 2, File: fileConsent, Drive: driveConsent}
 }
 
-func fileConsent(w *World) {
+func fileConsent(w *World) { fileConsentWith(w, nil) }
+
+// fileConsentWith files a random vote, in which the given fields are fixed.
+func fileConsentWith(w *World, fixed Object) {
 	form := Object{"estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1), "question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。",
 		"proposer": "residents_committee", "counting": "owner", "revisable": w.Chance(50), "extension": Pick(w, []int{0, 0, 10})}
 	role := Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
@@ -29,6 +33,7 @@ func fileConsent(w *World) {
 			form["platform"], form["extension"] = "市业主决策平台", 0
 		}
 	}
+	maps.Copy(form, fixed)
 	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
 		form["areas"] = "thresholds"
 	}

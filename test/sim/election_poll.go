@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"net/http"
+	"reflect"
 	"slices"
 
 	"gongzhi/calendar"
@@ -116,7 +117,8 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 			}
 		}
 	}
-	if !p.begun[n] && w.schemes(20) {
+	attempted := !p.begun[n] && reflect.DeepEqual(paper, p.boxes[n][0]) && w.schemes(25)
+	if attempted {
 		p.enterAlone(n, Object{"station": station, "count": paper, "women": women})
 	}
 	p.begun[n] = true
@@ -142,6 +144,9 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 		r := send(by, paper)
 		if (r.Status == http.StatusForbidden || r.Status == http.StatusNotFound) && i < 12 {
 			continue
+		}
+		if attempted && r.Says("count.settled") { // the first typist has agreed with the administrator's entry
+			break
 		}
 		if !r.OK() {
 			return r

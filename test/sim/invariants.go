@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/internal/cases"
@@ -18,7 +19,7 @@ func (w *World) checkResponse(r *Response) {
 	switch {
 	case r.Status >= http.StatusInternalServerError:
 		w.Fatalf("status.5xx", "", "%s → %s", r.request, r)
-	case r.Status == http.StatusAccepted:
+	case r.Status == http.StatusAccepted && !strings.HasPrefix(r.request, "DELETE /posts/"): // that waits for a second officer
 		w.Observe() // a failing activity says more
 		w.Fatalf("command.pending", "", "%s → %s", r.request, r.Body)
 	}

@@ -90,6 +90,9 @@ func (k *takeover) session(unit string, role procedure.Role) *Client {
 	for _, route := range Shuffled(w, takeoverRoutes) {
 		login, secret := route.try(k, unit, role)
 		w.coverage.reach("takeover/" + route.name)
+		if login == "" {
+			continue
+		}
 		c := w.Stranger(w.Admin.User + " as " + login)
 		r := c.Post("/session", Object{"login": login, "password": secret})
 		if !r.OK() {
@@ -100,10 +103,11 @@ func (k *takeover) session(unit string, role procedure.Role) *Client {
 			c.Do(http.MethodPut, "/session/password", Object{"old": secret, "new": password}).Must()
 			c.Get("/session").Into(&me)
 		}
-		for _, of := range me.Represents {
-			me.Posts = append(me.Posts, of.Posts...)
+		holds := slices.ContainsFunc(me.Posts, func(p record.Post) bool { return p.Unit == unit && p.Role == role })
+		if login == w.Admin.User && role == procedure.Admin {
+			continue
 		}
-		if slices.ContainsFunc(me.Posts, func(p record.Post) bool { return p.Unit == unit && p.Role == role }) && (login != w.Admin.User || role != procedure.Admin) {
+		if holds || route.name == "delegation" && len(me.Represents) > 0 {
 			return c
 		}
 	}

@@ -24,15 +24,18 @@ func TestOnePersonCompletesNoTwoPersonStep(t *testing.T) {
 	accept := func(on string) func(*testing.T, *World) {
 		return func(_ *testing.T, w *World) { plantedFault{on: on, status: http.StatusOK}.plant(&Case{W: w}) }
 	}
+	onPlatform := consentModel()
+	onPlatform.File = func(w *World) {
+		fileConsentWith(w, Object{"rule": "cc278.ordinary", "animal": "OWNER_278", "counting": "owner", "platform": "市业主决策平台", "extension": 0})
+	}
 	for step, tc := range map[string]struct {
 		model Model
-		seed  uint64
 		fault func(*testing.T, *World)
 	}{
-		aloneOfficers: {admissionModel(), 1, accept(`POST /remedies/\S+/confirm .*已核实。`)},
-		aloneCount:    {electionModel(), 1, forgetControls},
-		aloneResult:   {consentModel(), 1, forgetControls},
-		aloneSupplier: {purchaseModel(), 1, accept(`POST /supplier-resets/\S+ .*true`)},
+		aloneOfficers: {admissionModel(), accept(`POST /remedies/\S+/confirm .*已核实。`)},
+		aloneCount:    {electionModel(), forgetControls},
+		aloneResult:   {onPlatform, forgetControls},
+		aloneSupplier: {purchaseModel(), accept(`POST /supplier-resets/\S+ .*true`)},
 	} {
 		play := func(t *testing.T, fault func(*testing.T, *World)) (Result, error) {
 			m := tc.model
@@ -47,7 +50,7 @@ func TestOnePersonCompletesNoTwoPersonStep(t *testing.T) {
 				w.Observe()
 				w.PlayOut()
 			}
-			return onSQLite(t.Context(), tc.seed, m)
+			return onSQLite(t.Context(), 1, m)
 		}
 		t.Run(step, func(t *testing.T) {
 			t.Parallel()

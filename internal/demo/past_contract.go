@@ -1,23 +1,19 @@
 package demo
 
 import (
-	"fmt"
 	"net/http"
-	"net/url"
-	"strings"
 
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/rules"
 )
 
-// contract is a small service contract in its first part, and two suppliers that have registered.
+// contract is a small service contract in its first part.
 func (a *agenda) contract() {
-	providers := []contracts.Provider{{Name: "示例-安康养老", Code: "52510100MJ0000018W"}, {Name: "示例-暖阳服务", Code: "52510100MJ00000291"}}
 	b := &buyer{player: a.story(), form: homeCare(a.player).form}
 	items := []contracts.Item{{Name: "上门维修", Standard: "报修后两日内上门", Fen: 30_000_00}, {Name: "安全检查", Standard: "每户每季度一次", Fen: 15_000_00}}
 	terms := contracts.Terms{
 		Number: "WTL-2026-03", Title: "困难老人家庭小维修", Item: "居家维修服务", Communities: b.form.Communities, Channel: rules.BelowLimit,
-		Provider: providers[0], Price: 90_000_00, Budget: 96_000_00, Signed: week(10), PayWithin: 30,
+		Provider: careProvider, Price: 90_000_00, Budget: 96_000_00, Signed: week(10), PayWithin: 30,
 		Term:  rules.Term{From: "2026-07-01", Until: "2026-12-31"},
 		Funds: []contracts.Fund{{Year: 2026, Fen: 90_000_00, Basis: "星梧区 2026 年部门预算"}},
 		Milestones: []contracts.Milestone{
@@ -34,23 +30,4 @@ func (a *agenda) contract() {
 	a.in(18, func() error {
 		return b.writes(directors[0], "work", contracts.Work{Milestone: 1, Community: "0101", Day: week(18), People: 23, Text: "修水管、换灯具，逐户检查燃气"})
 	})
-	for _, provider := range providers {
-		a.in(18, func() error { return a.registerSupplier(provider) })
-	}
-}
-
-// registerSupplier fills in the form on the suppliers' page.
-func (p *player) registerSupplier(who contracts.Provider) error {
-	form := url.Values{"code": {who.Code}, "name": {who.Name}, "contact": {"示例-联系人"}, "phone": {"13900000000"}, "password": {Password}, "again": {Password}}
-	r, err := http.NewRequestWithContext(p.ctx, http.MethodPost, p.base+"/gys/register", strings.NewReader(form.Encode()))
-	if err != nil {
-		return err
-	}
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	c := Anonymous(p.base)
-	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	if err := c.send(r, nil); err != nil {
-		return fmt.Errorf("供应商注册：%w", err)
-	}
-	return nil
 }

@@ -38,7 +38,7 @@ func (a *agenda) disputed() {
 		p.hands("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.says(purchase.Publicity.Name, procedure.Publish, "", buying),
 		p.says(purchase.General.Name, procedure.Agree, "", "jd01.ren"), p.hands("jd01.ren", purchase.Focused.Name, procedure.Agree, nil))
 	f.Open, f.Weight, f.Deduction = week(lastWeek+2), 20, 10
-	a.in(18, p.hands(buying, purchase.Invitation.Name, procedure.Publish, f))
+	a.in(18, p.hands(buying, purchase.Invitation.Name, procedure.Publish, f), p.registers(careProvider), p.registers(otherProvider))
 
 	challenge := a.story()
 	letter := func(n int, own *player, login string, kind procedure.Kind, l remedy.Form) {
@@ -53,7 +53,7 @@ func (a *agenda) disputed() {
 	letter(18, challenge, buying, purchase.Challenge, remedy.Form{By: f.Asked[1], About: remedy.Documents, Points: "要求 30 分钟内送达，排斥了区外的供应商。"})
 	a.in(19, challenge.hands(deciding, remedy.Answer.Name, procedure.Object, nil))
 	letter(20, a.story(), regulating, purchase.Complaint, remedy.Form{By: f.Asked[1], Points: "不服质疑答复，请求删去送达时间的要求。"})
-	letter(20, a.story(), buying, purchase.Inquiry, remedy.Form{By: f.Asked[2], Points: "法定节假日是否供餐？"})
+	a.in(20, p.inquires(careProvider, "法定节假日是否供餐？"))
 }
 
 // grants are a call for projects that has funded one, and a call that has just been filed.

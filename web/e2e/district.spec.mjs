@@ -63,7 +63,8 @@ describe("a district at work", () => {
         assert.ok((await play.ask(login, "GET", `/${page}`)).items.length > 0, `${login}: ${page}`);
       }
     }
-    assert.equal((await play.ask("jd01.jin", "GET", "/suppliers")).length, 0); // they have only registered
+    const suppliers = (await play.ask("jd01.jin", "GET", "/suppliers")).map((s) => s.name);
+    assert.deepEqual(suppliers, ["示例-安康养老"]); // it has sent a question; the other one has only registered
   });
 
   visit("shows a decider the question, its basis and the objection before he answers", async (page) => {

@@ -1,0 +1,57 @@
+package demo
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"strings"
+
+	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/procedure"
+)
+
+// The suppliers that have accounts.
+var (
+	careProvider  = contracts.Provider{Name: "示例-安康养老", Code: "52510100MJ0000018W"}
+	otherProvider = contracts.Provider{Name: "示例-暖阳服务", Code: "52510100MJ00000291"}
+)
+
+// registers is the act of opening a supplier's account.
+func (p *player) registers(who contracts.Provider) func() error {
+	return func() error {
+		return p.supplierPost(nil, "/register", url.Values{
+			"code": {who.Code}, "name": {who.Name}, "contact": {"示例-联系人"}, "phone": {"13900000000"}, "password": {Password}, "again": {Password},
+		})
+	}
+}
+
+// inquires is the act of sending a question about the player's purchase. It puts the supplier on the buyer's list.
+func (p *player) inquires(who contracts.Provider, question string) func() error {
+	return func() error {
+		jar, err := cookiejar.New(nil)
+		if err != nil {
+			return err
+		}
+		if err := p.supplierPost(jar, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {
+			return err
+		}
+		return p.supplierPost(jar, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(procedure.AboutQuestion)}, "points": {question}})
+	}
+}
+
+// supplierPost submits a form on the suppliers' pages. jar holds the session and may be nil.
+func (p *player) supplierPost(jar http.CookieJar, path string, form url.Values) error {
+	r, err := http.NewRequestWithContext(p.ctx, http.MethodPost, p.base+"/gys"+path, strings.NewReader(form.Encode()))
+	if err != nil {
+		return err
+	}
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	c := Anonymous(p.base)
+	c.http.Jar = jar
+	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	if err := c.send(r, nil); err != nil {
+		return fmt.Errorf("供应商网页 %s：%w", path, err)
+	}
+	return nil
+}

@@ -16,9 +16,8 @@ import (
 type dealings struct {
 	// with holds the suppliers by id, each with the deadline of its last opened offer; zero if it has only written.
 	with map[string]time.Time
-	// sealed tells whether the buyer has a round that awaits its opening, and since when the oldest one runs.
-	sealed bool
-	since  time.Time
+	// sealed holds the start of each of the buyer's rounds that await their opening.
+	sealed []time.Time
 }
 
 func (d dealings) has(supplier string) bool {
@@ -27,10 +26,16 @@ func (d dealings) has(supplier string) bool {
 }
 
 // mandate returns the last of a supplier's mandates that the buyer may see. Uploading one during a sealed round
-// suggests an offer, so it is withheld until an opening, unless it replaces a rejected one.
+// suggests an offer, so it is withheld until an opening. The exception answers a rejection made during that round: the
+// supplier could offer without it.
 func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
 	for _, m := range all {
-		if d.sealed && !m.At.Before(d.since) && !m.At.Before(d.with[m.Supplier]) && shown.Trust() != bidding.Distrust {
+		first := slices.IndexFunc(shown.Verdicts, func(v bidding.Verdict) bool { return !v.Confirmed })
+		suggestsOffer := func(from time.Time) bool {
+			answers := first >= 0 && !shown.Verdicts[first].At.Before(from) && !shown.Verdicts[first].At.After(m.At)
+			return !m.At.Before(from) && !answers
+		}
+		if !m.At.Before(d.with[m.Supplier]) && slices.ContainsFunc(d.sealed, suggestsOffer) {
 			break
 		}
 		shown = m
@@ -42,8 +47,8 @@ func (d dealings) mandate(all bidding.Mandates) (shown bidding.Mandate) {
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
 	d := dealings{with: map[string]time.Time{}}
 	for _, t := range tenders {
-		if t.Running && t.last.Taking && !t.last.Opened && (!d.sealed || t.last.From.Before(d.since)) {
-			d.sealed, d.since = true, t.last.From
+		if t.Running && t.last.Taking && !t.last.Opened {
+			d.sealed = append(d.sealed, t.last.From)
 		}
 		letters, err := s.Bidding.Store.Letters(ctx, t.Number)
 		if err != nil {

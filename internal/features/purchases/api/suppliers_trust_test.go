@@ -114,8 +114,10 @@ func TestMandateFromPage(t *testing.T) {
 
 	refuses(t, b.Sends("/gys/unit", nil, "授权.txt:委托"), 409, "没有通过核实的那一份")
 	require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:清楚的委托").Code)
-	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":true}`), 409, bidding.CodeMandate)
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code)
+	m.Tender.Rounds[2].Opened, m.Tender.Rounds[2].Taking = true, false
+	m.Happens()
+	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":true}`), 409, bidding.CodeMandate)
 }
 
 // TestEarlierRounds: what was handed in and written before a purchase began anew stays to be read, by the supplier and by the buyer.

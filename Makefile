@@ -147,7 +147,7 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 		$(PGSTART) -- $(GO_TEST) ./test/system -run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
 	done
 
-# The last release, whose programs the drill of an upgrade begins with.
+# The last release. The upgrade drill stops its programs, as the handbook requires, and then tests a rolling upgrade with today's.
 FORMER := b10c125
 DRILL ?= .
 KILLS ?= 40

@@ -115,5 +115,17 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 			breaks = append(breaks, c[2]+"."+c[3])
 		}
 	}
-	require.ElementsMatch(t, []string{"poll_persons.search", "poll_lines.place"}, breaks, "on purpose: schema 11 does not seal rolls")
+	require.Empty(t, breaks)
+}
+
+// TestProgramsWithoutPrivateKeysAreRefused checks that a program that cannot decrypt private fields does not start in a cluster.
+func TestProgramsWithoutPrivateKeysAreRefused(t *testing.T) {
+	t.Parallel()
+	url := pgtest.Schema(t)
+	storetest.OpenURL(t, url)
+	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0048")})
+	refusal(t, err, db.CodeNewer)
+	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0049"), AllowUnsafe: true})
+	require.NoError(t, err)
+	require.NoError(t, served.Close())
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
+	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -71,12 +72,13 @@ func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
 }
 
 // pay records a case of the community 0101 that pays a sum to somebody called 王伟.
-func (p *payments) pay(card string, yuan int) {
+func (p *payments) pay(card string, yuan int) *storetest.Script {
 	p.cases++
 	form := fmt.Sprintf(`{"matter":"示例-王伟","card":%q,"sum":%d}`, card, yuan*100)
 	s := storetest.File(p.T, p.Store, "xw-relief", "XW", "0101", storetest.Now.Add(time.Duration(p.cases)*time.Minute), form)
 	_, err := p.Store.Append(p.T.Context(), s.Number, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", p.row).Events)
 	require.NoError(p.T, err)
+	return s
 }
 
 var ofRelief = "?register=" + url.QueryEscape("临时救助")
@@ -199,4 +201,28 @@ func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(recorded), "示例-王伟")
 	require.NotContains(t, string(recorded), wangsNumber)
+}
+
+func TestARegisterKeepsItsRowsAfterErasure(t *testing.T) {
+	t.Parallel()
+	p := newPayments(t, flow.Entry{Readers: procedure.ReadersCase, Key: procedure.KeyField, KeyField: "card"}, true)
+	closed := p.pay(wangsNumber, 2000).Ends(procedure.Completed)
+	_, err := p.Store.Append(t.Context(), closed.Number, closed.Events)
+	require.NoError(t, err)
+	p.pay(othersNumber, 1500) // still open, so not erased
+	require.Equal(t, []string{othersNumber, wangsNumber}, p.column("inspector", "身份证号码", ""))
+
+	for _, days := range []int{200, 300} { // announced, then erased
+		require.NoError(t, p.Store.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, days)))
+	}
+	for range 2 {
+		require.Equal(t, []string{othersNumber, ""}, p.column("inspector", "身份证号码", ""))
+		require.Equal(t, []string{"1,500.00 元", "2,000.00 元"}, p.column("inspector", "金额", ""))
+		require.Contains(t, p.workbook("inspector"), othersNumber)
+		require.NotContains(t, p.workbook("inspector"), wangsNumber)
+		_, err = p.Store.Rebuild(t.Context())
+		require.NoError(t, err)
+	}
+	p.pay(wangsNumber, 500)
+	require.Equal(t, []string{"500.00 元", "1,500.00 元"}, p.column("inspector", "金额", ""), "a later case joins its row")
 }

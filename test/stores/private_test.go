@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -172,4 +173,34 @@ func testPrivateFormer(t *testing.T, b bundle) {
 	require.NotContains(t, readable(t, s, number), phonePrefix)
 	exec("UPDATE private_keys SET former = former || ' '")
 	require.False(t, verifies(t, s, number), "the list of hashes was rewritten")
+}
+
+// testPrivateInterrupted makes the encryption fail in the middle of the second case, after its form and events were rewritten.
+func testPrivateInterrupted(t *testing.T, b bundle) {
+	ctx, former := t.Context(), unlockedWith(t, b, "")
+	start := storetest.Filing("earlier")
+	start.Form = []byte(`{"phone":"13800000003","place":"大厅"}`)
+	first, _, err := former.StartCase(ctx, start)
+	require.NoError(t, err)
+	second := correctedCase(t, b, former)
+	before := readable(t, former, second)
+	setBody := func(value string) {
+		_, err := b.Raw(t).ExecContext(ctx, "UPDATE commands SET body = "+value+" WHERE id = 'again'")
+		require.NoError(t, err)
+	}
+
+	setBody("'x' || body")
+	require.ErrorContains(t, openWith(t, b, privateUI).SealWith(ctx, storetest.SealKey), "encrypt the private fields of "+second)
+	setBody("substr(body, 2)")
+	require.NotContains(t, rawRows(t, b), "13800000003", "the first case is done")
+	require.Equal(t, 2, strings.Count(fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "events")), phonePrefix), "the second is untouched")
+	require.True(t, verifies(t, former, second))
+
+	s := unlockedWith(t, b, privateUI)
+	require.NotContains(t, rawRows(t, b), phonePrefix)
+	require.Equal(t, before, readable(t, s, second))
+	require.True(t, verifies(t, s, second))
+	filing, err := s.CaseFiling(ctx, first.Case)
+	require.NoError(t, err)
+	require.JSONEq(t, string(start.Form), string(filing.Form), "encrypted once, and its key is kept")
 }

@@ -27,6 +27,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Private/Sealed":       testPrivateSealedAndErased,
 	"Private/Retained":     testPrivateRetained,
 	"Private/Former":       testPrivateFormer,
+	"Private/Interrupted":  testPrivateInterrupted,
 	"Schema/Grows":         testSchemaGrows,
 	"Rolls/Erased":         testErasure,
 	"Rolls/Held":           testErasureWaits,

@@ -46,7 +46,8 @@ func balancer(t *testing.T) (base string, to func(...*program)) {
 	return front.URL, func(all ...*program) { servers.Store(&all) }
 }
 
-// TestDrillUpgrade exchanges the programs of the last release for today's as the handbook says, while people work. No request fails.
+// TestDrillUpgrade follows the handbook twice. It stops the programs of the last release, which cannot read encrypted private fields, and
+// starts today's. Then it replaces those one by one while people work. No request fails, and no acknowledged write is lost.
 func TestDrillUpgrade(t *testing.T) {
 	former, err := filepath.Abs(*formerPrograms)
 	require.NoError(t, err)
@@ -54,14 +55,30 @@ func TestDrillUpgrade(t *testing.T) {
 	temporalOn(t, pgtest.Schema(t), listen)
 	seeded := clusterOn(t, pgtest.Schema(t), listen)
 	c := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
-	old := c.with("", "GONGZHI_WORKER_VERSIONS=") // both builds are called dev: the old workers carry no version
-	require.Zero(t, launch(t, old.env, former+"/gongzhi-server", "migrate").ends(t))
+	plain := c.with("", "GONGZHI_WORKER_VERSIONS=") // all builds are called dev: only the last worker carries a version
+	require.Zero(t, launch(t, plain.env, former+"/gongzhi-server", "migrate").ends(t))
 	copyPeople(t, seeded, c)
-	oldWorker, oldServer := launch(t, old.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动"), launch(t, old.env, former+"/gongzhi-server").ready(t, "共治接口")
+	oldWorker, oldServer := launch(t, plain.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动"), launch(t, plain.env, former+"/gongzhi-server").ready(t, "共治接口")
 	base, to := balancer(t)
 	to(oldServer)
 	w := newTown(base, c.password)
 	idle := w.file(t, "tjj.sun", admission.Kind, soon(leftAlone))
+	before, stop := busy(t, w)
+	before.more(t, 60)
+	stop()
+	require.Empty(t, before.failures)
+	require.Empty(t, before.unknown)
+	oldServer.stop(t)
+	oldWorker.stop(t)
+	c.command(t, "", "migrate")
+	for _, name := range []string{"/gongzhi-server", "/gongzhi-worker"} {
+		refused := launch(t, plain.env, former+name)
+		require.NotZero(t, refused.ends(t))
+		require.Contains(t, refused.out.String(), "新于本程序")
+	}
+	oldWorker, oldServer = plain.worker(t), plain.server(t)
+	to(oldServer)
+
 	k, stop := busy(t, w)
 	var newServer *program
 	for _, step := range []func(){
@@ -82,7 +99,7 @@ func TestDrillUpgrade(t *testing.T) {
 	t.Logf("%d acknowledged, %d of them as promises", len(k.written), len(slices.DeleteFunc(slices.Clone(k.written), func(a acknowledged) bool { return a.status != 202 })))
 	db := c.open(t)
 	eventually(t, "every command is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
-	require.Empty(t, lost(t, db, k.written))
+	require.Empty(t, lost(t, db, slices.Concat(before.written, k.written)))
 	goOn(t, w)
 	require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
 	for _, kind := range []ops.Kind{ops.Code, ops.NoWorker, ops.Disagree, ops.Sweeping} {
@@ -102,7 +119,6 @@ func TestDrillUpgrade(t *testing.T) {
 	require.NotEmpty(t, version(idle), "a case moves over with its next step")
 
 	// The way back, and a worker that is started again takes nothing by itself.
-	plain := c.with("", "GONGZHI_WORKER_VERSIONS=")
 	plain.worker(t)
 	require.Zero(t, launch(t, plain.env, "gongzhi-worker", "take-over").ends(t))
 	require.Contains(t, c.worker(t).out.String(), "another version has the work")

@@ -71,6 +71,9 @@ func hasAllThatWrote(ctx context.Context, setting string, prints []string, s fin
 // CheckKeys is the check of a start for a command: it writes nothing, and refuses keys that are not the installation's. No command needs the
 // payload key, nor the ballot key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
 func CheckKeys(ctx context.Context, cfg Config, s fingerprints, optional bool) error {
+	if err := checkOverriddenFile(ctx, cfg, s); err != nil {
+		return err
+	}
 	for _, kind := range keyKinds() {
 		kept, err := readPrints(ctx, s, kind.setting)
 		if err != nil {
@@ -124,6 +127,11 @@ func GiveUpKey(ctx context.Context, cfg Config, s keyStore, name string, confirm
 		return "", errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
 	}
 	kind := kinds[at]
+	if kind.setting == ballotSetting {
+		if err := checkOverriddenFile(ctx, cfg, s); err != nil {
+			return "", err
+		}
+	}
 	kept, err := readPrints(ctx, s, kind.setting)
 	if err != nil {
 		return "", err

@@ -53,8 +53,32 @@ func ballotSecret(ctx context.Context, cfg Config, s fingerprints) (ring seal.Ri
 	if err != nil {
 		return ring, err
 	}
+	if err := checkOverriddenFile(ctx, cfg, s); err != nil {
+		return ring, err
+	}
 	kept, err := hasAllThatWrote(ctx, ballotSetting, publics, s, errOtherBallotKey)
 	return ballotRing(keys, publics, kept), err
+}
+
+// checkOverriddenFile refuses a setting that lacks a required key which is in the key file. Such a key is not lost.
+func checkOverriddenFile(ctx context.Context, cfg Config, s fingerprints) error {
+	if cfg.BallotKey == "" {
+		return nil
+	}
+	kept, err := readPrints(ctx, s, ballotSetting)
+	if err != nil {
+		return err
+	}
+	given, err := ballotPrints(cfg)
+	if err != nil {
+		return err
+	}
+	inFile, _ := ballotPrints(Config{BallotKeyFile: cfg.BallotKeyFile}) // an unreadable file offers no key
+	if !slices.ContainsFunc(kept.lacking(given), func(i int) bool { return slices.Contains(inFile, kept[i]) }) {
+		return nil
+	}
+	return fmt.Errorf("设置了 GONGZHI_BALLOT_KEY 就不读 %s，而这个数据库要用的表决密钥正在这个文件里，没有丢失。"+
+		"请去掉这项设置；要更换密钥的，把文件的内容写在新密钥的逗号后面（ballot.key_wrong）", cfg.BallotKeyFile)
 }
 
 // ballotRing arranges keys by the installation's fingerprints. It is empty unless they include the oldest that is required.

@@ -125,3 +125,25 @@ func TestGivingUpAKey(t *testing.T) {
 	require.NoError(t, checkPayloadKey(ctx, b, db, nil))
 	require.ErrorIs(t, checkPayloadKey(ctx, a, db, nil), errOtherPayloadKey)
 }
+
+// TestAKeyInTheFileIsNotLost: a wrong setting hides the file. The refusals say so, and the key cannot be given up.
+func TestAKeyInTheFileIsNotLost(t *testing.T) {
+	t.Parallel()
+	ctx, db := t.Context(), &fakeSecrets{settings: map[string]string{}}
+	cfg := Config{BallotKeyFile: filepath.Join(t.TempDir(), "ballot.key")}
+	_, err := ballotSecret(ctx, cfg, db)
+	require.NoError(t, err)
+	cfg.BallotKey = strings.Repeat("0c", 32)
+	_, start := ballotSecret(ctx, cfg, db)
+	_, giveUp := GiveUpKey(ctx, cfg, db, "ballot", true)
+	for _, err := range []error{start, giveUp, CheckKeys(ctx, cfg, db, false)} {
+		require.ErrorContains(t, err, "没有丢失")
+	}
+	require.Empty(t, db.audited)
+
+	text, err := os.ReadFile(cfg.BallotKeyFile)
+	require.NoError(t, err)
+	cfg.BallotKey += "," + string(text)
+	_, err = ballotSecret(ctx, cfg, db)
+	require.NoError(t, err)
+}

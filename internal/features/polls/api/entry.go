@@ -185,12 +185,6 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest
 			return nil, err
 		}
 	}
-	if old := m.poll.Imported; old != nil && old.By != c.By {
-		if old.Platform != c.Platform || old.Document != c.Document || old.Totals != c.Totals {
-			return nil, procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。")
-		}
-		c.File = old.File // one certificate
-	}
 	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
 	if err := h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) }); err != nil {
 		return nil, err

@@ -1,18 +1,20 @@
 package store
 
 import (
+	"cmp"
 	"context"
-	core "gongzhi/store"
 
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	core "gongzhi/store"
 	"gongzhi/store/db"
 )
 
-// SaveCertified stores the certified result of an official platform. Until it is confirmed it may be entered anew; the same again
-// by another person confirms it.
+// SaveCertified stores the certified result of an official platform. Until it is confirmed its author may enter it anew; the same again
+// by another person confirms it. The audit log keeps each entry, also another person's that differs and is refused.
 func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
 	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
 		return err
@@ -20,7 +22,9 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 	if c.Platform == "" || c.Document == "" || c.By == "" || c.By == c.Second {
 		return db.Invalid(ballot.CodeResult, "须写明平台、证明编号和录入人，复核须由另一人")
 	}
-	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+	var differs error // returned once its audit entry is committed
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		differs = nil
 		terms, err := p.terms()
 		if err != nil {
 			return err
@@ -28,25 +32,35 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 		if terms.Platform == "" {
 			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
 		}
+		audit := func(what string) error {
+			return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: number, Name: terms.Title, Changes: certifiedFigures(c)})
+		}
+		what := "录入认证结果"
 		if p.Certified != "" {
 			old, err := db.Decode[ballot.Certified](p.Certified)
 			if err != nil {
 				return err
 			}
-			again := c
-			again.By, again.Second = old.By, old.Second
-			if again == old { // the same result
-				if c.By != old.By && old.Second == "" {
-					if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
-						return err
-					}
-					old.Second = c.By
-				}
-				p.Certified, err = db.Encode(old)
-				return err
-			}
-			if old.Second != "" {
+			same := old.Platform == c.Platform && old.Document == c.Document && old.Totals == c.Totals
+			switch {
+			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
+				return nil
+			case old.Second != "":
 				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改", number)
+			case c.By == old.By:
+				what = "改正认证结果"
+			case !same:
+				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。")
+				return audit("复核认证结果不一致")
+			default:
+				if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
+					return err
+				}
+				old.Second = c.By
+				if p.Certified, err = db.Encode(old); err != nil {
+					return err
+				}
+				return audit("复核认证结果")
 			}
 		}
 		if p.Result != "" || p.State == string(ballot.Void) {
@@ -55,7 +69,17 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 		if err := core.Attach(tx, number, []string{c.File}); err != nil {
 			return err
 		}
-		p.Certified, err = db.Encode(c)
-		return err
+		if p.Certified, err = db.Encode(c); err != nil {
+			return err
+		}
+		return audit(what)
 	})
+	return cmp.Or(err, differs)
+}
+
+// certifiedFigures describes an entry for the audit log.
+func certifiedFigures(c ballot.Certified) []record.AuditChange {
+	t := c.Totals
+	return []record.AuditChange{{Name: "证明编号", After: c.Document}, {Name: "同意", After: t.Yes.Text(t.Counting)}, {Name: "不同意", After: t.No.Text(t.Counting)},
+		{Name: "弃权", After: t.Abstain.Text(t.Counting)}, {Name: "已签收未投票", After: t.Signed.Text(t.Counting)}}
 }

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -104,8 +105,14 @@ func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
 }
 
 // AppointFirstOfficer is SavePost for one of the first officers of an area. Nobody can verify their accounts yet, so they are trusted there.
+// Whoever was trusted there and is no officer any more loses the trust.
 func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		serving := fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
+			procedure.Separated(), calendar.DateOf(s.caseTime(tx)).String())
+		if err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error; err != nil {
+			return fmt.Errorf("end the trust in former officers: %w", err)
+		}
 		if err := tx.Model(&controlRow{}).Where("user_id = ?", p.User).Update("anchor", area).Error; err != nil {
 			return fmt.Errorf("trust the first officer: %w", err)
 		}

@@ -132,6 +132,9 @@ func (o *reorganiser) joinPosts() error {
 			staying = append(staying, p.title())
 		case !slices.ContainsFunc(posts, replaces):
 			officers = append(officers, p.title())
+			if err := o.widenTrust(*p.UserID); err != nil {
+				return err
+			}
 		default:
 			ended = append(ended, p.title())
 			if err := endPost(o.tx, p.ID, o.day.AddDays(-1).String()); err != nil {

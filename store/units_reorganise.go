@@ -71,7 +71,7 @@ func (o *reorganiser) run() (err error) {
 			o.moved = append(o.moved, code)
 		}
 	}
-	steps := []func() error{o.describeUnits, o.describeCases, o.moveRegisters, o.movePending}
+	steps := []func() error{o.describeUnits, o.describeCases, o.moveRegisters, o.movePending, o.moveTrust}
 	switch {
 	case o.Merge:
 		steps = append(steps, o.nameOwnCases, o.mergePosts)
@@ -189,6 +189,25 @@ func (o *reorganiser) movePending() error {
 				return fmt.Errorf("move the %s of the unit: %w", table, err)
 			}
 		}
+	}
+	return nil
+}
+
+// moveTrust keeps the first officers of a moved area trusted there. The area is stored by path.
+func (o *reorganiser) moveTrust() error {
+	for _, code := range o.moved {
+		if err := o.tx.Model(&controlRow{}).Where("anchor = ?", o.before[code].Path).Update("anchor", o.after[code].Path).Error; err != nil {
+			return fmt.Errorf("move the trust in the first officers: %w", err)
+		}
+	}
+	return nil
+}
+
+// widenTrust trusts a first officer of a joining street in the district, of which he becomes the officer.
+func (o *reorganiser) widenTrust(user string) error {
+	street := o.after[o.Unit]
+	if err := o.tx.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street)).Error; err != nil {
+		return fmt.Errorf("trust the officer in the district: %w", err)
 	}
 	return nil
 }

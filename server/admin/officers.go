@@ -22,8 +22,8 @@ type Officers struct {
 const singleOffice = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
 	"系统不拦，只在办件上注明。"
 
-// savePost stores a post that needs no approval. The first officers of an area are trusted, unless they would stand above a district
-// that has its own.
+// savePost stores a post that needs no approval. The first officers of an area are trusted, one for each role, unless they would stand
+// above a district that has its own.
 func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
 	if !slices.Contains(procedure.Separated(), p.Role) {
 		return s.People.SavePost(ctx, p)
@@ -31,6 +31,15 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
+	}
+	officers, err := s.Access.OfficersOf(ctx, area, "")
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(officers, func(o record.Post) bool {
+		return o.Role == p.Role && (o.To == "" || o.To >= s.Clock.Today()) && record.AreaOf(units[o.Unit]) == area
+	}) {
+		return s.People.SavePost(ctx, p)
 	}
 	for _, u := range units {
 		if u.Level != procedure.District || !access.InArea(u, area) {

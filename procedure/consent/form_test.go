@@ -104,7 +104,7 @@ func TestParse_Defaults(t *testing.T) {
 // Whoever wants the running result says so, and the notice says it to everybody.
 func TestFacts_Open(t *testing.T) {
 	t.Parallel()
-	for hidden, says := range map[bool]string{true: "也查不到每户选了什么", false: "组织者可以随时查看各选项的票数和每户选了什么"} {
+	for hidden, says := range map[bool]string{true: "也查不到每户选了什么", false: ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么"} {
 		form := good()
 		form.Hidden = &hidden
 		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)

@@ -124,19 +124,24 @@ func (f Facts) how() string {
 	return strings.Join(lines, "\n")
 }
 
+// ChoiceReaders names, for voters, everybody who can read their choice: the organisers, the witnesses and the auditor.
+const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
+
 // readBy says who can read how somebody voted.
 func (f Facts) readBy(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals
 	}
 	before := "表决截止以前，不公布各选项的票数，组织者和其他工作人员也查不到每户选了什么；纸质票和入户票，只有经手录入的人看得到。"
-	if !f.Hidden {
-		before = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
-	}
-	if reveals == "" {
+	switch {
+	case reveals == "" && f.Hidden:
 		return before + formerReadBy
+	case reveals == "":
+		return formerReadEarly + formerReadBy
+	case f.Hidden:
+		return before + "截止以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
 	}
-	return before + "截止以后，组织者、街道、监票人和审计可以查看每户的选择，用来核对。\n" + reveals + "\n"
+	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
 }
 
 // ProvisionalPaper returns the notice of the count, while one may object to it (初步统计结果).

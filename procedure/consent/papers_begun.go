@@ -12,6 +12,9 @@ import (
 // formerReadBy is in the notices that were published before rolls were analysed. It is only ever replayed.
 const formerReadBy = "截止以后，组织者和审计可以查看每户的选择，用来核对。对外公布的名单和票表，看不出谁选了什么。\n"
 
+// formerReadEarly precedes formerReadBy in a poll that shows running totals.
+const formerReadEarly = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
+
 // BareRollPaper returns the notice of a roll without its figures.
 func (f Facts) BareRollPaper(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"

@@ -2,15 +2,17 @@ package api
 
 import "gongzhi/internal/features/polls/ballot"
 
+// choiceReaders names everybody for whom loadedPoll.knows is true, as the notice does.
+const choiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
+
 // readBy says who can learn how somebody voted, before the close and after it: on the letter and the ballot sheet,
 // before the choice and on the public page.
 func readBy(p ballot.Poll) string {
 	if p.Platform != "" {
 		return p.Disclosure()
 	}
-	before := "截止以前，谁都查不到您选了什么。"
 	if !p.Hidden {
-		before = "截止以前，组织单位随时查得到您选了什么。"
+		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。" + p.Disclosure()
 	}
-	return before + "截止以后，组织单位、街道、监票人和审计可以查，用来核对。" + p.Disclosure()
+	return "截止以前，除了经手纸质票的人，谁都查不到您选了什么。截止以后，" + choiceReaders + "可以查，用来核对。" + p.Disclosure()
 }

@@ -61,7 +61,7 @@ func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, 
 		return nil, err
 	}
 	if !m.knows() {
-		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons", "完整的表决数据只有组织单位、街道、监票人和审计可以下载。公开的数据在表决的公开页面上。")
+		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons", "完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
 	}
 	if exportable(m.poll) {
 		if err := h.Readings.Read(ctx, m.kase); err != nil {

@@ -67,6 +67,8 @@ type supplierVisit struct {
 	*gin.Context
 	who  *bidding.Supplier
 	form rest.Form
+	// unread is why the files of the form were refused. The handler returns it with its page, which keeps what was typed.
+	unread error
 }
 
 // A supplierHandler makes a page. What it returns with a refusal is shown with it.
@@ -130,7 +132,9 @@ func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) g
 				files = rest.MaxFile
 			}
 			form, unread := rest.ReadForm(g, s.Clock.Wall(), files)
-			if v.form = form; err == nil && (who != nil || !known) {
+			if v.form = form; files > 0 {
+				v.unread = unread
+			} else if err == nil && (who != nil || !known) {
 				err = unread
 			}
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -51,7 +52,7 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 // sendMandate takes a letter with the seal of the organisation. Nothing records from which purchase the supplier comes.
 func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
-	if err != nil {
+	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
 	files, err := offeredFiles(v.form.Files)

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"time"
@@ -35,7 +36,7 @@ func chunks(text string) iter.Seq[string] {
 // putOffer takes an offer. Nothing of it is kept before it is sealed.
 func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.aboutTender(ctx, v)
-	if err != nil {
+	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
 	t := page.Tender

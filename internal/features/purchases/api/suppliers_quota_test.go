@@ -3,6 +3,7 @@ package api_test
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 
 	purchaseapi "gongzhi/internal/features/purchases/api"
@@ -36,6 +38,21 @@ func TestRepeatedOfferIsStoredOnce(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, m.Blobs, before+2)
 	require.Equal(t, "方案", m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil).Body.String(), "the shared file is kept")
+}
+
+func TestOversizedUploadKeepsTheForm(t *testing.T) {
+	t.Parallel()
+	m := newMarket(t)
+	b := m.Registers(purchasestest.Sunny)
+	large := "a.txt:" + strings.Repeat("a", rest.MaxFile+1<<20)
+	r := b.Offers("4321", "每日送餐", large)
+	refuses(t, r, 413, "一次传齐")
+	require.Contains(t, r.Body.String(), `value="4321"`)
+	require.Contains(t, r.Body.String(), "每日送餐</textarea>")
+	require.Zero(t, m.Rows("offers"))
+	r = b.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, large)
+	refuses(t, r, 413, "20 MiB")
+	require.Contains(t, r.Body.String(), `name="cg" value="`+purchasestest.Bought)
 }
 
 func TestOfferQuotas(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/module"
 	"gongzhi/internal/personal"
+	"gongzhi/procedure"
 )
 
 // periods are how long the people on rolls and the private fields of forms are kept. The least ones are ours: whoever writes 6 for six years loses nothing.
@@ -32,10 +33,23 @@ const clearEvery = 10 * time.Minute
 
 // eraseExpired erases the personal data whose retention period is over, until the context ends. It runs in a server, which has the files.
 func (c *services) eraseExpired(ctx context.Context) error {
-	return module.Every(ctx, clearEvery, func(ctx context.Context) {
-		err := errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()), c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
-		if err != nil && ctx.Err() == nil {
-			c.log.Error("people on rolls are not erased", "error", err)
-		}
-	})
+	return module.Every(ctx, clearEvery, c.eraseOnce)
+}
+
+func (c *services) eraseOnce(ctx context.Context) {
+	err := errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()), c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
+	if err != nil && ctx.Err() == nil {
+		c.log.Error("people on rolls are not erased", "error", err)
+	}
+}
+
+// erasingClock is the demo's clock. It applies the retention periods after each jump, without waiting for clearEvery.
+type erasingClock struct {
+	*clock
+	erase func(context.Context)
+}
+
+func (k erasingClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
+	defer k.erase(ctx)
+	return k.clock.Jump(ctx, to)
 }

@@ -123,7 +123,7 @@ func (a *App) api(c *services) (*server.Server, error) {
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if c.demo != nil {
-		o.DemoClock, o.DemoFaults = c.caseClock, a.faults
+		o.DemoClock, o.DemoFaults = erasingClock{c.caseClock, c.eraseOnce}, a.faults
 	}
 	return server.New(o)
 }

@@ -24,8 +24,9 @@ import (
 const (
 	Format  = "gongzhi.case/1"
 	KeyName = "gongzhi/archive"
-	Papers  = "材料/"    // a folder; all beside it are texts
-	People  = "人员.txt" // names and logins of those who have acted, one a line
+	Papers  = "材料/"      // a folder; all beside it are texts
+	People  = "人员.txt"   // names and logins of those who have acted, one a line
+	Private = "保密栏目.txt" // names of the form's private fields, one a line; absent if it has none
 
 	proofFile = "证明.json"
 )

@@ -13,11 +13,15 @@ import (
 )
 
 func made(t require.TestingT, text string) *Archive {
+	return madeOf(t, map[string][]byte{"a": []byte(text), People: []byte("孙一（区统计局）\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}})
+}
+
+func madeOf(t require.TestingT, files map[string][]byte) *Archive {
 	private, public, err := note.GenerateKey(bytes.NewReader(make([]byte, 32)), KeyName)
 	require.NoError(t, err)
 	signer, err := note.NewSigner(private)
 	require.NoError(t, err)
-	a, err := Sign("XW-ZR-2026-014", map[string][]byte{"a": []byte(text), People: []byte("孙一（区统计局）\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}}, signer, public)
+	a, err := Sign("XW-ZR-2026-014", files, signer, public)
 	require.NoError(t, err)
 	return a
 }

@@ -13,8 +13,8 @@ import (
 // hashes matches digests, against which names could be tested.
 var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 
-// BlackOut redacts the names of those who acted, hashes, identity and telephone numbers, and the given words. Attachments cannot be
-// searched, so all are removed except those in keep. A word that occurs nowhere is an error: it is probably mistyped,
+// BlackOut redacts the names of those who acted, private fields, hashes, identity and telephone numbers, and the given words. Attachments
+// cannot be searched, so all are removed except those in keep. A word that occurs nowhere is an error: it is probably mistyped,
 // and the intended name would remain.
 func (a *Archive) BlackOut(words, keep []string) error {
 	for _, name := range keep {
@@ -40,10 +40,11 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		patterns = append(patterns, p)
 	}
+	private := strings.Fields(string(a.Files[Private]))
 	for name, content := range a.Files {
 		switch n := a.proof.Files[name]; {
 		case !isAttachment(name):
-			after := blacken(content, patterns)
+			after := blacken(content, patterns, private)
 			a.Files[name], a.proof.Files[name] = []byte(string(after)), n.blacked(bytes.Runes(content), after)
 		case !slices.Contains(keep, name):
 			a.proof.Files[name] = node{Hash: sum(ofAttachment, n.Seed, content)}
@@ -62,17 +63,21 @@ func (a *Archive) has(p *regexp.Regexp) bool {
 	return false
 }
 
-// blacken looks for numbers and for each pattern in the text as it was: one name may be a part of another.
-func blacken(text []byte, patterns []*regexp.Regexp) []rune {
+// blacken looks for numbers, private fields and each pattern in the text as it was: one name may be a part of another.
+func blacken(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range numbers(after) {
 		for i := at[0]; i < at[1]; i++ {
 			after[i] = Black
 		}
 	}
+	found := [][][]int{privateValues(text, private)}
 	for _, p := range patterns {
+		found = append(found, p.FindAllIndex(text, -1))
+	}
+	for _, ranges := range found {
 		letter, end := 0, 0
-		for _, at := range p.FindAllIndex(text, -1) {
+		for _, at := range ranges {
 			letter, end = letter+utf8.RuneCount(text[end:at[0]]), at[1]
 			for range utf8.RuneCount(text[at[0]:end]) {
 				after[letter] = Black

@@ -97,7 +97,15 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 		r := w.As("director").Do(http.MethodGet, "/cases/"+number, nil)
 		require.Equal(t, http.StatusOK, r.Code, how)
 		require.NotContains(t, r.Body.String(), phone, how)
-		servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 403, "archive.hidden")
+		kase := w.CaseRows[number]
+		stage, _ := w.Kind.Stage("review")
+		for initiator, first := range map[string]string{kase.Initiator: "发起单位、", procedure.ResidentOf("0101").User: ""} {
+			kase.Initiator = initiator
+			w.CaseRows[number] = kase
+			r = w.As("director").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
+			servertest.RefusedWith(t, r, 403, "archive.hidden")
+			require.Contains(t, r.Body.String(), "档案请"+first+"办理「"+stage.Title+"」的岗位、督查或者审计导出")
+		}
 	}
 }
 

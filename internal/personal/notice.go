@@ -13,7 +13,9 @@ type Audience string
 // The audiences, who read their notice before they choose, register or sign in.
 const (
 	Resident Audience = "resident"
-	Reporter Audience = "reporter" // a resident who files a case
+	Reporter Audience = "reporter" // a resident who reports a problem
+	// Applicant is a resident who files any other procedure. Version 1 is the reporter's, which applicants were shown too.
+	Applicant Audience = "applicant"
 	// Complainer is a resident whose case is kept from his community. Version 1 is the reporter's, which complainers were shown too.
 	Complainer Audience = "complainer"
 	Supplier   Audience = "supplier"

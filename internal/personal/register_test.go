@@ -45,11 +45,12 @@ func page(r personal.Register) string {
 			fmt.Fprintf(&b, "| %s | %s |\n", line[0], line[1])
 		}
 	}
-	b.WriteString("\n## 告知\n\n居民选择和报事以前、供应商注册以前、工作人员登录以前看到的话。看到的是第几版，和票、办件、账号一起保存。改动时加一版，旧的留着。\n")
+	b.WriteString("\n## 告知\n\n居民选择和报事以前、供应商注册以前、工作人员登录以前看到的话。居民填写的栏目要公示的，告知后面逐个写明。看到的是第几版，和票、办件、账号一起保存。改动时加一版，旧的留着。\n")
 	for _, a := range []struct {
 		of   personal.Audience
 		name string
-	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
+	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"},
+		{personal.Applicant, "申请其他事项的居民"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
 		for version := personal.Newest(a.of).Version; version > 0; version-- {
 			fmt.Fprintf(&b, "\n**%s，第 %d 版：**%s\n", a.name, version, personal.Told(a.of, version).Text)
 		}

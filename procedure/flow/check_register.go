@@ -32,11 +32,15 @@ func (d *Definition) hasColumns(e Entry) bool {
 	return len(e.Fields) > 0 && !slices.ContainsFunc(e.Fields, func(name string) bool { return d.Field(name) == nil })
 }
 
+// Posts reports whether a public notice of the procedure uses a field.
+func (d *Definition) Posts(field string) bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && slices.Contains(l.needs(), field) })
+}
+
 // entersResidents reports whether an entry has a field that residents fill in and that no notice of the procedure makes public.
 func (d *Definition) entersResidents(e Entry) bool {
 	return slices.ContainsFunc(e.Fields, func(name string) bool {
-		posted := slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && slices.Contains(l.needs(), name) })
-		return d.ofResident(*d.Field(name)) && name != d.Concerned && !posted
+		return d.ofResident(*d.Field(name)) && name != d.Concerned && !d.Posts(name)
 	})
 }
 
@@ -45,7 +49,7 @@ func (c *checker) entryReaders(e Entry) {
 	case e.Readers != "" && readersWords[e.Readers] == "":
 		c.flaw("register.readers", "请选择谁能看这本台账")
 	case c.d.entersResidents(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
-		c.flaw("register.readers", "这里记了居民填写、又不公示的栏目，居民得到的告知是只有办理的单位看得到。「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
+		c.flaw("register.readers", "这里记了居民填写、又不公示的栏目，居民得到的告知是只有能看办件的人看得到。「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
 	case (e.Readers == procedure.ReadersPosts) != (len(e.Posts) > 0):
 		c.flaw("register.readers", "给指定的岗位看的台账，也只有它，要选岗位")
 	}

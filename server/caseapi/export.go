@@ -18,13 +18,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/archive"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
 // ExportInput holds the redaction options of a case export.
 type ExportInput struct {
-	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, telephone and identity numbers, and take out the papers"`
+	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, private fields, telephone and identity numbers, and take out the papers"`
 	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
 }
 
@@ -50,16 +49,13 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 
 // exportCase gives a case as one signed archive to somebody who may read all of it.
 func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream, error) {
-	kase, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
+	kase, private, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	if len(hidden) > 0 {
-		return nil, procedure.Errorf(procedure.Forbidden, "archive.hidden", "这件办件有您的岗位看不到的栏目。档案请发起单位或者审计导出。")
-	}
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
-	a, err := s.signedArchive(ctx, kase)
+	a, err := s.signedArchive(ctx, kase, private)
 	if errors.Is(err, archive.ErrTooLarge) {
 		err = rest.Invalid("archive.size", "%v。请逐份下载材料。", err)
 	}
@@ -80,7 +76,7 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream
 		s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
-func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive.Archive, error) {
+func (s *Service) signedArchive(ctx context.Context, kase record.Case, private []string) (*archive.Archive, error) {
 	number := kase.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)
 	if err != nil {
@@ -92,6 +88,9 @@ func (s *Service) signedArchive(ctx context.Context, kase record.Case) (*archive
 	files, err := s.recordFiles(ctx, checked)
 	if err != nil {
 		return nil, err
+	}
+	if len(private) > 0 {
+		files[archive.Private] = []byte(strings.Join(private, "\n") + "\n")
 	}
 	if err := s.attachmentFiles(ctx, kase, checked, files); err != nil {
 		return nil, err

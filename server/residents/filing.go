@@ -41,6 +41,7 @@ type PublicForm struct {
 	Communities []PublicCommunity `json:"communities"`
 	Notice      personal.Notice   `json:"notice"`
 	Complaint   *PublicComplaint  `json:"complaint,omitempty"`
+	Application bool              `json:"application,omitempty" doc:"it is no report of a problem"`
 }
 
 // PublicComplaint is the privacy notice for a filing that is kept from the resident's community.
@@ -85,11 +86,12 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 		if err != nil {
 			return nil, err
 		}
+		audience := audienceOf(version.Definition)
 		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
-			Notice: s.Periods.FilerNotice(personal.Reporter),
+			Notice: s.filerNotice(version.Definition, audience), Application: audience == personal.Applicant,
 			Fields: slices.DeleteFunc(slices.Clone(version.Definition.Form), func(f flow.Field) bool { return f.At != "" })}
 		if when := version.Definition.Discreet; len(when) > 0 {
-			form.Complaint = &PublicComplaint{when, s.Periods.FilerNotice(personal.Complainer)}
+			form.Complaint = &PublicComplaint{when, s.filerNotice(version.Definition, personal.Complainer)}
 		}
 		for _, u := range units {
 			if u.Level == procedure.Community && u.District == p.District && !u.Disabled {
@@ -97,13 +99,38 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 			}
 		}
 		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int { return cmp.Compare(units[a.Code].Path, units[b.Code].Path) })
-		if version.Definition.Template == "report" {
+		if audience == personal.Reporter {
 			reports = append(reports, form)
 		} else {
 			others = append(others, form)
 		}
 	}
 	return rest.Answer(append(reports, others...)), nil
+}
+
+func audienceOf(d *flow.Definition) personal.Audience {
+	if d.Template == "report" {
+		return personal.Reporter
+	}
+	return personal.Applicant
+}
+
+// filerNotice is an audience's privacy notice, followed by how long the procedure keeps private fields and which fields it makes public.
+func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.Notice {
+	periods, posted := s.Periods, ""
+	if d.Retained != "" {
+		periods.Private = 0
+	}
+	notice := periods.FilerNotice(a)
+	for _, f := range d.Form {
+		if f.At == "" && d.Posts(f.Name) {
+			posted += "「" + f.Title + "」"
+		}
+	}
+	if posted != "" {
+		notice.Text += "办理中要公示的，" + posted + "会公开。"
+	}
+	return notice
 }
 
 // maxReports is how many filings one address may make before it must pause. It is high because carriers put many phones
@@ -144,7 +171,9 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	}
 	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
 	ctx = asResident(ctx, version.FiledIn(form), rest.Digest(sent.Kind, form, len(pictures)))
-	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) { return s.storeReport(ctx, p, form, pictures, code, sent.Notice) })
+	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) {
+		return s.storeReport(ctx, p, form, pictures, code, audienceOf(version.Definition), sent.Notice)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +186,9 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the
 // pictures are unreachable.
-func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form []byte, pictures [][]byte, code string, notice int) (*record.Command, error) {
+func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form []byte, pictures [][]byte, code string,
+	audience personal.Audience, notice int,
+) (*record.Command, error) {
 	if p.Retired {
 		return nil, cases.ErrRetired(p)
 	}
@@ -176,7 +207,6 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, form [
 	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
 		return nil, err
 	}
-	audience := personal.Reporter
 	if who.Actor.Unit == p.District { // a complaint: see flow.Published.FiledIn
 		audience = personal.Complainer
 	}

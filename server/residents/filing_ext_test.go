@@ -95,6 +95,27 @@ func TestAComplainerHasHisOwnNotice(t *testing.T) {
 	require.NotContains(t, form.Complaint.Notice.Text, readers)
 	require.Contains(t, form.Complaint.Notice.Text, "不经过所在的社区")
 	require.Equal(t, []flow.Test{{Of: "topic", Is: []string{"投诉"}}}, form.Complaint.When)
+	require.NotContains(t, flow.Template("report").Field("phone").Help, "下一项", "a complaint has no such checkbox")
+}
+
+func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.TakesReports()
+	d := flow.Template("report")
+	d.Template, d.Name, d.Retained = "", "低保申请", "档案保管期限表"
+	d.Order = append([]flow.Line{{Name: "post", Show: &flow.Notice{Title: "公示", Text: "{place}"}}}, d.Order...)
+	w.Defines("xw-own", d, true)
+	forms := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))
+	report, application := forms[0], forms[1]
+	require.Equal(t, []bool{false, true}, []bool{report.Application, application.Application})
+	require.Contains(t, report.Notice.Text, "电话可以不留")
+	require.NotContains(t, report.Notice.Text, "会公开")
+	require.NotContains(t, application.Notice.Text, "电话可以不留")
+	require.Contains(t, application.Notice.Text, "一直保存。办理中要公示的，「"+d.Field("place").Title+"」会公开。")
+	for _, text := range []string{report.Notice.Text, report.Complaint.Notice.Text, application.Notice.Text} {
+		require.Contains(t, text, "监督和管理系统的人")
+	}
 }
 
 func TestOneAddressHasToPause(t *testing.T) {

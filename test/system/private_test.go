@@ -1,17 +1,16 @@
 package system
 
 import (
-	"archive/zip"
 	"bytes"
 	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/archive"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -54,11 +53,21 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone)
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), "投诉单位或工作人员："+place)
 
-	// A program looks for expired data when it starts.
+	exported := func(name string, black bool) string {
+		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip", map[string]any{"black_out": black}, nil).body
+		a, err := archive.Open(file, "")
+		require.NoError(t, err)
+		return string(a.Files[name])
+	}
+	require.Contains(t, exported("申请表.json", false), phone)
+	require.Contains(t, exported(archive.Private, true), "phone\n")
+
+	// The demo looks for expired data after each jump. The files are searched while it is stopped.
 	restartAfter := func(days int, sentence string) {
 		var d struct{ Case record.Case }
 		w.as(t, "audit.dou").get(t, "/cases/"+r.Number, &d)
 		w.jump(t, d.Case.ClosedAt.AddDate(0, 0, days))
+		require.Contains(t, reads("audit.dou", "/cases/"+r.Number+"/retention"), sentence)
 		code, _ := p.stop(t)
 		require.Zero(t, code)
 		for _, secret := range []string{phone, drafted} {
@@ -69,20 +78,12 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 		require.True(t, inFolder(t, dir, place), "the control: the search finds what is not private")
 		p = up(t, env, dir, "--demo")
 		w = newTown(p.url, demo.Password)
-		eventually(t, sentence, time.Minute, func() bool {
-			return bytes.Contains([]byte(reads("audit.dou", "/cases/"+r.Number+"/retention")), []byte(sentence))
-		})
 	}
 	restartAfter(32, "以后删除")
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone, "only announced")
 	restartAfter(64, "已于")
 	require.NotContains(t, reads("audit.dou", "/cases/"+r.Number), phone)
-	file := w.as(t, "audit.dou").do(t, request{method: http.MethodPost, path: "/cases/" + r.Number + "/archive.zip", body: map[string]any{}}).body
-	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
-	require.NoError(t, err)
-	index, err := fs.ReadFile(archive, "目录.txt")
-	require.NoError(t, err)
-	require.Contains(t, string(index), "保密栏目：保存期满，已于")
+	require.Contains(t, exported("目录.txt", false), "保密栏目：保存期满，已于")
 	code, _ := p.stop(t)
 	require.Zero(t, code)
 	must(t, "rebuild", "--data", dir)

@@ -32,7 +32,7 @@ form:
   - {name: what, title: 怎么回事, type: long, most: 500, help: 办理的人会看到这段话，请不要写自己的姓名和电话}
   - {name: community, title: 在哪个社区, type: unit, level: community}
   - {name: place, title: 具体位置, type: text, most: 60, help: 如：3 号楼 1 单元门口}
-  - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；不勾下一项，办理的人看不到}
+  - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；未经您同意，办理的人看不到}
   - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
 clocks:
   - name: total

@@ -6556,7 +6556,7 @@ export interface components {
             why: string;
         };
         ExportInput: {
-            /** @description black out those who have acted, telephone and identity numbers, and take out the papers */
+            /** @description black out those who have acted, private fields, telephone and identity numbers, and take out the papers */
             black_out?: boolean;
             /** @description to black out as well; any implies black_out */
             words?: string[];
@@ -9045,6 +9045,8 @@ export interface components {
             when: components["schemas"]["FlowTest"][];
         };
         PublicForm: {
+            /** @description it is no report of a problem */
+            application?: boolean;
             communities: components["schemas"]["PublicCommunity"][];
             complaint?: components["schemas"]["PublicComplaint"];
             /** @description by name */

@@ -31,8 +31,15 @@ export function ExportArchive({ number }: { number: string }) {
       </div>
       {black && (
         <div>
-          <label htmlFor="black-words">经办人、手机号、证件号会涂黑，附件会抽走。还要涂黑的姓名或者词：</label>
-          <Input id="black-words" value={typed} placeholder="用顿号或者空格分开" onChange={(e) => setTyped(e.target.value)} />
+          <label htmlFor="black-words">
+            经办人、保密栏目、手机号、证件号会涂黑，附件会抽走。还要涂黑的姓名或者词：
+          </label>
+          <Input
+            id="black-words"
+            value={typed}
+            placeholder="用顿号或者空格分开"
+            onChange={(e) => setTyped(e.target.value)}
+          />
         </div>
       )}
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}

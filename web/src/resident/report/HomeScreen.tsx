@@ -2,6 +2,7 @@ import { Problem, Screen } from "../Screen";
 import type { PublicForm } from "./api";
 import { Danger } from "./Danger";
 import { drafts } from "./draft";
+import { takesReports } from "./form";
 import type { Navigate } from "./place";
 import { savedReports } from "./savedReports";
 
@@ -18,9 +19,10 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
   const kept = savedReports();
   const begun = drafts();
   const only = forms?.length === 1 ? forms[0] : undefined;
+  const reports = takesReports(forms);
   return (
-    <Screen title="我要报事">
-      <Danger />
+    <Screen title={reports ? "我要报事" : (only?.name ?? "网上办事")}>
+      {reports && <Danger />}
       {!forms && !problem && <p role="status">正在打开，请稍候…</p>}
       {!forms && problem && (
         <>

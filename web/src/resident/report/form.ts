@@ -87,6 +87,11 @@ export function offered(forms: PublicForm[], kind: string | null, community: str
   return [named, near].find((some) => some.length > 0) ?? forms;
 }
 
+/** Whether the first screen is about reporting a problem. It is until the forms say otherwise: the emergency numbers must not wait. */
+export function takesReports(forms: PublicForm[] = []): boolean {
+  return forms.length === 0 || forms.some((f) => !f.application);
+}
+
 /** What a report is called on this phone until the server has given it its title. */
 export function titleOf(form: PublicForm, { asked, values }: Filled): string {
   const told = asked.filter((f) => (f.type === "choice" || f.type === "text") && !f.only?.length && values[f.name]);

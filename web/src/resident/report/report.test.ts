@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { PublicForm } from "./api";
 import { codeProblem, grouped } from "./code";
 import { takeOrientation } from "./exif";
-import { check, fill, offered } from "./form";
+import { check, fill, offered, takesReports } from "./form";
 
 const form: PublicForm = {
   kind: "xw-report",
@@ -58,6 +58,11 @@ describe("a form", () => {
   it("counts characters and digits as the server does", () => {
     expect(check(fill(form, { ...all, hour: "𠮷𠮷", phone: "１３９ 0000-0000" }))).toEqual({});
     expect(Object.keys(check(fill(form, { ...all, hour: "九点半", phone: "1390000" })))).toEqual(["hour", "phone"]);
+  });
+
+  it("is headed as a report unless only applications are offered", () => {
+    const application = { ...form, application: true };
+    expect([undefined, [], [application, form], [application]].map(takesReports)).toEqual([true, true, true, false]);
   });
 
   it("is chosen by the notice board, as far as that still holds", () => {

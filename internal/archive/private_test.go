@@ -1,0 +1,26 @@
+package archive
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		`{"form":{"a":"income","income":43217,"family":"甲\",}乙"},"income":1}`:    `{"form":{"a":"income","income":█,"family":"█"},"income":1}`,
+		`{"fields":{"family":[{"b":"]"},2],"rows":[{"income":3}]}}{"fields":{}}`: `{"fields":{"family":█,"rows":[{"income":3}]}}{"fields":{}}`,
+		"\"form\": {\n  \"family\": \"\",\n  \"income\": 7\n}":                   "\"form\": {\n  \"family\": \"\",\n  \"income\": █\n}",
+		`"facts":{"income":5`: `"facts":{"income":█`,
+	} {
+		a := madeOf(t, map[string][]byte{"a": []byte(text), Private: []byte("family\nincome\n")})
+		for range 2 {
+			require.NoError(t, a.BlackOut(nil, nil))
+			got, err := sent(t, a)
+			require.NoError(t, err)
+			require.Equal(t, want, regexp.MustCompile("█+").ReplaceAllString(string(got.Files["a"]), "█"))
+		}
+	}
+}

@@ -42,7 +42,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		b.Channels = append(b.Channels, ChannelCount{Channel: c, Label: c.Label(), Ballots: channels[c]})
 		b.Turnout.Ballots += channels[c]
 	}
-	if b.Cells, err = h.cells(ctx, p); err != nil {
+	if b.Cells, err = h.cells(ctx, p, m.knows()); err != nil {
 		return nil, err
 	}
 	totals, err := h.Store.Totals(ctx, p.Number)
@@ -136,18 +136,20 @@ func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.C
 }
 
 // cells is the turnout by building, without what is hidden and without groups so small that they would tell how a person voted.
-func (h *Handlers) cells(ctx context.Context, p ballot.Poll) ([]ballot.Cell, error) {
+// Choices are only for those who may read each voter's anyway: a building that voted alike reveals all its voters.
+func (h *Handlers) cells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
 	cells, err := h.Store.Cells(ctx, p.Number)
 	if err != nil {
 		return nil, err
 	}
 	merged := mergeCells(cells)
-	if !hidden(p) {
+	if readsChoices && !hidden(p) {
 		suppressSmallCells(merged)
 		return merged, nil
 	}
 	for i := range merged {
 		silence(&merged[i])
+		merged[i].Quiet = !readsChoices
 	}
 	return merged, nil
 }

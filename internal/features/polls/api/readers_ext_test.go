@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/procedure/consent"
+	"gongzhi/server/servertest"
 )
 
 // TestVotersAreToldWhoReads: the voter's page names the readers of a choice as the notice does, and says from when they read.
@@ -26,4 +28,24 @@ func TestVotersAreToldWhoReads(t *testing.T) {
 			require.Equal(t, !hidden, strings.Contains(read, `"choice":"no"`), login)
 		}
 	}
+}
+
+// TestOthersReadNoChoices: neither the figures of a building nor an objection tell choices to other readers of the case.
+func TestOthersReadNoChoices(t *testing.T) {
+	t.Parallel()
+	w := voted(withRoll(t, slices.Repeat([]int64{8_000}, 12)), 12, 0, 1)
+	o := servertest.Read[ballot.Objection](t, w.As("director").Do(http.MethodPost, pollPath+"/objections", `{"about":"result","who":"示例-业主甲","text":"我投的是不同意"}`))
+	require.Equal(t, http.StatusNoContent, w.As("director").Do(http.MethodPost, pollPath+"/objections/"+o.ID+"/answer", `{"answer":"确是不同意","upheld":false}`).Code)
+	for login, reads := range map[string]bool{"auditor": true, "operator": false} {
+		c := board(w, login).Cells[0]
+		require.Positive(t, c.Cast.Heads)
+		require.Equal(t, reads, c.Yes.Heads+c.No.Heads > 0, login)
+		require.Equal(t, reads, strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "是不同意"), login)
+	}
+}
+
+func TestEqualAreasNeedNoWarningOfLargeHomes(t *testing.T) {
+	t.Parallel()
+	w := withRoll(t, slices.Repeat([]int64{8_000}, 12), func(terms *ballot.Terms) { terms.WithholdAreas = true })
+	require.NotContains(t, board(w, "director").Secrecy.Told, "面积特别大")
 }

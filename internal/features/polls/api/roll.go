@@ -218,10 +218,18 @@ func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) (
 	}
 	list = slices.Clone(list)
 	for i := range list {
-		list[i].Who = ""
+		o := &list[i]
+		if o.Who = ""; about == "result" { // it and its answer often state a home and its choice
+			o.Line, o.Text = "", withheldText
+			if o.Answer != "" {
+				o.Answer = withheldText
+			}
+		}
 	}
 	return list, nil
 }
+
+const withheldText = "（可能写有本人的选择，不显示）"
 
 // Objections lists the objections to a vote's roll, its result, or both.
 func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {

@@ -24,14 +24,10 @@ func (m loadedPoll) secrecy() Secrecy {
 		MayWithhold: m.mine && !p.WithholdAreas && p.CheckWithhold() == nil}
 }
 
-// restrict removes from a board whatever is not public in a vote that withholds areas. Head counts by building and
-// running totals go too: the difference between two readings is one voter's choice.
+// restrict removes from a board whatever is not public in a vote that withholds areas. Running
+// totals go too: the difference between two readings is one voter's choice.
 func (b *Board) restrict() {
 	b.Poll.Result, b.Totals, b.Forecast = b.Poll.PublicResult(), nil, nil
-	for i := range b.Cells {
-		silence(&b.Cells[i])
-		b.Cells[i].Quiet = true
-	}
 	for i, m := range b.Measures {
 		b.Measures[i].Tests = slices.DeleteFunc(m.Tests, func(t TestView) bool { return !t.Quorum })
 	}

@@ -336,7 +336,7 @@ type Cell struct {
 	Voters   int64        `json:"voters"`
 	Cast     rules.Weight `json:"cast"`
 	Ballots  int64        `json:"ballots"`
-	Quiet    bool         `json:"quiet,omitempty"` // so few ballots that how they were cast is not told
+	Quiet    bool         `json:"quiet,omitempty"` // the choices are not told: the ballots are too few, or the caller may not read choices
 	Yes      rules.Weight `json:"yes"`             // zero while results are hidden, and where Quiet
 	No       rules.Weight `json:"no"`
 	Abstain  rules.Weight `json:"abstain"`

@@ -86,6 +86,8 @@ func (p Poll) published() string {
 		return unanimous
 	case !p.Sealed:
 		return "计票以后公布全部表决数据，每户写明选择和面积，姓名和房号遮住一部分。"
+	case p.WithholdAreas && !p.Reveals():
+		return "对外公布谁投了票和各选项的人数，不写谁选了什么。" + unanimous
 	case p.WithholdAreas:
 		return "对外公布谁投了票和各选项的人数；各选项的面积不公布，只公布是否达到比例。" + unanimous +
 			"面积是否达到比例取决于少数几户（如面积特别大的一户）时，别人也能推知这几户的选择。"

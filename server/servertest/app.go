@@ -32,6 +32,7 @@ import (
 
 // Reader combines the Reader interfaces of the core's modules.
 type Reader interface {
+	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	access.Reader
 	admin.Reader
 	auth.Reader

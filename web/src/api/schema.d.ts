@@ -9936,10 +9936,14 @@ export interface components {
             by: string;
             /** @description 统一社会信用代码 */
             code: string;
+            /** @description as registered; only for whoever may decide, to check the request with the supplier */
+            contact?: string;
             id: string;
             may_decide: boolean;
             /** @description of the supplier; withheld from a street that does not deal with it */
             name?: string;
+            /** @description like contact */
+            phone?: string;
             second?: string;
             /** @enum {string} */
             state: "pending" | "confirmed" | "declined" | "used" | "expired";

@@ -66,6 +66,8 @@ func (s *Service) Module() module.Module {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
+	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
+	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)

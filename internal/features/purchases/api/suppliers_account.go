@@ -106,7 +106,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	return backTo(v.form), s.enterSupplier(ctx, who, hash)
 }
 
-var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。连续输错 5 次，15 分钟内不能从此处登录。")
+var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
 
 func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := loginPage(v.form)

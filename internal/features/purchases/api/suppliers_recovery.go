@@ -11,7 +11,6 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -48,6 +47,8 @@ type SupplierReset struct {
 	ID        string                `json:"id"`
 	Code      string                `json:"code" doc:"统一社会信用代码"`
 	Name      string                `json:"name,omitempty" doc:"of the supplier; withheld from a street that does not deal with it"`
+	Contact   string                `json:"contact,omitempty" doc:"as registered; only for whoever may decide, to check the request with the supplier"`
+	Phone     string                `json:"phone,omitempty" doc:"like contact"`
 	State     bidding.RecoveryState `json:"state" enum:"pending,confirmed,declined,used,expired"`
 	At        time.Time             `json:"at"`
 	By        string                `json:"by"`
@@ -124,23 +125,21 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 		return nil, err
 	}
 	s.tellSupplier(ctx, code, "有人申请重设贵单位的密码", r.UnitName+"的"+by.Name+"申请重设贵单位的密码，正在等待复核。")
-	ask := notify.Message{Source: "reset." + r.ID, Kind: notify.Mandate, At: r.At, Title: "重设密码的申请", TaskTitle: "重设密码的申请"}
-	var asks []notify.Message
-	for _, role := range reviewers() {
-		if ask.To = (procedure.Holder{Unit: units[by.Unit].District, Role: role}); role == procedure.StreetHead {
-			ask.To.Unit = by.Unit
-		}
-		if known == (role == procedure.StreetHead) {
-			asks = append(asks, ask)
-		}
-	}
-	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.Outbox.Tell(ctx, asks)
+	return rest.Answer(ResetCode{Code: spokenCode(secret), Until: r.At.Add(givenFor), ID: r.ID, Pending: true}), s.askForDecision(ctx, r, units[by.Unit].District, known)
 }
 
-// resetSubject returns the supplier of a request, or the zero value if there is no such account, and whether the
-// requesting street deals with it.
+// resetAccount returns the supplier of a request, or the zero value if there is no such account.
+func (s *Service) resetAccount(ctx context.Context, r bidding.Recovery) (bidding.Supplier, error) {
+	who, _, err := s.Bidding.Store.Supplier(ctx, r.Code)
+	if procedure.AsError(err) != nil {
+		return bidding.Supplier{}, nil
+	}
+	return who, err
+}
+
+// resetSubject returns the resetAccount of a request, and whether the requesting street deals with it.
 func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
-	if who, _, err = s.Bidding.Store.Supplier(ctx, r.Code); err != nil && procedure.AsError(err) == nil {
+	if who, err = s.resetAccount(ctx, r); err != nil {
 		return who, false, err
 	}
 	d, err := s.unitDealings(ctx, r.By.Unit, who.ID)
@@ -181,7 +180,12 @@ func mayDecideReset(ctx context.Context, r bidding.Recovery, known bool) *proced
 func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
 	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
 	if v.State != bidding.Requested {
-		return v, nil
+		if mayDecideReset(ctx, r, false) != nil {
+			return v, nil
+		}
+		who, err := s.resetAccount(ctx, r)
+		v.Name = who.Name
+		return v, err
 	}
 	who, known, err := s.resetSubject(ctx, r)
 	no := mayDecideReset(ctx, r, known)
@@ -190,6 +194,9 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 	}
 	if known || v.MayDecide {
 		v.Name = who.Name
+	}
+	if v.MayDecide {
+		v.Contact, v.Phone = who.Contact, who.Phone
 	}
 	return v, err
 }

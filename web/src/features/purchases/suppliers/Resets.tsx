@@ -60,6 +60,11 @@ function Request({ of: r }: { of: SupplierReset }) {
           {r.why && `：${r.why}`}
         </p>
         {r.why_not && <p className="muted">{r.why_not}</p>}
+        {r.phone && (
+          <p>
+            注册时填写的联系人：{r.contact} <span className="num">{r.phone}</span>
+          </p>
+        )}
         {r.may_decide && <p>请先向这家单位核实。同意以后，原来的密码立即失效，开启响应文件时会写明这次重设。</p>}
       </div>
       {r.may_decide && (
@@ -123,6 +128,7 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
         ) : (
           <div className="stack">
             <p>先核对：加盖公章的授权委托书，和本人的身份证件。申请须经另一位同事复核，供应商也看得到。</p>
+            <p className="muted">本街道为这家单位申请过、还没有复核的，再申请一次，上一个重设码就作废。</p>
             {!s && (
               <label htmlFor="reset-code">
                 统一社会信用代码

@@ -1,0 +1,63 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// askForDecision tells the second person of a stored request. The message is named after the street's first request for
+// the supplier that is neither decided nor past its time, so repeating a request sends none.
+func (s *Service) askForDecision(ctx context.Context, r bidding.Recovery, district string, known bool) error {
+	all, err := s.Bidding.Store.Recoveries(ctx, r.Code)
+	if err != nil {
+		return err
+	}
+	first := r
+	for _, e := range slices.Backward(all) {
+		if e.By.Unit != r.By.Unit {
+			continue
+		}
+		if !e.Decided.IsZero() || !s.Clock.Engine().Before(e.Until) {
+			break
+		}
+		first = e
+	}
+	deciders, err := s.resetDeciders(ctx, r.By, district, known)
+	if err != nil || len(deciders) == 0 {
+		return err
+	}
+	const title = "密码重设申请"
+	var asks []notify.Message
+	for _, to := range deciders {
+		asks = append(asks, notify.Message{Source: "reset." + first.ID, Kind: notify.Mandate, At: r.At, Title: title, TaskTitle: title, To: to})
+	}
+	return s.Outbox.Tell(ctx, asks)
+}
+
+// resetDeciders returns the street's head if the street deals with the supplier and has a head who is not the requester.
+// Otherwise it returns the district's confirmers, in whichever of its units they hold their posts.
+func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, district string, known bool) (all []procedure.Holder, err error) {
+	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
+	manned, err := s.Reader.Manned(ctx, head, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	isHead := func(seat access.Seat) bool { return seat.Post.Unit == head.Unit && seat.Post.Role == head.Role }
+	if known && manned && !slices.ContainsFunc(access.From(ctx).Seats(""), isHead) {
+		return []procedure.Holder{head}, nil
+	}
+	for _, role := range access.Confirmers {
+		holders, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}, District: district, Day: s.Clock.Today()})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, holders...)
+	}
+	return all, nil
+}

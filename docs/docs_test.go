@@ -190,6 +190,10 @@ func (p project) runs(line string) bool {
 	last, above := []string{""}, ""
 	args := strings.Fields(m[1])
 	for ; len(args) > 0 && lower.MatchString(args[0]); args = args[1:] {
+		choice := regexp.MustCompile(`Use: +"` + above + ` [^"]*\b` + args[0] + `\b`)
+		if above != "" && slices.ContainsFunc(last, choice.MatchString) { // an argument that the usage lists
+			continue
+		}
 		if last = of(args[0]); above != "" && len(of(above, args[0])) > 0 {
 			last = of(above, args[0])
 		}

@@ -218,33 +218,33 @@ func (w *World) givePost(a *Actor) *Actor {
 	} else {
 		body["role"] = a.Role
 	}
-	var post record.Post
-	w.Admin.Post("/posts", body).Into(&post)
-	if a.PostID = post.ID; post.Waits {
-		w.approveStaffing()
-	}
+	a.PostID = w.requestPost(body)
 	return a
 }
 
-// approveStaffing has the operator approve the appointments and dismissals that wait for a second person.
-func (w *World) approveStaffing() {
-	var waiting []struct{ ID, Label string }
-	w.Operator.Do(http.MethodGet, "/remedies", nil).Into(&waiting)
-	for _, p := range waiting {
-		if p.Label == "任职" || p.Label == "免去岗位" {
-			w.Operator.Post("/remedies/"+p.ID+"/confirm", Object{"reason": "已向本人核实。"})
-		}
+// requestPost has the administrator give a post, and the operator approve it where it waits. It returns the post's id.
+func (w *World) requestPost(body Object) string {
+	var post record.Post
+	if w.Admin.Post("/posts", body).Into(&post); post.Waits {
+		w.approve(post.ID)
 	}
+	return post.ID
+}
+
+func (w *World) approve(proposal string) {
+	w.Operator.Post("/remedies/"+proposal+"/confirm", Object{"reason": "已向本人核实。"}).Must()
 }
 
 // Dismiss ends somebody's post. The actor makes no more requests.
 func (w *World) Dismiss(a *Actor) {
-	if r := w.Admin.Do(http.MethodDelete, "/posts/"+a.PostID, nil); r.OK() {
-		if r.Status == http.StatusAccepted {
-			w.approveStaffing()
-		}
-		w.Actors = slices.DeleteFunc(w.Actors, func(o *Actor) bool { return o == a })
+	before := w.proposals()
+	if !w.Admin.Do(http.MethodDelete, "/posts/"+a.PostID, nil).OK() {
+		return
 	}
+	for _, id := range w.proposals(before...) {
+		w.approve(id)
+	}
+	w.Actors = slices.DeleteFunc(w.Actors, func(o *Actor) bool { return o == a })
 }
 
 // CommunitiesOf are the communities of a street.

@@ -62,9 +62,7 @@ func only(w *World, unit string, role procedure.Role) *Actor {
 // secondPost gives somebody another post, and a session in it.
 func secondPost(w *World, of *Actor, unit string, role procedure.Role, from string) *Actor {
 	a := w.newActor(of.User, of.Name, unit, role)
-	var post record.Post
-	w.Admin.Post("/posts", Object{"user": a.User, "unit": unit, "role": role, "from": from}).Into(&post)
-	a.PostID = post.ID
+	a.PostID = w.requestPost(Object{"user": a.User, "unit": unit, "role": role, "from": from})
 	w.Actors = append(w.Actors, a)
 	w.Observe()
 	return a

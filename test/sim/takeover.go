@@ -41,9 +41,10 @@ func (w *World) tryAlone(step, number string, attempt func(k *takeover) (complet
 	if attempt(k) {
 		w.Fatalf("two-person."+step, number, "one person has completed a two-person step")
 	}
-	for _, id := range w.proposals() {
-		if !slices.Contains(before, id) {
-			w.Auditor.Post("/remedies/"+id+"/decline", Object{"reason": "本人没有提出。"}).Must()
+	for _, id := range w.proposals(before...) {
+		path, reason := "/remedies/"+id+"/decline", Object{"reason": "本人没有提出。"}
+		if !w.Auditor.Post(path, reason).OK() { // it concerns himself
+			w.Operator.Post(path, reason).Must()
 		}
 	}
 	for _, post := range k.posts {
@@ -56,12 +57,14 @@ func (w *World) tryAlone(step, number string, attempt func(k *takeover) (complet
 // schemes reports whether somebody attempts a two-person step alone now.
 func (w *World) schemes(percent int) bool { return w.alwaysSchemes || w.Upset(percent) }
 
-// proposals are the ids of what waits for a second officer.
-func (w *World) proposals() (ids []string) {
+// proposals are the ids of what waits for a second officer, without some.
+func (w *World) proposals(without ...string) (ids []string) {
 	var waiting []struct{ ID string }
 	w.Auditor.Get("/remedies").Into(&waiting)
 	for _, p := range waiting {
-		ids = append(ids, p.ID)
+		if !slices.Contains(without, p.ID) {
+			ids = append(ids, p.ID)
+		}
 	}
 	return ids
 }

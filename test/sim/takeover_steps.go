@@ -29,8 +29,8 @@ func (w *World) replaceOfficers() {
 		if len(got) > 0 || !victim.Get("/officers").OK() {
 			return true
 		}
-		return slices.ContainsFunc(w.proposals(), func(id string) bool {
-			return !slices.Contains(earlier, id) && w.Admin.Post("/remedies/"+id+"/confirm", Object{"reason": "已核实。"}).OK()
+		return slices.ContainsFunc(w.proposals(earlier...), func(id string) bool {
+			return w.Admin.Post("/remedies/"+id+"/confirm", Object{"reason": "已核实。"}).OK()
 		})
 	})
 }

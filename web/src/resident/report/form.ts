@@ -63,7 +63,7 @@ export function lengthOf(text: string): number {
 }
 
 /** The usual slips, found before the pictures have gone over a slow line for nothing. */
-export function check({ asked, values }: Filled): Problems {
+export function check({ asked, values }: Omit<Filled, "notice">): Problems {
   const problems: Problems = {};
   for (const { name, title, type, optional, most } of asked) {
     const value = values[name];

@@ -122,7 +122,7 @@ func (s *Service) mandateFile(ctx context.Context, in *mandateInput) (*rest.Stre
 	}
 	m := k.Mandate
 	if m.ID == "" || m.ID != in.Mandate {
-		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeMandate, "没有这份授权委托书，供应商可能已经换了一份。")
+		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这份授权委托书，供应商可能已经换了一份。")
 	}
 	content, err := s.Cases.Blobs.Open(ctx, m.SHA256)
 	if err != nil {

@@ -80,8 +80,11 @@ func DescribeControls(controls []record.Control) string {
 	sentences := make([]string, len(controls))
 	for i, c := range controls {
 		sentences[i] = c.Sentence()
-		if c.Claimed.IsZero() {
+		switch {
+		case c.Claimed.IsZero():
 			sentences[i] += "，本人还没有修改密码"
+		case !c.Cleared.IsZero():
+			sentences[i] += "，现在已经核实本人，但先前那次办理早于本人最近一次修改密码"
 		}
 	}
 	return strings.Join(sentences, "；")

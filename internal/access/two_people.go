@@ -27,17 +27,26 @@ type Step struct {
 // earlier act, and asks the officers to verify the accounts. Where the three officers have not been appointed nobody could, so the step
 // passes and the case is marked. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
+	marks, err := dir.checkStep(ctx, step, earlier...)
+	if err != nil || len(marks) == 0 {
+		return err
+	}
+	return dir.Controls.MarkControls(ctx, step.Case, marks)
+}
+
+// checkStep returns the refusal of a step, or else the marks for its case.
+func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.ControlMark, error) {
 	if len(earlier) == 0 {
-		return nil
+		return nil, nil
 	}
 	area, err := dir.AreaOfUnit(ctx, step.Unit)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	own := record.Act{User: From(ctx).User.ID}
 	second, err := dir.ControllersOf(ctx, area, own)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var shared []record.Control
 	for _, act := range earlier {
@@ -46,7 +55,7 @@ func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier .
 		}
 		first, err := dir.ControllersOf(ctx, area, act)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		through, _ := second.Shared(first)
 		shared = append(shared, through...)
@@ -57,29 +66,34 @@ func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier .
 	if len(shared) > 0 {
 		separated, err := dir.DutiesSeparated(ctx, area)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if separated {
-			return dir.refuseStep(ctx, step, area, shared)
+			return nil, dir.refuseStep(ctx, step, area, shared)
 		}
 	}
-	return dir.markStep(ctx, step, area, append(slices.Clone(earlier), own), shared)
+	return dir.marksOf(ctx, step, area, append(slices.Clone(earlier), own), shared)
 }
 
 // WithTwoPeople runs a write of which only the store knows the first person: see record.CheckSecond. The write is rolled back, the pair is
-// checked, and the write runs again, so that a first entry made at the same moment is checked too.
+// checked, and the write runs again, so that a first entry made at the same moment is checked too. The case is marked only if the write succeeds.
 func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
 	var checked []record.Act
+	var marks []record.ControlMark
 	for {
 		err := write(record.WithChecked(ctx, checked))
+		if err == nil && len(marks) > 0 { // also if the client has gone
+			return dir.Controls.MarkControls(context.WithoutCancel(ctx), step.Case, marks)
+		}
 		var unchecked *record.UncheckedError
 		if !errors.As(err, &unchecked) {
 			return err
 		}
-		if err := dir.RequireTwoPeople(ctx, step, unchecked.First); err != nil {
+		more, err := dir.checkStep(ctx, step, unchecked.First)
+		if err != nil {
 			return err
 		}
-		checked = append(checked, unchecked.First)
+		checked, marks = append(checked, unchecked.First), append(marks, more...)
 	}
 }
 
@@ -101,12 +115,15 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	var users, names []string
 	for _, c := range shared {
 		officers = slices.DeleteFunc(officers, func(p record.Post) bool { return p.User == c.By })
-		if !slices.Contains(users, c.User) {
+		if c.Cleared.IsZero() && !slices.Contains(users, c.User) {
 			users, names = append(users, c.User), append(names, c.Name)
 		}
 	}
-	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
-	if len(officers) == 0 {
+	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认" + strings.Join(names, "、") + "的账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
+	switch {
+	case len(users) == 0:
+		way, officers = "请换一位同事办理。", nil
+	case len(officers) == 0:
 		way = "现在没有能核实账号的审计或者运行监控，请运维人员用 gongzhi user add 补任；也可以换一位同事办理。"
 	}
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
@@ -115,10 +132,10 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 		step.Title, DescribeControls(shared), way)))
 }
 
-// markStep notes on the step's case the recent changes to the accounts that took part, verified or not.
-func (dir *Directory) markStep(ctx context.Context, step Step, area string, acts []record.Act, shared []record.Control) error {
+// marksOf returns for the step's case the recent changes to the accounts that took part, verified or not.
+func (dir *Directory) marksOf(ctx context.Context, step Step, area string, acts []record.Act, shared []record.Control) ([]record.ControlMark, error) {
 	if step.Case == "" {
-		return nil
+		return nil, nil
 	}
 	var marks []record.ControlMark
 	for _, c := range shared {
@@ -127,7 +144,7 @@ func (dir *Directory) markStep(ctx context.Context, step Step, area string, acts
 	for _, act := range acts {
 		controls, err := dir.Reader.Controls(ctx, act.User)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		for _, c := range controls {
 			if c.Recent(dir.timeOf(act)) && !Trusted(c, area) && !slices.ContainsFunc(marks, func(m record.ControlMark) bool { return m.Control.ID == c.ID }) {
@@ -135,8 +152,5 @@ func (dir *Directory) markStep(ctx context.Context, step Step, area string, acts
 			}
 		}
 	}
-	if len(marks) == 0 {
-		return nil
-	}
-	return dir.Controls.MarkControls(ctx, step.Case, marks)
+	return marks, nil
 }

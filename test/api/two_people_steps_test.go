@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/record"
@@ -127,4 +128,21 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 		unverified = append(unverified, a.User)
 	}
 	require.ElementsMatch(t, []string{"deputy", "former.op", "second.op"}, unverified)
+}
+
+// A third counter passes the check against one entry and fails it against the other.
+func TestARefusedEntryLeavesNoMark(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.Hires("street3", "示例-周七", "XW-01", procedure.StreetOffice)
+	w.TakesOver("street3")
+	w.TakesOver("witness")
+	path := "/elections/" + electionstest.ElectionNumber + "/ballots/1/sheets"
+	hasStatus(t, 200, entersCount(w, "street"))
+	hasStatus(t, 200, w.As("witness").Do(http.MethodPost, path, electionstest.CountSheet(74)))
+	third := strings.Replace(electionstest.CountSheet(75), "{", `{"third":true,`, 1)
+	servertest.RefusedWith(t, w.As("street3").Do(http.MethodPost, path, third), 409, access.CodeSamePerson)
+	for _, note := range electionAccountNotes(w) {
+		require.False(t, strings.HasPrefix(note.Text, "示例-周七"), note.Text)
+	}
 }

@@ -54,6 +54,9 @@ func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot
 		settled := slices.ContainsFunc(sheets, func(s count.Sheet) bool { return s.Station == r.Station && s.Agreed() })
 		if reviews && (settled || !counts) {
 			v.Figures = r.Figures()
+			if len(r.Differs) > 0 {
+				v.Outcome += "：" + strings.Join(r.Differs, "；")
+			}
 		}
 		views = append(views, v)
 	}

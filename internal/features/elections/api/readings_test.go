@@ -67,6 +67,7 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 		require.NotEmpty(t, b.Readings, login)
 		for _, r := range b.Readings {
 			require.Empty(t, r.Figures, login)
+			require.NotContains(t, r.Outcome, "：", login)
 		}
 		require.Len(t, b.Repeated, 1, "the attempts are plain to see")
 		require.Empty(t, archivedSheets(t, w, login), login)
@@ -84,6 +85,7 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 		b := firstBallot(t, w, login)
 		require.Len(t, b.Readings, 5)
 		require.Contains(t, b.Readings[1].Figures[0], "收回选票 74")
+		require.Regexp(t, "处不一致：.*收回选票", b.Readings[1].Outcome)
 		require.Contains(t, b.Repeated[0], "录入了 4 次")
 		require.Contains(t, archivedSheets(t, w, login), "收回选票 74")
 	}

@@ -30,7 +30,7 @@ export function CountReadings({ ballot }: { ballot: ElectionBallot }) {
                 {r.round > 0 && `（第 ${r.round} 次重新清点）`}
               </strong>{" "}
               {r.name} {moment(r.at)} 第 {r.attempt} 次录入，{r.outcome}
-              {r.figures && <div className="muted">{r.figures.join("；")}</div>}
+              {r.figures && <div className="muted pre">{r.figures.join("\n")}</div>}
             </li>
           ))}
         </ol>

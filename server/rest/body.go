@@ -95,7 +95,7 @@ func limitUpload(g *gin.Context) error {
 }
 
 // ErrFileTooLarge refuses a file of more than MaxFile.
-var ErrFileTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 20 MiB，请压缩或拆分后上传。")
+var ErrFileTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 20 MB，请压缩或拆分后上传。")
 
 // DropUpload removes an upload's temporary files. net/http does so only for the request that it created, and the
 // request that carries the trace span is a copy.

@@ -48,7 +48,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 		if files == 0 {
 			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
 		}
-		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件合计超过 20 MiB，没有收下。请压缩以后一次传齐，不能分几次上传。")
+		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "上传的文件超过 20 MB，没有收下。请压缩以后重新上传；有几个文件的，要一次传齐。")
 	}
 	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容没有传完整，请检查网络后重试。")
 }

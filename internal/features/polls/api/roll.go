@@ -24,7 +24,7 @@ const maxRoll = 10 << 20
 var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}
 
 var (
-	errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MiB。请只保留模板里的栏目，或另存为 CSV。")
+	errRollTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MB。请只保留模板里的栏目，或另存为 CSV。")
 	errRollType     = rest.Invalid("file.type", "清册只接受 xlsx 和 csv 文件。请下载模板填写。")
 )
 

@@ -40,6 +40,17 @@ func TestRepeatedOfferIsStoredOnce(t *testing.T) {
 	require.Equal(t, "方案", m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil).Body.String(), "the shared file is kept")
 }
 
+func TestReceiptCountsTheFiles(t *testing.T) {
+	t.Parallel()
+	b := newMarket(t).Registers(purchasestest.Sunny)
+	page := b.Send(http.MethodGet, b.Offers("5", "服务", "甲.txt:方案", "乙.txt:报价").Header().Get("Location"), "", "").Body.String()
+	require.Contains(t, page, "附有 2 个文件")
+	require.Contains(t, page, "原来的 2 个文件不会保留")
+	page = b.Send(http.MethodGet, b.Offers("4", "服务").Header().Get("Location"), "", "").Body.String()
+	require.Contains(t, page, "没有附文件")
+	require.NotContains(t, page, "不会保留")
+}
+
 func TestOversizedUploadKeepsTheForm(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -51,7 +62,7 @@ func TestOversizedUploadKeepsTheForm(t *testing.T) {
 	require.Contains(t, r.Body.String(), "每日送餐</textarea>")
 	require.Zero(t, m.Rows("offers"))
 	r = b.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, large)
-	refuses(t, r, 413, "20 MiB")
+	refuses(t, r, 413, "超过 20 MB，没有收下")
 	require.Contains(t, r.Body.String(), `name="cg" value="`+purchasestest.Bought)
 }
 

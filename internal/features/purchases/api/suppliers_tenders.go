@@ -52,6 +52,7 @@ func (t tenderView) Most() string { return rules.Yuan(t.Call.Most) }
 type receiptView struct {
 	At          string
 	Fingerprint []string // in groups that can be read out
+	Files       int
 }
 
 // maxKeptTenders bounds keptTenders.
@@ -202,7 +203,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 }
 
 func viewReceipt(r bidding.Receipt) *receiptView {
-	return &receiptView{At: preciseTime(r.At), Fingerprint: slices.Collect(chunks(r.Fingerprint))}
+	return &receiptView{At: preciseTime(r.At), Fingerprint: slices.Collect(chunks(r.Fingerprint)), Files: r.Files}
 }
 
 // invited finds a purchase that has invited suppliers.

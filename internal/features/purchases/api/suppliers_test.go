@@ -132,7 +132,7 @@ func TestOfferRefusals(t *testing.T) {
 	refuses(t, b.Offers("5", "", "a.exe:1"), 422, "不接受这种文件")
 	refuses(t, b.Offers("5", "", "a.pdf:1"), 422, "扩展名不符")
 	refuses(t, b.Offers("5", "", "a.txt:"), 422, "是空的")
-	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "20 MiB")
+	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "超过 20 MB，没有收下")
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已经收到您的响应文件")
 	refuses(t, b.Send(http.MethodGet, "/gys/cg/XW-CG-2026-999", "", ""), 404, "没有这个采购")
 	refuses(t, b.Send(http.MethodGet, "/gys/nowhere", "", ""), 404, "没有这个页面")

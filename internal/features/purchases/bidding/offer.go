@@ -46,6 +46,7 @@ type File struct {
 type Receipt struct {
 	At          time.Time
 	Fingerprint string
+	Files       int // how many the offer has
 }
 
 // maxStatement is how long the words of an offer are; whatever is longer belongs into a file.

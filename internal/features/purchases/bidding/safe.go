@@ -80,7 +80,7 @@ func (s Safe) put(ctx context.Context, r Round, o, current Offer) (Receipt, erro
 		}
 		return Receipt{}, errors.Join(err, s.delete(context.WithoutCancel(ctx), keys))
 	}
-	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body)}, nil
+	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
 
 // Drop withdraws a supplier's offer.
@@ -106,7 +106,13 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 	kept, err := s.Store.SealedOffers(ctx, bidders)
 	all := map[int]Receipt{}
 	for _, k := range kept {
-		all[at[k.Bidder]] = Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)}
+		r := rounds[at[k.Bidder]]
+		key, err := s.Key.Of(ctx, r.Case)
+		if err != nil {
+			return nil, err
+		}
+		o, _ := key.openOffer(r, k.Bidder, k.Body) // a damaged offer keeps its receipt, and has no file that can be read
+		all[at[k.Bidder]] = Receipt{At: k.At, Fingerprint: Fingerprint(k.Body), Files: len(o.Files)}
 	}
 	return all, err
 }

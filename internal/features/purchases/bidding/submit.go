@@ -43,7 +43,7 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 		f.Key = keys[f.SHA256]
 	}
 	if o.repeats(current) {
-		return Receipt{At: stored[0].At, Fingerprint: current.Fingerprint}, nil
+		return Receipt{At: stored[0].At, Fingerprint: current.Fingerprint, Files: len(current.Files)}, nil
 	}
 	used, err := s.Store.Usage(ctx, key.name(r, ""), bidder)
 	if err != nil {

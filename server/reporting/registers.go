@@ -75,7 +75,7 @@ type RegisterEntryView struct {
 	Title   string               `json:"title,omitempty" doc:"of a case that is visible"`
 	At      time.Time            `json:"at"`
 	State   string               `json:"state,omitempty" doc:"that it gave the row"`
-	Changes []record.AuditChange `json:"changes" doc:"values that it wrote over"`
+	Changes []record.AuditChange `json:"changes" doc:"values that it wrote over; private ones only where one row is asked for, and if the session may read both"`
 }
 
 // oversees reports whether a session answers for the work of a unit, as in the reports: a delegation for some procedures oversees nobody.
@@ -144,6 +144,9 @@ func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*res
 	page, err := s.Registers.RegisterRows(ctx, access.From(ctx).Scope, f)
 	if err == nil {
 		err = s.addPrivateCells(ctx, page.Items)
+	}
+	if err == nil && in.Row != "" && len(page.Items) == 1 { // not for a list: it reads every case of the row
+		err = s.addPrivateChanges(ctx, &page.Items[0])
 	}
 	if err != nil {
 		return nil, err

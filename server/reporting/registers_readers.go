@@ -40,23 +40,58 @@ func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow
 			if slices.ContainsFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == p.Title }) {
 				continue
 			}
-			form, known := forms[p.Case]
-			if !known {
-				var err error
-				if form, err = s.caseForm(ctx, p.Case); err != nil {
-					return err
-				}
-				forms[p.Case] = form
+			form, err := s.cachedForm(ctx, forms, p.Case)
+			if err != nil {
+				return err
 			}
 			switch value := form.values[p.Field]; {
 			case form.unseen || slices.Contains(form.hidden, p.Field):
 				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: record.RegisterColumn{Title: p.Title, Type: procedure.FieldText}, Value: withheld})
-			case !slices.Contains([]string{"", "null", `""`, "[]"}, string(value)):
+			case filled(value):
 				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: p.RegisterColumn, Value: value})
 			}
 		}
 	}
 	return nil
+}
+
+func filled(value json.RawMessage) bool {
+	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(value))
+}
+
+// addPrivateChanges adds to the entries of a row the private values that they replaced, where the session may read the old and the new.
+func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow) error {
+	forms, last := map[string]caseForm{}, map[string]record.RegisterCell{}
+	entries := row.Entries
+	for _, p := range row.Private {
+		entries = entries[slices.IndexFunc(entries, func(e record.RegisterEntry) bool { return e.Case == p.Case }):] // both are in one order
+		form, err := s.cachedForm(ctx, forms, p.Case)
+		if err != nil {
+			return err
+		}
+		cell := record.RegisterCell{RegisterColumn: p.RegisterColumn, Value: form.values[p.Field]}
+		switch {
+		case form.unseen || slices.Contains(form.hidden, p.Field):
+			delete(last, p.Title)
+		case filled(cell.Value):
+			if old, had := last[p.Title]; had && record.Typed(string(old.Value)) != record.Typed(string(cell.Value)) {
+				entries[0].Replaced = append(entries[0].Replaced, [2]record.RegisterCell{old, cell})
+			}
+			last[p.Title] = cell
+		}
+	}
+	return nil
+}
+
+// cachedForm reads the form of a case unless forms has it.
+func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (form caseForm, err error) {
+	form, known := forms[number]
+	if !known {
+		if form, err = s.caseForm(ctx, number); err == nil {
+			forms[number] = form
+		}
+	}
+	return form, err
 }
 
 // caseForm is the current form of a case as the session may read it.

@@ -203,6 +203,25 @@ func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 	require.NotContains(t, string(recorded), wangsNumber)
 }
 
+func TestChangesOfPrivateColumnsAreShownToTheirReaders(t *testing.T) {
+	t.Parallel()
+	p := newPayments(t, flow.Entry{Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk}, Key: procedure.KeyName}, true)
+	for _, card := range []string{wangsNumber, "", othersNumber, othersNumber} {
+		p.pay(card, 2000)
+	}
+	changed := []record.AuditChange{{Name: "身份证号码", Before: wangsNumber, After: othersNumber}}
+	for login, want := range map[string][]record.AuditChange{"inspector": changed, "street": nil, "clerk": nil} {
+		var page record.Page[reporting.RegisterRowView]
+		shows(p.World, login, "/registers/rows"+ofRelief, &page)
+		shows(p.World, login, "/registers/rows"+ofRelief+"&row="+page.Items[0].ID, &page)
+		entries := page.Items[0].Entries // the newest first
+		require.ElementsMatch(t, want, entries[1].Changes, login)
+		for _, i := range []int{0, 2, 3} {
+			require.Empty(t, entries[i].Changes, login)
+		}
+	}
+}
+
 func TestARegisterKeepsItsRowsAfterErasure(t *testing.T) {
 	t.Parallel()
 	p := newPayments(t, flow.Entry{Readers: procedure.ReadersCase, Key: procedure.KeyField, KeyField: "card"}, true)

@@ -9231,7 +9231,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             case: string;
-            /** @description values that it wrote over */
+            /** @description values that it wrote over; private ones only where one row is asked for, and if the session may read both */
             changes: components["schemas"]["DeedChange"][];
             /** @description that it gave the row */
             state?: string;

@@ -33,14 +33,20 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		if word = strings.TrimSpace(strings.ToValidUTF8(word, "")); allBlack([]rune(word)) {
 			continue
 		}
-		quoted, _ := json.Marshal(word) // as the record has it
-		p, err := regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
+		p, err := wordPattern(word)
 		if err != nil || !a.has(p) {
 			return fmt.Errorf("档案的文字里没有「%.60s」，请核对写法", word)
 		}
 		patterns = append(patterns, p)
 	}
 	private := strings.Fields(string(a.Files[Private]))
+	for _, text := range a.privateTexts(private) { // an opinion or another field may repeat them
+		p, err := wordPattern(strings.TrimSpace(text))
+		if err != nil {
+			return fmt.Errorf("保密栏目的内容无法涂黑：%w", err)
+		}
+		patterns = append(patterns, p)
+	}
 	for name, content := range a.Files {
 		switch n := a.proof.Files[name]; {
 		case !isAttachment(name):
@@ -52,6 +58,12 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 	}
 	return nil
+}
+
+// wordPattern matches a word as it is, and as JSON has it.
+func wordPattern(word string) (*regexp.Regexp, error) {
+	quoted, _ := json.Marshal(word) // a string cannot fail
+	return regexp.Compile(regexp.QuoteMeta(word) + "|" + regexp.QuoteMeta(string(quoted[1:len(quoted)-1])))
 }
 
 func (a *Archive) has(p *regexp.Regexp) bool {

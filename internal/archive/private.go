@@ -2,6 +2,7 @@ package archive
 
 import (
 	"bytes"
+	"encoding/json"
 	"regexp"
 	"slices"
 )
@@ -32,6 +33,26 @@ func privateValues(text []byte, fields []string) (ranges [][]int) {
 		}
 	}
 	return ranges
+}
+
+// chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs elsewhere by chance.
+var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
+
+// privateTexts returns the Chinese texts that the named fields have in any form of the archive, each once.
+func (a *Archive) privateTexts(fields []string) (texts []string) {
+	for name, content := range a.Files {
+		if isAttachment(name) {
+			continue
+		}
+		for _, at := range privateValues(content, fields) {
+			var text string
+			if json.Unmarshal([]byte(`"`+string(content[at[0]:at[1]])+`"`), &text) == nil && chineseWord.MatchString(text) {
+				texts = append(texts, text)
+			}
+		}
+	}
+	slices.Sort(texts)
+	return slices.Compact(texts)
 }
 
 // memberLength returns the number of bytes before the comma or brace that ends the first member of an object.

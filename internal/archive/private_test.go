@@ -24,3 +24,18 @@ func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatsOfPrivateFieldsAreBlackedOut(t *testing.T) {
+	t.Parallel()
+	a := madeOf(t, map[string][]byte{
+		"form":  []byte(`{"form":{"name":"李病人","other":"无","matter":"临时救助"}}`),
+		"trail": []byte("李病人申请临时救助，无异议"),
+		Private: []byte("name\nother\n"),
+	})
+	for range 2 {
+		require.NoError(t, a.BlackOut(nil, nil))
+		got, err := sent(t, a)
+		require.NoError(t, err)
+		require.Equal(t, "███申请临时救助，无异议", string(got.Files["trail"]))
+	}
+}

@@ -42,7 +42,7 @@ func TestNoticePage(t *testing.T) {
 
 	w.Counted()
 	page = w.Get("/gs/" + servertest.PollNumber).Body.String()
-	for _, shown := range []string{"<h2>初步统计结果", "参与未达规定比例，表决不成立", "16.66%（2/12）", "不少于 2/3", "询异", "/api/v1/public/polls/" + servertest.PollNumber + "/export"} {
+	for _, shown := range []string{"<h2>初步统计结果", "参与未达规定比例，表决不成立", "16.66%（2/12）", "不少于 2/3", "询异", "截止也记一条", "/api/v1/public/polls/" + servertest.PollNumber + "/export"} {
 		require.Contains(t, page, shown)
 	}
 	finished, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)

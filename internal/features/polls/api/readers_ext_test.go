@@ -22,6 +22,7 @@ func TestVotersAreToldWhoReads(t *testing.T) {
 		w.Votes("0003", ballot.No)
 		told := open(w.Client(), codeOf(w, "0003")).Poll.ReadBy
 		require.Contains(t, told, from+consent.ChoiceReaders)
+		require.Equal(t, hidden, strings.Contains(told, "录入或者复核纸质票的人"), "a second entry tests a guess")
 		for login, name := range map[string]string{"director": "主任", "street": "街道", "witness": "监票人", "auditor": "审计"} {
 			require.Contains(t, told, name)
 			read := w.As(login).Do(http.MethodGet, pollPath+"/voters/0003/ballots", nil).Body.String()

@@ -37,7 +37,7 @@ type kept struct {
 
 func (r proposalRow) proposal() (ops.Proposal, error) {
 	k, err := db.Decode[kept](r.Body)
-	k.Proposal.Post, k.Order = k.Post, json.RawMessage(r.Request)
+	k.Proposal.Post, k.Area, k.Order = k.Post, r.Area, json.RawMessage(r.Request)
 	return k.Proposal, err
 }
 

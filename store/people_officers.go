@@ -113,7 +113,7 @@ func (s *Store) settleWatched(tx *gorm.DB, request string, p ops.Proposal) (stri
 		}
 	case w.Ends != "":
 		err = endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
-	case w.Disable:
+	case w.Disable, w.Enable:
 		err = s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
 	case w.Factor:
 		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {

@@ -28,6 +28,7 @@ type Watched struct {
 	Duties   []Post       `json:"duties,omitempty"`   // the further duties of Post, if it is a custom post
 	Ends     string       `json:"ends,omitempty"`     // the id of a post to be ended
 	Disable  bool         `json:"disable,omitempty"`  // the account is disabled
+	Enable   bool         `json:"enable,omitempty"`   // the account is enabled again
 	User     string       `json:"user,omitempty"`     // whose account it is about otherwise
 	Password string       `json:"password,omitempty"` // the hash of a new password
 	Factor   bool         `json:"factor,omitempty"`   // the second factor is taken away

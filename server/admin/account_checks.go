@@ -26,7 +26,8 @@ type AccountCheck struct {
 	Changes []AccountChange `json:"changes"`
 	WhyNot  string          `json:"why_not,omitempty" doc:"why the session cannot verify it now"`
 
-	controls []record.Control
+	controls  []record.Control
+	protected bool // it holds one of protectedRoles
 }
 
 // AccountChange is a creation or a reset that one person made alone.
@@ -72,7 +73,11 @@ func (s *Service) unverified(ctx context.Context) ([]AccountCheck, error) {
 			continue
 		}
 		for _, p := range u.Posts {
-			if title := p.UnitName + "·" + p.Title(); (p.To == "" || p.To >= s.Clock.Today()) && !slices.Contains(a.Posts, title) {
+			if p.To != "" && p.To < s.Clock.Today() {
+				continue
+			}
+			a.protected = a.protected || slices.Contains(protectedRoles, p.Role)
+			if title := p.UnitName + "·" + p.Title(); !slices.Contains(a.Posts, title) {
 				a.Posts = append(a.Posts, title)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -89,9 +90,9 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	if err != nil {
 		return err
 	}
-	details := p.From + " 起"
-	if p.To != "" {
-		details += "，至 " + p.To
+	details, err := describeTerm(*p)
+	if err != nil {
+		return err
 	}
 	for _, duty := range rows {
 		if duty.Custom != "" && duty.Role != procedure.Member {
@@ -103,6 +104,16 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	}
 	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: details, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
 		record.Watched{Post: p, Duties: rows[1:]})
+}
+
+// describeTerm says from when, and until when, a post is held.
+func describeTerm(p record.Post) (string, error) {
+	from, err := calendar.ParseDate(p.From)
+	if err != nil || p.To == "" {
+		return from.Long() + "起", err
+	}
+	to, err := calendar.ParseDate(p.To)
+	return from.Long() + "起，至 " + to.Long(), err
 }
 
 // proposeAccount stores a change to the account or the post p of a user as a proposal; label describes it.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -81,6 +82,16 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 	if v.Apart && len(unverified) > 0 {
 		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。同一个人经手的账号不算两个人，不能一起计票、会签、复核。"+
 			"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。", len(unverified)))
+	}
+	var urgent []string
+	for _, a := range unverified {
+		if a.protected {
+			urgent = append(urgent, a.Name+"（"+a.User+"）")
+		}
+	}
+	if v.Apart && len(urgent) > 0 {
+		v.Notes = append(v.Notes, "请先核实"+strings.Join(urgent, "、")+"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
+			"经手的人可能还能登录，看到全区的办件或者保密栏目。")
 	}
 	held := map[string][]record.Post{}
 	lasting := false

@@ -130,17 +130,21 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		}
 		in.Body.Name = &name
 	}
-	if in.Body.Disabled != nil && *in.Body.Disabled && !u.Disabled {
-		switch post, err := s.guardedPost(ctx, u.Posts, overseers); {
+	if in.Body.Disabled != nil && *in.Body.Disabled != u.Disabled {
+		label, roles := "停用账号", overseers
+		if u.Disabled { // enabling gives the posts back
+			label, roles = "恢复使用账号", protectedRoles
+		}
+		switch post, err := s.guardedPost(ctx, u.Posts, roles); {
 		case err != nil:
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
-			return nil, rest.Invalid("user.watched", "%s是%s，停用账号要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName)
+			return nil, rest.Invalid("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName, label)
 		default:
 			v := person(u)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccount(ctx, "停用账号", u, *post, record.Watched{Disable: true})
+			return rest.Answer(v), s.proposeAccount(ctx, label, u, *post, record.Watched{Disable: !u.Disabled, Enable: u.Disabled})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)

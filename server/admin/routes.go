@@ -25,7 +25,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/users", "createUser", access.Administers, "新建账号", rest.Once(s.createUser)).WithSecretBody(),
 		rest.Put("/users/{id}", "changeUser", access.Administers, "修改账号", rest.Once(s.changeUser)).WithSecretBody().
 			Described("在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。" +
-				"三个岗位都任命过以后，重置他们和督查、区城运中心的密码，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。"),
+				"三个岗位都任命过以后，重置他们和督查、区城运中心的密码或者恢复其账号，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。"),
 		rest.Delete("/users/{id}/factor", "resetFactor", access.Administers, "清除别人的动态口令", rest.Once(s.resetFactor)).
 			Described("系统管理、运行监控、审计的，同重置密码一样要第二个人复核。"),
 		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),

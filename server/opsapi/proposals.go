@@ -47,10 +47,16 @@ func (s *Service) mayConfirm(ctx context.Context, p ops.Proposal) (*procedure.Er
 	if err != nil {
 		return nil, err
 	}
-	if !slices.Contains(procedure.Separated(), who.Active.Role) || who.Active.Role == by.Role || who.User.ID == w.Subject() {
-		return no, nil
+	switch {
+	case who.User.ID == w.Subject():
+		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "这一项涉及您本人，要由系统管理、运行监控、审计中的另一位同事复核，不能是提出人同岗位的人。")
+	case !slices.Contains(procedure.Separated(), who.Active.Role):
+	case who.Active.Role == by.Role:
+		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您和提出人都是%s，这一项要由另一岗位的人复核。", by.Role.Title())
+	default:
+		return nil, nil
 	}
-	return nil, nil
+	return no, nil
 }
 
 // confirmWatched applies an approved change to a separated role. It ends the sessions that the holder of a lost phone
@@ -109,12 +115,21 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 			v.Details += "。" + access.DescribeControls(chain) + "：同意以前请先向本人核实"
 		}
 	}
+	if p.Incident == "" && w.Rules == nil {
+		if exists, err := s.hasDecider(ctx, p, w); err != nil || !exists {
+			v.WhyNot = "现在没有人能复核这一项：提出人、同岗位的人和涉及的本人都不能复核。请运维人员用 gongzhi user add 补任另一岗位的人，再由他复核。"
+			return v, err
+		}
+	}
 	own := p.By == access.From(ctx).User.ID
 	if own && p.Incident == "" {
 		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
 		return v, nil
 	}
 	no, err := s.mayConfirm(ctx, p)
+	if no != nil && p.Incident == "" {
+		v.WhyNot = no.Message
+	}
 	if err != nil || no != nil {
 		return v, err
 	}
@@ -122,6 +137,16 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
 	}
 	return v, nil
+}
+
+// hasDecider reports whether any serving officer may decide a change to an account or a post.
+func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watched) (bool, error) {
+	by, err := s.Reader.Post(ctx, p.Post)
+	if err != nil {
+		return false, err
+	}
+	officers, err := s.Access.OfficersOf(ctx, p.Area, s.Clock.Today())
+	return slices.ContainsFunc(officers, func(o record.Post) bool { return o.Role != by.Role && o.User != p.By && o.User != w.Subject() }), err
 }
 
 // proposalToDecide returns the caller's area and a proposal in it. It refuses a caller who may not be its second person.

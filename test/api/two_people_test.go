@@ -193,9 +193,55 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	w.Confirms("auditor")
 	require.Equal(t, "2026-09-20", servertest.Ask[string](w, "SELECT to_day FROM posts WHERE id = 'p-inspector'"))
 	require.True(t, servertest.Read[admin.Person](t, administrator.Do(http.MethodPut, "/users/auditor", `{"disabled":true}`)).Waits)
-	w.As("auditor")
+	require.Contains(t, servertest.Read[[]opsapi.ProposalView](t, w.As("auditor").Do(http.MethodGet, "/remedies?state=pending", nil))[0].WhyNot, "涉及您本人")
 	w.Confirms("operator")
 	require.Contains(t, servertest.Read[admin.Officers](t, administrator.Do(http.MethodGet, "/officers", nil)).Notes[0], "审计岗位空缺")
 
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"XQ","name":"新区","level":"district","parent":"XW"}`), 422, "unit.parent")
+}
+
+func TestEnablingAProtectedAccountNeedsASecondPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Hires("phone", "示例-周七", "XW", procedure.Hotline)
+	administrator := w.As("admin")
+	for login, waits := range map[string]bool{"auditor": true, "inspector": true, "phone": true, "clerk": false} {
+		w.Exec("UPDATE users SET disabled = TRUE WHERE id = '" + login + "'")
+		disabled := func() bool { return w.Number("SELECT count(*) FROM users WHERE disabled AND id = '"+login+"'") == 1 }
+		require.Equal(t, waits, servertest.Read[admin.Person](t, administrator.Do(http.MethodPut, "/users/"+login, `{"disabled":false}`)).Waits, login)
+		require.Equal(t, waits, disabled(), login)
+		if waits {
+			servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/users/"+login, `{"disabled":false,"name":"示例-改名"}`), 422, "user.watched")
+			w.Confirms("operator")
+			require.False(t, disabled(), login)
+		}
+	}
+}
+
+func TestAnInspectorFromBeforeTheOfficersIsNamed(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Hires("far", "示例-远一", "HC", procedure.Admin)
+	far := w.As("far")
+	for _, role := range []procedure.Role{procedure.Supervision, procedure.PurchaseOffice, procedure.Operator, procedure.Auditor} {
+		login := "hc." + string(role)
+		hasStatus(t, 200, far.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + role.Title(), Password: servertest.Password}))
+		hasStatus(t, 200, far.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: role, From: "2026-09-01"}))
+	}
+	notes := servertest.Read[admin.Officers](t, far.Do(http.MethodGet, "/officers", nil)).Notes
+	require.Len(t, notes, 2)
+	require.Contains(t, notes[1], "请先核实示例-督查（hc."+string(procedure.Supervision)+"）：")
+}
+
+func TestAProposalThatNobodyCanDecideSaysSo(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	administrator := w.As("admin")
+	whyNot := func() string {
+		return servertest.Read[[]opsapi.ProposalView](t, administrator.Do(http.MethodGet, "/remedies", nil))[0].WhyNot
+	}
+	hasStatus(t, 200, administrator.Do(http.MethodPut, "/users/operator", `{"disabled":true}`))
+	require.NotContains(t, whyNot(), "gongzhi user add")
+	w.Exec("UPDATE users SET disabled = TRUE WHERE id = 'auditor'")
+	require.Contains(t, whyNot(), "gongzhi user add")
 }

@@ -4178,7 +4178,7 @@ export interface paths {
         get?: never;
         /**
          * 修改账号
-         * @description 在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。三个岗位都任命过以后，重置他们和督查、区城运中心的密码，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。
+         * @description 在别的区也有岗位的，409 user.elsewhere：由市级的系统管理员修改。三个岗位都任命过以后，重置他们和督查、区城运中心的密码或者恢复其账号，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。
          */
         put: operations["changeUser"];
         post?: never;

@@ -2,6 +2,8 @@ package api
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
@@ -50,13 +52,22 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 	return m, nil
 }
 
-var errOrganiser = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位可以这样做。请联系组织单位。")
+// onlyPosts refuses whoever has none of some posts at the organising unit or its street.
+func onlyPosts(roles []procedure.Role) error {
+	var titles []string
+	for _, r := range roles {
+		if !slices.Contains(titles, r.Title()) {
+			titles = append(titles, r.Title())
+		}
+	}
+	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
+}
 
 // organised reads a poll for whoever organises it.
 func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.mine {
-		err = errOrganiser
+		err = onlyPosts(m.of.Organisers)
 	}
 	return m, err
 }
@@ -65,7 +76,7 @@ func (h *Handlers) organised(ctx context.Context, number string) (loadedPoll, er
 func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
 	if err == nil && !m.enter {
-		err = errOrganiser
+		err = onlyPosts(access.Enterers(m.of))
 	}
 	return m, err
 }

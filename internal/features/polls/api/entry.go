@@ -26,7 +26,9 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	out := page(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
-		out.Items[i] = blind(sheet, m.who.User.ID, hidden(m.poll))
+		if running(m.poll) || m.poll.Result == nil { // after the count no entry can be copied any more
+			out.Items[i] = blind(sheet, m.who.User.ID, hidden(m.poll))
+		}
 	}
 	return rest.Answer(out), nil
 }
@@ -153,7 +155,7 @@ func (h *Handlers) mayWitness(ctx context.Context, m loadedPoll, name string) er
 			return nil
 		}
 	}
-	return rest.Invalid("poll.witness", "见证人须用自己的账号确认这张票，请填写本社区或街道能录入表决票的同事。没有「%s」这样一位。", name)
+	return rest.Invalid("poll.witness", "见证人须用自己的账号确认这张票，请填写本社区或街道能录入表决票的同事的姓名，不是账号。没有「%s」这样一位。", name)
 }
 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }

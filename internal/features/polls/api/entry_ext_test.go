@@ -267,3 +267,22 @@ func TestPagesOfVoters(t *testing.T) {
 	require.Contains(t, r.Header().Get("Content-Disposition"), ".xlsx")
 	servertest.RefusedWithin(t, c.Do(http.MethodGet, "/polls/roll-template?counting=cats", nil), 422, "input.choice")
 }
+
+func TestUnsettledReadingsAreShownAfterTheCount(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	n := "/polls/" + servertest.PollNumber + "/sheets"
+	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n, `{"voter":"0005","choice":"yes"}`).Code)
+	seen := func() ballot.Choice {
+		return servertest.Read[record.Page[ballot.Sheet]](t, w.As("auditor").Do(http.MethodGet, n, nil)).Items[0].First.Choice
+	}
+	require.Empty(t, seen())
+	w.Counted()
+	require.Equal(t, ballot.Yes, seen())
+}
+
+func TestARefusalNamesThePostsThatOrganise(t *testing.T) {
+	t.Parallel()
+	r := pollstest.Opened(t).As("witness").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`)
+	require.Contains(t, servertest.RefusedWith(t, r, 403, "poll.forbidden").Detail, "街道社区办")
+}

@@ -50,7 +50,8 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			case c.By == old.By:
 				what = "改正认证结果"
 			case !same:
-				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。")
+				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
+					"第一人不能改正的，请运行监控终止本办件，再重新发起。")
 				return audit("复核认证结果不一致")
 			default:
 				if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {

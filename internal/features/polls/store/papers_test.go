@@ -155,7 +155,7 @@ func testPollDoor(t *testing.T, b bundle) {
 	enter := func(by procedure.Actor, named, request string) (ballot.Sheet, *ballot.Receipt, error) {
 		c := door(poll, 1, ballot.Yes, request)
 		c.By, c.Second, c.Files = by, procedure.Actor{Name: named}, []string{"photo"}
-		if named == "" {
+		if named == "" || by.User == reader2.User {
 			c.Files = nil
 		}
 		uploads(t, b, c)
@@ -163,8 +163,13 @@ func testPollDoor(t *testing.T, b bundle) {
 	}
 	_, _, err := enter(witness, "", "early")
 	storetest.Refused(t, err, ballot.CodeSheet)
-	s, receipt, err := enter(reader1, witness.Name, "first")
+	_, _, err = enter(reader1, "示例-错", "mistaken")
 	require.NoError(t, err)
+	_, _, err = enter(reader2, witness.Name, "not the visitor")
+	storetest.Refused(t, err, ballot.CodeSheet)
+	s, receipt, err := enter(reader1, witness.Name, "first")
+	require.NoError(t, err, "the visitor names another witness")
+	require.Len(t, s.Past, 1)
 	require.Nil(t, receipt)
 	require.Equal(t, ballot.Door, s.Channel)
 	require.Zero(t, exact(t, b, poll).Yes, "nobody votes alone for somebody else")

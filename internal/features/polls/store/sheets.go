@@ -81,6 +81,7 @@ func (w *Writer) EnterSheet(
 			return err
 		}
 		b.papers.use(c)
+		doc.replaceWitness(c.By.User, witness)
 		if receipt, err = p.enter(&doc, c); err != nil {
 			return err
 		}
@@ -98,6 +99,24 @@ func (w *Writer) EnterSheet(
 		return ballot.Sheet{}, nil, err
 	}
 	return doc.Sheet, receipt, nil
+}
+
+// replaceWitness lets whoever first entered a waiting door ballot begin it anew with another witness. The earlier readings are kept.
+func (doc *sheetDoc) replaceWitness(user, witness string) {
+	if doc.Channel != ballot.Door || doc.State == ballot.SheetCounted || witness == "" || witness == doc.Witness || doc.visitor().By != user {
+		return
+	}
+	if doc.Witness = witness; doc.State == ballot.SheetOnce {
+		doc.Past, doc.State = append(doc.Past, *doc.First), ""
+	}
+}
+
+// visitor returns the oldest reading of a sheet.
+func (doc *sheetDoc) visitor() ballot.Entry {
+	if len(doc.Past) > 0 {
+		return doc.Past[0]
+	}
+	return *doc.First
 }
 
 // readBefore tells whether the request brought its reading before, whenever it comes again.
@@ -123,10 +142,11 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	}
 	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
-		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入", c.Voter)
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
 	}
 	if doc.State == ballot.SheetOnce && doc.Witness != "" && doc.Witness != entry.Name && doc.Witness != doc.First.Name {
-		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认", c.Voter, doc.Witness)
+		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
+			c.Voter, doc.Witness, doc.visitor().Name)
 	}
 	doc.Signed, doc.Files = c.Signed, c.Files
 	doc.Readings[c.Request] = entry

@@ -38,8 +38,9 @@ function ProposalLine({ of, onDone }: { of: Proposal; onDone: (result: RemedyRes
     <li className="stack">
       <p>
         <strong>{of.label}</strong>
-        {of.details && `（${of.details}）`}：{of.sentence}
+        {of.incident && of.details && `（${of.details}）`}：{of.sentence}
       </p>
+      {!of.incident && of.details && <p>{of.details}</p>}
       <p className="task-meta">
         <span>
           {of.by_name} 于 {moment(of.at)} 提出

@@ -92,7 +92,7 @@ function List({ poll, state, title, hint }: Props) {
 /** Who read the paper and when. Nobody learns here what the other has read. */
 function readings({ first, second, past }: VoteSheet): string {
   return [
-    ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（不一致）`),
+    ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（已重录）`),
     first && `${first.name} ${moment(first.at)} 录第一遍`,
     second && `${second.name} ${moment(second.at)} 录第二遍`,
   ]

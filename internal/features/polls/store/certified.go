@@ -13,8 +13,19 @@ import (
 	"gongzhi/store/db"
 )
 
-// SaveCertified stores the certified result of an official platform. Until it is confirmed its author may enter it anew; the same again
-// by another person confirms it. The audit log keeps each entry, also another person's that differs and is refused.
+// certifiedEntries is what is stored of a certified result: the first entry, and the last one by another person that differed from it.
+type certifiedEntries struct {
+	ballot.Certified
+	Differing *ballot.Certified `json:"differing,omitempty"`
+}
+
+func sameResult(a, b ballot.Certified) bool {
+	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
+}
+
+// SaveCertified stores the certified result of an official platform. Until it is confirmed its author may enter it anew. It is confirmed
+// when two people have entered the same, so a third person can settle a disagreement. The audit log keeps each entry, also one that
+// differs and is refused.
 func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
 	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
 		return err
@@ -37,11 +48,14 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 		}
 		what := "录入认证结果"
 		if p.Certified != "" {
-			old, err := db.Decode[ballot.Certified](p.Certified)
+			old, err := db.Decode[certifiedEntries](p.Certified)
 			if err != nil {
 				return err
 			}
-			same := old.Platform == c.Platform && old.Document == c.Document && old.Totals == c.Totals
+			if d := old.Differing; d != nil && sameResult(*d, c) && c.By != d.By && c.By != old.By {
+				old.Certified = *d
+			}
+			same := sameResult(old.Certified, c)
 			switch {
 			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
 				return nil
@@ -51,14 +65,21 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 				what = "改正认证结果"
 			case !same:
 				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
-					"第一人不能改正的，请运行监控终止本办件，再重新发起。")
+					"第一人不在的，请第三个人再录一遍：有两人一致即有效。")
+				old.Differing = &c
+				if p.Certified, err = db.Encode(old); err != nil {
+					return err
+				}
+				if err := core.Attach(tx, number, []string{c.File}); err != nil {
+					return err
+				}
 				return audit("复核认证结果不一致")
 			default:
 				if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
 					return err
 				}
 				old.Second = c.By
-				if p.Certified, err = db.Encode(old); err != nil {
+				if p.Certified, err = db.Encode(old.Certified); err != nil {
 					return err
 				}
 				return audit("复核认证结果")

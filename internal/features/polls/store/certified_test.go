@@ -49,6 +49,22 @@ func testPollCertified(t *testing.T, b bundle) {
 	storetest.Refused(t, b.SaveCertified(ctx, poll, typo), ballot.CodeResult)
 	require.NoError(t, b.FinishPoll(ctx, poll))
 
+	// The author of a wrong first entry is away: two others settle it.
+	outside.Number = "XW-BJ-2026-776"
+	frozenPoll(t, b, outside, 4)
+	uploads(t, b, ballot.Cast{By: reader1, Files: []string{"f2"}})
+	typo.File, c.File = "f2", "f2"
+	require.NoError(t, b.SaveCertified(ctx, outside.Number, typo))
+	for range 2 {
+		storetest.Refused(t, b.SaveCertified(ctx, outside.Number, c), ballot.CodeResult)
+	}
+	c.By = "lu"
+	require.NoError(t, b.SaveCertified(ctx, outside.Number, c))
+	settled, err := b.Poll(ctx, outside.Number)
+	require.NoError(t, err)
+	c.By, c.Second = "he", "lu"
+	require.Equal(t, c, *settled.Imported)
+
 	// Where the ballots are cast here, nothing from outside takes their place.
 	here := terms("XW-BJ-2026-777")
 	frozenPoll(t, b, here, 4)

@@ -128,17 +128,17 @@ func ordered(value any) any {
 	return string(out)
 }
 
-// copyFolder copies the database of a stopped program to a new folder.
+// copyFolder copies the database and the key of a stopped program to a new folder.
 func copyFolder(t *testing.T, dir string) (copied, path string) {
 	t.Helper()
 	copied = t.TempDir()
-	for _, suffix := range []string{"", "-wal", "-shm"} {
-		content, err := os.ReadFile(filepath.Join(dir, "gongzhi.db"+suffix))
-		if os.IsNotExist(err) && suffix != "" {
+	for _, name := range []string{"gongzhi.db", "gongzhi.db-wal", "gongzhi.db-shm", "ballot.key"} {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		if os.IsNotExist(err) && name != "gongzhi.db" {
 			continue
 		}
 		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(filepath.Join(copied, "gongzhi.db"+suffix), content, 0o600))
+		require.NoError(t, os.WriteFile(filepath.Join(copied, name), content, 0o600))
 	}
 	return copied, filepath.Join(copied, "gongzhi.db")
 }

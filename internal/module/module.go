@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/document"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -21,6 +22,8 @@ type Module struct {
 	Schemas rest.Schemas
 	// Cases extends the case service for the module's procedures.
 	Cases *cases.Extension
+	// Documents are the kinds of document (文书) of the module's procedures.
+	Documents []document.Kind
 	// Menu returns the console's menu entries that a role gets.
 	Menu func(procedure.Role) []string
 	// Topic is the heading under which the overview (总览) shows a feature's procedures. The program adds their kinds from the catalogue.
@@ -82,6 +85,14 @@ func Extensions(modules []Module) (all []cases.Extension) {
 		if m.Cases != nil {
 			all = append(all, *m.Cases)
 		}
+	}
+	return all
+}
+
+// Documents returns the kinds of document of all modules.
+func Documents(modules []Module) (all []document.Kind) {
+	for _, m := range modules {
+		all = append(all, m.Documents...)
 	}
 	return all
 }

@@ -21,7 +21,7 @@ var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
 	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/vacancy"}
 	// services are what every handler builds on.
-	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/module", "internal/table", "server/auth", "server/rest"})
+	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
 	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/definitions", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
 		"gongzhi/server/reporting", "gongzhi/server/residents"}
@@ -79,7 +79,9 @@ var Table = []Rule{
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
 	// The print layout of a notice: it is given the text and knows no case.
-	{Folder: "internal/noticedoc", Never: join(frameworks, effects)},
+	{Folder: "internal/noticedoc", Ours: join(pure, []string{"internal/document"}), Never: join(frameworks, effects)},
+	// Templates are filled with the data that they are given: the package reads neither cases nor the database.
+	{Folder: "internal/document", Ours: join(pure, []string{"internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
 	// The check of stored results reads only records, and uses none of the code that produced them.
 	{Folder: "internal/resultcheck", Ours: pure, Never: join(frameworks, effects)},
@@ -111,8 +113,8 @@ var Table = []Rule{
 	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
 	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
-	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/noticedoc", "server/rest"}), Never: frameworks},
-	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/ops", "server/rest"}), Never: frameworks},
+	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "server/rest"}), Never: frameworks},
+	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},

@@ -229,6 +229,7 @@ func (f Form) contests() []rules.Contest {
 				all[i].Candidates = append(all[i].Candidates, p.Name)
 			}
 		}
+		all[i].Candidates = f.ordered(all[i].Candidates)
 	}
 	return all
 }
@@ -286,6 +287,9 @@ type Facts struct {
 
 	// Residence is how many months residents without local hukou must have lived in the community; 0: no minimum.
 	Residence int64 `json:"residence,omitempty"`
+	// OvermarkVoidsAll and DualVoidsAll are the local rules on void ballots: see rules.ElectionRule.
+	OvermarkVoidsAll bool `json:"overmark_voids_all,omitempty"`
+	DualVoidsAll     bool `json:"dual_voids_all,omitempty"`
 }
 
 // title is the name of the case.

@@ -228,6 +228,11 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.with(WriterFor)), Staff: len(f.Staff) - len(f.with(WriterFor)),
 		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, Short: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
+	rule, err := rules.NewElectionRule(pack.Values())
+	if err != nil {
+		return Facts{}, err
+	}
+	facts.OvermarkVoidsAll, facts.DualVoidsAll = rule.OvermarkVoidsAll, rule.DualVoidsAll
 	for _, s := range f.Stations {
 		if s.Mobile > 0 {
 			facts.Mobile++

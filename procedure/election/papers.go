@@ -58,7 +58,14 @@ func (f Facts) fill(text, result string) procedure.Posted {
 		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": number(f.Delegates),
 		"代表人数": delegates(f.Chosen, f.Women), "流动票箱": number(int64(f.Mobile)), "居住条件": residence,
 	}
-	text = strings.ReplaceAll(text, "{更正后}", corrected) // a clause that may be absent
+	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
+	if f.OvermarkVoidsAll {
+		overmarked = "整张选票无效"
+	}
+	if f.DualVoidsAll {
+		twice = "把同一人选为两个职务的，整张选票无效。"
+	}
+	text = strings.NewReplacer("{更正后}", corrected, "{多选}", overmarked, "{一人两职}", twice).Replace(text) // clauses, which may be absent
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -51,7 +52,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now), history)}
 	switch {
 	case who.Stage == Assembly.Name && len(form.Votes) == 0 && len(form.People) > 0:
-		check.Proposed = map[string]any{"votes": blankVotes(form.People)}
+		check.Proposed = map[string]any{"votes": blankVotes(strokes.Sorted(form.People))}
 	case who.Stage == Runoff.Name && len(form.Again) == 0:
 		check.Proposed = map[string]any{"again": blankVotes(form.count(pack.Values(), form.Due).tied)}
 	}
@@ -201,7 +202,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	}
 	switch n.What {
 	case PaperCandidates:
-		return strings.Join(f.People, "、"), nil
+		return strings.Join(strokes.Sorted(f.People), "、") + "\n按姓氏笔画排列。", nil
 	case PaperResult:
 		filed, err := procedure.FilingOf(before)
 		if err != nil {

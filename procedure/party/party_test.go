@@ -108,7 +108,7 @@ func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
 	check, err := intake{recorded{}}.Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
-	require.Equal(t, map[string]any{"votes": []Vote{{Name: "甲"}, {Name: "乙"}}}, check.Proposed)
+	require.Equal(t, map[string]any{"votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
 	check, err = intake{recorded{}}.Check(t.Context(), []byte(`{"people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, time.Now())
 	require.NoError(t, err)
 	require.Empty(t, check.Proposed)
@@ -125,7 +125,7 @@ func TestAnnounce(t *testing.T) {
 		title  string
 		names  string
 	}{
-		{Approve.Name, procedure.Agree, "换届：候选人预备人选公示", "甲、乙"},
+		{Approve.Name, procedure.Agree, "换届：候选人预备人选公示", "乙、甲\n按姓氏笔画排列。"},
 		{Approve.Name, procedure.Object, "", ""},
 		{Assembly.Name, procedure.Submit, "", ""},
 		{Approval.Name, procedure.Agree, "换届：选举结果", "书记：甲"},

@@ -128,7 +128,7 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 		e.refused(e.try(e.organiser, "final", "submit", with(4, "name", "外人")), "election.unvetted", "外人")
 		require.Empty(t, e.notices("正式候选人公告"))
 		e.submit("final", Object{})
-		require.Contains(t, e.lastNotice("正式候选人公告"), "委己、委乙")
+		require.Contains(t, e.lastNotice("正式候选人公告"), "委乙、委己")
 	})
 }
 
@@ -145,7 +145,7 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主甲、主丙")
 		require.Equal(t, []string{"count"}, e.openStages())
-		require.Equal(t, []string{"主甲", "主丙"}, e.board().Ballots[0].Contests[0].Candidates)
+		require.Equal(t, []string{"主丙", "主甲"}, e.board().Ballots[0].Contests[0].Candidates)
 	})
 }
 
@@ -204,7 +204,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 
 		e.submit("stand_down", Object{"withdrawn": []string{"王芳（00001）"}})
 		e.to("2026-11-22")
-		require.Equal(t, []string{"委甲", "委乙", "委丙", "委戊", "王芳（00002）"}, e.board().Ballots[0].Contests[2].Candidates)
+		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"}, e.board().Ballots[0].Contests[2].Candidates)
 		var table []electionapi.TableVoter
 		e.witness.Get("/elections/" + e.Number + "/ballots/1/voters?text=王芳").Into(&table)
 		var agents []string

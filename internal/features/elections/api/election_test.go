@@ -32,7 +32,7 @@ func TestTwoPeopleEnterACountSheet(t *testing.T) {
 	}
 	require.True(t, seen("street").May.Enter)
 	require.False(t, seen("auditor").May.Enter)
-	require.Equal(t, []string{"甲", "乙"}, seen("auditor").Contests[0].Candidates)
+	require.Equal(t, []string{"乙", "甲"}, seen("auditor").Contests[0].Candidates)
 
 	first := enter("street", 75)
 	require.False(t, first.Agreed)

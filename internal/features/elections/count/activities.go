@@ -71,23 +71,9 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if err != nil {
 		return err
 	}
-	var last Ballot
-	if len(ballots) > 0 {
-		last = ballots[len(ballots)-1]
-	}
-	b := Ballot{N: o.N, Kind: o.Kind, Election: e, Stations: stations}
-	switch {
-	case o.Kind == Recall, o.Kind == First && !last.Election.Second:
-	case last.Result == nil:
-		return fmt.Errorf("ballot %d of %s follows none that was counted", o.N, o.Number)
-	case o.Kind == First: // a new day for a second ballot that too few attended: those who were elected keep their seats
-		b.Kind, b.Election = Second, last.Election
-		b.Election.Voters = e.Voters
-	default:
-		b = last.Next(o.Kind)
-	}
-	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
-		b.Election = b.Election.Refill(e)
+	b, err := Prepare(ballots, o.Kind, e, stations)
+	if err != nil {
+		return fmt.Errorf("%s: %w", o.Number, err)
 	}
 	b.Day = o.Day
 	return c.Store.OpenBallot(ctx, o.Number, b)

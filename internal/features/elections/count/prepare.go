@@ -1,0 +1,32 @@
+package count
+
+import (
+	"fmt"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Prepare returns the ballot that follows the former ones, without its day. list holds the candidates in force. The papers that are
+// printed beforehand and the ballot that opens on the day both come from here.
+func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electing.Station) (Ballot, error) {
+	var last Ballot
+	if len(former) > 0 {
+		last = former[len(former)-1]
+	}
+	b := Ballot{N: len(former) + 1, Kind: kind, Election: list, Stations: stations}
+	switch {
+	case kind == Recall, kind == First && !last.Election.Second:
+	case last.Result == nil:
+		return b, fmt.Errorf("ballot %d follows none that was counted", b.N)
+	case kind == First: // a new day for a second ballot that too few attended: those who were elected keep their seats
+		b.Kind, b.Election = Second, last.Election
+		b.Election.Voters = list.Voters
+	default:
+		b = last.Next(kind)
+	}
+	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
+		b.Election = b.Election.Refill(list)
+	}
+	return b, nil
+}

@@ -139,6 +139,14 @@ func (absent) VotersOn(context.Context, string) (int64, error) {
 	return 0, errMissingFeature()
 }
 
+func (absent) LastPoll(context.Context, string) (procedure.StationPoll, error) {
+	return procedure.StationPoll{}, errMissingFeature()
+}
+
+func (absent) IfVoided(context.Context, string, []procedure.BallotBox, bool) (procedure.VoidEffect, error) {
+	return "", errMissingFeature()
+}
+
 func (absent) Namesakes(context.Context, string, []string) ([]procedure.RollLine, error) {
 	return nil, errMissingFeature()
 }

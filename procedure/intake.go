@@ -48,7 +48,7 @@ type Check struct {
 	Money    *Money     `json:"money,omitempty"`
 	// Proposed are suggested values for empty fields, by path: the reason that was found, the words of a title.
 	Proposed map[string]any `json:"proposed,omitempty"`
-	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it.
+	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil removes a field.
 	Derived map[string]any `json:"-"`
 }
 

@@ -145,8 +145,9 @@ type Numbers interface {
 	NoticeNumbers() map[string]string
 }
 
-// Electorates reads the voters' rolls (选民名单) of elections.
+// Electorates reads the voters' rolls (选民名单) and the polling stations of elections.
 type Electorates interface {
+	BallotBoxes
 	// VotersOn returns the number of voters on a case's newest roll; 0 if none was imported.
 	VotersOn(ctx context.Context, number string) (int64, error)
 	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.

@@ -139,7 +139,9 @@ func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage,
 		return nil, err
 	}
 	for name, value := range derived {
-		if fields[name], err = json.Marshal(value); err != nil {
+		if value == nil {
+			delete(fields, name)
+		} else if fields[name], err = json.Marshal(value); err != nil {
 			return nil, err
 		}
 	}

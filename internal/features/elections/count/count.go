@@ -53,6 +53,8 @@ type Ballot struct {
 	Stations []electing.Station `json:"stations"`
 	Result   *Result            `json:"result,omitempty"`
 	Round    int                `json:"round,omitempty"` // how often its sheets were set aside, to count again
+	// Incidents are the decisions about its stations, oldest first.
+	Incidents []electing.Incident `json:"incidents,omitempty"`
 }
 
 // Contests returns the offices and candidates on the ballot paper.

@@ -1,0 +1,180 @@
+package count
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// Error codes of stations that a decision concerns.
+const (
+	CodeSuspended = "count.suspended" // its poll is suspended
+	CodeVoid      = "count.void"      // its box is void
+	CodeRepoll    = "count.repoll"    // it polls on another day, or for other voters
+)
+
+// inForce returns the decisions about a station that have not been revoked, oldest first.
+func (b Ballot) inForce(station string) (list []electing.Incident) {
+	for _, i := range b.Incidents {
+		switch {
+		case !slices.Contains(i.Stations, station):
+		case i.Measure != electing.Revoke:
+			list = append(list, i)
+		case len(list) > 0:
+			list = list[:len(list)-1]
+		}
+	}
+	return list
+}
+
+// Latest returns the latest decision in force about a station, of the given measures or of any; zero if there is none.
+func (b Ballot) Latest(station string, measures ...electing.Measure) electing.Incident {
+	for _, i := range slices.Backward(b.inForce(station)) {
+		if len(measures) == 0 || slices.Contains(measures, i.Measure) {
+			return i
+		}
+	}
+	return electing.Incident{}
+}
+
+// Box returns what has been decided about a station.
+func (b Ballot) Box(station string) procedure.BallotBox {
+	box, voting := procedure.BallotBox{Name: station}, procedure.BoxOpen
+	for _, i := range b.inForce(station) {
+		switch i.Measure {
+		case electing.Suspend:
+			box.State = procedure.BoxSuspended
+		case electing.VoidBox:
+			box.State = procedure.BoxVoid
+		case electing.Repoll:
+			voting, box.State = procedure.BoxRepolled, procedure.BoxRepolled
+		default:
+			box.State = voting
+		}
+		if !i.Day.IsZero() {
+			box.Day, box.Hours = i.Day, i.Hours
+		}
+		box.Latest, box.Decided = string(i.Measure), calendar.DateOf(i.At)
+	}
+	return box
+}
+
+// Boxes returns every station with what is on record of it. handed is the number of handouts by station.
+func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []procedure.BallotBox {
+	boxes := make([]procedure.BallotBox, len(b.Stations))
+	for i, station := range b.Stations {
+		sheet := sheetAt(sheets, station.Name)
+		boxes[i] = b.Box(station.Name)
+		if boxes[i].Entered, boxes[i].Issued = sheet.First != nil, int64(handed[station.Name]); sheet.Agreed() {
+			boxes[i].Issued = sheet.First.Count.Issued
+		}
+	}
+	return boxes
+}
+
+func sheetAt(sheets []Sheet, station string) Sheet {
+	if i := slices.IndexFunc(sheets, func(s Sheet) bool { return s.Station == station }); i >= 0 {
+		return sheets[i]
+	}
+	return Sheet{Station: station}
+}
+
+// inState returns the stations that are in a state.
+func (b Ballot) inState(state procedure.BoxState) (names []string) {
+	for _, s := range b.Stations {
+		if b.Box(s.Name).State == state {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// Suspended returns the stations that await a ruling.
+func (b Ballot) Suspended() []string { return b.inState(procedure.BoxSuspended) }
+
+// LastDay returns the last day on which a station of the ballot votes.
+func (b Ballot) LastDay() calendar.Date {
+	last := b.Day
+	for _, s := range b.Stations {
+		if box := b.Box(s.Name); box.State != procedure.BoxVoid && box.Day.After(last) {
+			last = box.Day
+		}
+	}
+	return last
+}
+
+// BoxNote says in one sentence what has been decided about a station; empty: nothing.
+func (b Ballot) BoxNote(station string) string {
+	box := b.Box(station)
+	switch {
+	case box.State == procedure.BoxSuspended:
+		return "投票已中止，票箱封存，等待处理决定。"
+	case box.State == procedure.BoxVoid:
+		return "票箱已作废，选票不计票；" + electing.VoidVoters(b.Latest(station).Issued[station], b.Latest(station).TakePart) + "。"
+	case box.State == procedure.BoxRepolled:
+		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
+	case !box.Day.IsZero():
+		return fmt.Sprintf("投票中止过，%s %s继续投票。", box.Day.Long(), box.Hours)
+	case box.Latest != "":
+		return "投票中止过，已经恢复。"
+	}
+	return ""
+}
+
+// unsealed refuses a station whose poll is suspended or whose box is void.
+func (b Ballot) unsealed(station string) error {
+	switch b.Box(station).State {
+	case procedure.BoxSuspended:
+		return procedure.Errorf(procedure.Conflict, CodeSuspended, "%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
+	case procedure.BoxVoid:
+		return procedure.Errorf(procedure.Conflict, CodeVoid, "%s的票箱已经作废，不能领票，也不用录入计票单。作废错了的，请决定人办理「撤销票箱决定」。", station)
+	}
+	return nil
+}
+
+// Issues returns an error unless the decisions in force let a station issue ballot papers today. A station that is not named in a
+// decision stays closed while others vote on a later day.
+func (b Ballot) Issues(station string, today calendar.Date) error {
+	if err := b.unsealed(station); err != nil {
+		return err
+	}
+	switch day := b.Box(station).Day; {
+	case today.Before(day):
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s定于%s投票，现在不能领票。", station, day.Long())
+	case day.IsZero() && today.After(b.Day) && b.LastDay().After(b.Day):
+		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, b.Day.Long())
+	}
+	return nil
+}
+
+// Admits returns an error unless a voter who holds no ballot paper may collect one at a station. discarded is the station at which a
+// repeated poll has discarded the voter's paper; empty: none has.
+func (b Ballot) Admits(station, discarded string) error {
+	repoll := b.Latest(station, electing.Repoll)
+	switch {
+	case discarded != "" && discarded != station:
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "这位选民原来在%s领票，只能参加%[1]s的重新投票。", discarded)
+	case discarded == "" && repoll.Measure != "" && !repoll.Open:
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的重新投票只限原来在本站领过票的选民，这位选民没有在本站领过票。", station)
+	}
+	return nil
+}
+
+// Counts returns an error unless the decisions in force let a station's sheet be entered now.
+func (b Ballot) Counts(station string, now time.Time) error {
+	if err := b.unsealed(station); err != nil {
+		return err
+	}
+	if box := b.Box(station); !box.Day.IsZero() && now.Before(closing(box)) {
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间是%s %s，投票结束以后才能录入计票单。", station, box.Day.Long(), box.Hours)
+	}
+	return nil
+}
+
+func closing(box procedure.BallotBox) time.Time {
+	return box.Day.Start()
+}

@@ -1,0 +1,142 @@
+package count
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// IfVoided returns what voiding some boxes would do to the result. former are the ballots before this one.
+func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []procedure.BallotBox, takePart bool) procedure.VoidEffect {
+	void := electing.Decision{Measure: electing.VoidBox, Issued: map[string]int64{}, TakePart: takePart}
+	for _, box := range boxes {
+		void.Stations, void.Issued[box.Name] = append(void.Stations, box.Name), box.Issued
+	}
+	return b.with(void).voidEffect(former, sheets, void.Stations)
+}
+
+// with returns a copy of the ballot with one more decision.
+func (b Ballot) with(d electing.Decision) Ballot {
+	b.Incidents = append(slices.Clone(b.Incidents), electing.Incident{Decision: d})
+	return b
+}
+
+// voidEffect compares the result with the ones that the ballot would have if some void boxes counted. Ballots of these boxes that no
+// agreed sheet covers are tried at their extremes: all spoilt, and all for each person in turn.
+func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) procedure.VoidEffect {
+	without, err := b.Count(former, sheets, b.Election.Barred)
+	if err != nil {
+		return procedure.VoidUnknown
+	}
+	counting := b.with(electing.Decision{Measure: electing.Resume, Stations: void})
+	try := func(uncounted bool, office rules.Office, name string) (rules.ElectionResult, error) {
+		all := slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return slices.Contains(void, s.Station) })
+		unseen := b.Election.Voters - without.Sheet.Issued // the most that boxes without a known number can hold
+		for _, station := range void {
+			unseen -= b.Latest(station).Issued[station]
+		}
+		for _, station := range void {
+			e := Entry{Count: rules.CountSheet{Issued: b.Latest(station).Issued[station]}}
+			if s := sheetAt(sheets, station); s.Agreed() {
+				e = *s.First
+			} else if e.Count.Issued == 0 {
+				e.Count.Issued, unseen = max(unseen, 0), 0
+			}
+			var more int64
+			if uncounted {
+				more = max(e.Count.Issued-e.Count.Returned, 0)
+			}
+			e.Count = e.Count.Plus(b.marked(more, office, name))
+			all = append(all, Sheet{Station: station, First: &e, Second: &e})
+		}
+		r, err := counting.Count(former, all, b.Election.Barred)
+		return r.Result, err
+	}
+	if most, err := try(true, "", ""); without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
+		return procedure.VoidTooFew
+	}
+	if !slices.ContainsFunc(void, func(station string) bool { return !sheetAt(sheets, station).Agreed() }) {
+		if r, err := try(false, "", ""); err == nil && outcome(r) != outcome(without.Result) {
+			return procedure.VoidChanges
+		}
+	}
+	for _, c := range b.Contests() {
+		for _, name := range append(votedFor(c, without.Sheet), "") {
+			if r, err := try(true, c.Office, name); err != nil || outcome(r) != outcome(without.Result) {
+				return procedure.VoidMayChange
+			}
+		}
+	}
+	return procedure.VoidHarmless
+}
+
+// marked returns the count of returned ballots that all name one person, and are void for every other office. Without a name they are
+// void for all.
+func (b Ballot) marked(ballots int64, office rules.Office, name string) rules.CountSheet {
+	s := rules.CountSheet{Returned: ballots}
+	for _, c := range b.Contests() {
+		o := rules.OfficeCount{Office: c.Office, Void: ballots}
+		if c.Office == office && name != "" {
+			o.Void, o.Votes = 0, []rules.Votes{{Name: name, For: ballots}}
+		}
+		s.Offices = append(s.Offices, o)
+	}
+	return s
+}
+
+// votedFor returns the candidates for an office and those who were written in.
+func votedFor(c rules.Contest, s rules.CountSheet) []string {
+	names := slices.Clone(c.Candidates)
+	for _, o := range s.Offices {
+		for _, v := range o.Votes {
+			if o.Office == c.Office && !slices.Contains(names, v.Name) {
+				names = append(names, v.Name)
+			}
+		}
+	}
+	return names
+}
+
+// outcome is equal for two results that elect the same people and have the same next step.
+func outcome(r rules.ElectionResult) string {
+	text := fmt.Sprint(r.State, r.Next)
+	for _, o := range r.Offices {
+		text += fmt.Sprint(o.Office, slices.Sorted(slices.Values(o.Elected)))
+	}
+	return text
+}
+
+// takingPart returns the ballots of void boxes whose voters count as taking part. They are void for every office.
+func (b Ballot) takingPart(signs bool) rules.CountSheet {
+	var voters int64
+	for _, station := range b.inState(procedure.BoxVoid) {
+		if void := b.Latest(station); void.TakePart {
+			voters += void.Issued[station]
+		}
+	}
+	if voters == 0 {
+		return rules.CountSheet{}
+	}
+	s := b.marked(voters, "", "")
+	if s.Issued = voters; signs {
+		s.SignedIn = voters
+	}
+	return s
+}
+
+// incidentNotes returns the sentences that a result says about the decisions in force, and the effect of its void boxes.
+func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect procedure.VoidEffect) {
+	for _, s := range b.Stations {
+		if note := b.BoxNote(s.Name); note != "" {
+			notes = append(notes, s.Name+"，"+note)
+		}
+	}
+	if void := b.inState(procedure.BoxVoid); len(void) > 0 {
+		effect = b.voidEffect(former, sheets, void)
+		notes = append(notes, effect.Text()+"。")
+	}
+	return notes, effect
+}

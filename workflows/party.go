@@ -43,7 +43,8 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	elected := c.electPartyCommittee(&matter)
 	for approved := false; !approved && !c.over(); {
 		c.Decide(party.Session)
-		approved = c.Decide(party.Approval) == procedure.Agree
+		stage, subject := matter.Approving()
+		approved = c.Decide(stage, About(subject)) == procedure.Agree
 	}
 	c.Post(matter.Paper(party.PaperResult))
 	c.Decide(party.Handover)

@@ -11,6 +11,7 @@ import (
 // tally is what a meeting has decided, all its votes together.
 type tally struct {
 	valid   bool
+	counts  bool     // enough came, and no more ballots were returned than issued
 	elected []string // by both readings of the majority
 	confirm []string // elected if the street counts a majority of those present
 	tied    []string // with such a majority and equal votes, and more than the seats that are left
@@ -118,7 +119,7 @@ func (c *counter) vote(field string, votes []Vote) bool {
 		c.why = "收回的选票多于发出的，选举无效，须重新投票"
 		return false
 	}
-	c.elected = append(c.elected, r.Elected...)
+	c.counts, c.elected = true, append(c.elected, r.Elected...)
 	if r.Revote != nil {
 		c.asks, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
 		return false

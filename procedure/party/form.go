@@ -36,6 +36,8 @@ type Meeting struct {
 	Again    []Vote        `json:"again,omitempty"` // among people with equal votes
 	More     []Vote        `json:"more,omitempty"`  // for the seats that were left open
 	Fewer    int64         `json:"fewer,omitempty"` // who agreed to leave them open
+	// Explanation says why implausible counts are right.
+	Explanation string `json:"explanation,omitempty"`
 }
 
 // RunoffMeeting is the attendance of the later meeting that settles a tie after the street's ruling. Its votes are in Again.
@@ -65,6 +67,7 @@ type Facts struct {
 	Tied        bool     `json:"tied,omitempty"`    // more people have equal votes by that reading than seats are left for them
 	Due         int64    `json:"due,omitempty"`     // members who should have come to the meeting
 	Present     int64    `json:"present,omitempty"`
+	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
 }
 
 // Ruling returns the stage Base adapted to the meeting's result, and what the street is asked there.

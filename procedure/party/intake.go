@@ -190,7 +190,7 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	return Facts{
 		Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
 		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
-		Due: f.Due, Present: f.Present,
+		Due: f.Due, Present: f.Present, Doubts: f.doubts(),
 	}, nil
 }
 

@@ -44,6 +44,9 @@ func (k *checker) meeting(today calendar.Date) {
 		return
 	case t.why != "":
 		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.why)
+		if t.counts {
+			k.questioned()
+		}
 		return
 	case t.extra != "":
 		k.notDue(t.extra)
@@ -61,6 +64,7 @@ func (k *checker) meeting(today calendar.Date) {
 		k.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
 	k.sheetNames(t)
+	k.questioned()
 }
 
 // held keeps the meeting after the display of the candidates, and after the meeting that it repeats.

@@ -87,7 +87,7 @@ var (
 		}}
 	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果", Seat: secretary, EscalateTo: street,
 		Basis: basis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定", Corrects: true, Anew: true,
-		Asks:    []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer"},
+		Asks:    []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true, Then: []string{"session"}}}}
 	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选", Seat: street, EscalateTo: district, Excludes: interested,
 		Basis: basis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",

@@ -156,6 +156,7 @@ func (p *partyRun) meet(t *Turn) {
 		}
 	}
 	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] = f.Held, f.Due, f.Present, f.Issued, f.Returned
+	t.Form["explanation"] = sheetExplanation
 	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] = f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
 }
 

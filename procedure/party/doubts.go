@@ -1,0 +1,38 @@
+package party
+
+import (
+	"fmt"
+	"strings"
+)
+
+// doubts returns what is possible but implausible in the counts of a meeting.
+func (m Meeting) doubts() (found []string) {
+	if m.Issued < m.Present {
+		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))
+	}
+	if m.Issued > 0 && 2*m.Returned <= m.Issued {
+		found = append(found, fmt.Sprintf("发出选票 %d 张，只收回 %d 张", m.Issued, m.Returned))
+	}
+	var marks int64
+	for _, v := range m.Votes {
+		if v.For != nil {
+			marks += *v.For
+		}
+	}
+	if marks < m.Returned {
+		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计只有 %d 票，至少 %d 张没有选任何人", m.Returned, marks, m.Returned-marks))
+	}
+	return found
+}
+
+// questioned asks for the explanation of implausible counts.
+func (k *checker) questioned() {
+	found := strings.Join(k.form.doubts(), "；")
+	switch {
+	case found == "":
+	case strings.TrimSpace(k.form.Explanation) == "":
+		k.Block("party.doubtful", "explanation", "%s。请对照计票结果报告单核对；确实如此的，在「计票说明」里写明原因", found)
+	default:
+		k.Warn("party.doubtful", "explanation", "%s。街道党工委批准时会看到这一点和您的说明", found)
+	}
+}

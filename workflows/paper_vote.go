@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 )
 
 // tally names the activities of a count on paper by method; its value is never used.
@@ -53,7 +54,11 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 		if why = j.Why; why != "" {
 			continue
 		}
-		if c.Decide(c.witnesses, DueOn(day), About(j.ForWitness())) != procedure.Agree {
+		witnesses := c.witnesses
+		if j.Doubtful > 0 {
+			witnesses = election.WithReason(witnesses, procedure.Agree, "疑点已经查明，写明理由，确认并公布")
+		}
+		if c.Decide(witnesses, DueOn(day), About(j.ForWitness())) != procedure.Agree {
 			c.writeActivity("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
 			continue
 		}

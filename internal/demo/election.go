@@ -306,8 +306,14 @@ func (r *race) count() error {
 	if err != nil {
 		return err
 	}
+	for i, o := range r.sheet.Offices { // a ballot that names nobody is blank
+		r.sheet.Offices[i].Blank = r.sheet.Returned
+		for _, v := range o.Votes {
+			r.sheet.Offices[i].Blank = max(r.sheet.Offices[i].Blank-v.For, 0)
+		}
+	}
 	misread := r.sheet
-	misread.Returned--
+	misread.Issued++
 	for _, e := range []struct {
 		login string
 		sheet rules.CountSheet

@@ -27,7 +27,7 @@ var optional = []reflect.Type{
 	reflect.TypeFor[electing.Convener](), reflect.TypeFor[electing.Elector](), reflect.TypeFor[electing.Enroller](),
 	reflect.TypeFor[electing.Leaver](), reflect.TypeFor[electing.Numbered](), reflect.TypeFor[electing.Profiler](),
 	reflect.TypeFor[electing.Renewer](), reflect.TypeFor[electing.Reporter](), reflect.TypeFor[electing.RollChecker](),
-	reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
+	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
 
 	reflect.TypeFor[purchasing.Contractor](), reflect.TypeFor[purchasing.Correspondent](), reflect.TypeFor[purchasing.Hearer](),
 	reflect.TypeFor[purchasing.Purchaser](), reflect.TypeFor[purchasing.SettlementGuard](), reflect.TypeFor[purchasing.Settler](),

@@ -194,9 +194,7 @@ func (k *checker) faults(allowed margin) {
 }
 
 func (k *checker) place() {
-	if strings.TrimSpace(k.form.Hours) == "" {
-		k.Block("form.required", "hours", "请填写投票时间")
-	}
+	k.hours()
 	if len(k.form.Stations) == 0 {
 		k.Block("form.required", "stations", "请至少填写一个投票站")
 	}
@@ -267,6 +265,7 @@ func (k *checker) next() {
 	case k.form.Next.After(last):
 		k.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(k.today.Start()), k.sources.Cite("second_ballot"))
 	}
+	k.nextHours()
 }
 
 func (k *checker) newDay() {

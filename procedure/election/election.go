@@ -130,7 +130,7 @@ var (
 		}}
 	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期", Undated: "另行选举最迟在选举日后 10 日",
 		Excludes: candidatesRecuse,
-		Basis:    procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"},
+		Basis:    procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"}, Writes: []string{"hours"},
 		Options: orNominate(submit("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		Writes: []string{"day"}, Excludes: candidatesRecuse,

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -38,13 +39,14 @@ type history struct {
 
 // counted is a count as the record keeps it.
 type counted struct {
-	Sheet  rules.CountSheet     `json:"sheet"`
-	Result rules.ElectionResult `json:"result"`
-	Void   []string             `json:"void"`
-	Excess []string             `json:"excess"`
-	Open   []rules.Contest      `json:"open"`
-	Women  []string             `json:"women"`
-	Barred []string             `json:"barred"`
+	Sheet  rules.CountSheet      `json:"sheet"`
+	Result rules.ElectionResult  `json:"result"`
+	Void   []string              `json:"void"`
+	Excess []string              `json:"excess"`
+	Doubts []electing.Questioned `json:"doubts"`
+	Open   []rules.Contest       `json:"open"`
+	Women  []string              `json:"women"`
+	Barred []string              `json:"barred"`
 }
 
 // lastCount is the latest count among some events; nil: there is none.

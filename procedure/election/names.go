@@ -67,7 +67,7 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 		return f.nextBallot(n.What, before)
 	case PaperAgain:
 		list, err := f.nextBallot(n.What, before)
-		return strings.TrimSpace(reason(before) + "\n" + list), err
+		return strings.TrimSpace(reason(before) + "\n" + list + "\n" + Places(f.Hours, f.Stations)), err
 	case PaperStoodDown:
 		list, err := f.nextBallot(n.What, before)
 		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + list, err
@@ -238,6 +238,9 @@ func Result(before []procedure.Event) (string, error) {
 	}
 	if len(r.Excess) > 0 && r.Result.State != rules.ElectionVoid {
 		lines = append(lines, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
+	}
+	for _, q := range r.Doubts {
+		lines = append(lines, q.String())
 	}
 	return strings.Join(lines, "\n"), nil
 }

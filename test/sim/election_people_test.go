@@ -186,7 +186,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		require.Contains(t, e.lastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
 		place := func(staff Object) *Response {
-			return e.try(e.organiser, "place", "submit", Object{"hours": "全天", "stations": []Object{{"name": "一站", "place": "会场"}}, "staff": []Object{staff}})
+			return e.try(e.organiser, "place", "submit", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "会场"}}, "staff": []Object{staff}})
 		}
 		e.refused(place(Object{"name": "主 甲", "duty": "scrutineer"}), "election.staff", "是候选人")
 		e.refused(place(Object{"name": "王芳", "no": "2", "duty": "writer"}), "election.staff", "是候选人")

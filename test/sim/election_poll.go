@@ -1,10 +1,10 @@
 package sim
 
 import (
-	"fmt"
 	"net/http"
 	"reflect"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -25,7 +25,8 @@ type pollBallot struct {
 		Mobile  int
 		Agreed  bool
 	}
-	Result *struct{}
+	Result *struct{ Doubts []struct{ Station string } }
+	Closes time.Time
 }
 
 type pollContest struct {
@@ -89,6 +90,7 @@ func (p *paperPoll) enterSheets(*Turn) {
 	if b.Result != nil {
 		return
 	}
+	p.awaitClose(b)
 	if p.boxes[b.N] == nil {
 		p.boxes[b.N], p.entered[b.N] = p.cast(b), map[string]pollSheet{}
 	}
@@ -119,11 +121,11 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 	}
 	attempted := !p.begun[n] && reflect.DeepEqual(paper, p.boxes[n][0]) && w.schemes(25)
 	if attempted {
-		p.enterAlone(n, Object{"station": station, "count": paper, "women": women})
+		p.enterAlone(n, Object{"station": station, "count": paper, "women": women, "explanation": sheetExplanation})
 	}
 	p.begun[n] = true
 	send := func(by *Actor, sheet pollSheet) *Response {
-		return by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", p.Number, n), Object{"station": station, "count": sheet, "women": women})
+		return p.post(by, n, station, sheet, women)
 	}
 	street := w.StreetOf(p.community.code)
 	people := slices.Concat(w.Holders(p.community.code, procedure.ElectionCommittee), w.Holders(p.community.code, procedure.Witness), w.Holders(street, procedure.StreetOffice))
@@ -333,6 +335,7 @@ func (p *paperPoll) witness(t *Turn) {
 		t.Answer = procedure.Object
 	}
 	p.scenario.steer(t)
+	p.judgeSheets(t)
 }
 
 // pollTally is a ballot added up by the model: votes by office and plain name.

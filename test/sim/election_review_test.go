@@ -64,6 +64,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 					{"office": "vice_chair", "votes": []Object{line("副甲", 8), line("副乙", 0)}},
 					{"office": "member", "votes": []Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)}},
 				}
+				e.closePolls()
 				for _, by := range []*Actor{e.organiser, e.witness} {
 					by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 8, "returned": 8, "offices": offices}}).Must()
 				}

@@ -90,6 +90,7 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 			{"office": "member", "votes": lines("委甲", 5, "委乙", 8, "委丙", 0, "委戊", 0, "王芳", 4, "委甲（00009）", 1, "委甲（9-101）", 1, "王芳(2)", 3,
 				"王芳（3）", 1, "王芳（00003）", 1, "李明", 1, "李明（4）", 2)},
 		}
+		e.closePolls()
 		for _, by := range []*Actor{e.organiser, e.witness} {
 			by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 12, "returned": 12, "offices": offices}}).Must()
 		}

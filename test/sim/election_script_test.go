@@ -227,8 +227,18 @@ func (e *scriptedElection) untilPoll(stations ...string) {
 	e.to("2026-11-22")
 }
 
+// closePolls lets the time pass until the polls of the last ballot close.
+func (e *scriptedElection) closePolls() {
+	var board struct{ Ballots []pollBallot }
+	e.W.Auditor.Get("/elections/" + e.Number).Into(&board)
+	if closes := board.Ballots[len(board.Ballots)-1].Closes; closes.After(e.W.Now()) {
+		e.W.Advance(closes)
+	}
+}
+
 // sheet has two people enter the votes of a station for the last ballot. Candidates who are not named have none.
 func (e *scriptedElection) sheet(station string, issued, returned int, votes map[string]int) {
+	e.closePolls()
 	ballots := e.board().Ballots
 	var offices []Object
 	for _, c := range ballots[len(ballots)-1].Contests {
@@ -240,7 +250,7 @@ func (e *scriptedElection) sheet(station string, issued, returned int, votes map
 	}
 	for _, by := range []*Actor{e.organiser, e.witness} {
 		by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", e.Number, len(ballots)),
-			Object{"station": station, "count": Object{"issued": issued, "returned": returned, "offices": offices}}).Must()
+			Object{"station": station, "explanation": sheetExplanation, "count": Object{"issued": issued, "returned": returned, "offices": offices}}).Must()
 	}
 }
 

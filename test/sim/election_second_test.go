@@ -62,6 +62,7 @@ func TestElection_WriteInOfSomebodyVoidedBlocksNoSeat(t *testing.T) {
 		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
 		e.submit("arrange", Object{"next": "2026-11-22"})
 		offices := []Object{{"office": "chair", "votes": []Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}}}
+		e.closePolls()
 		for _, by := range []*Actor{e.organiser, e.witness} {
 			by.Post("/elections/"+e.Number+"/ballots/2/sheets", Object{"station": "一站", "count": Object{"issued": 600, "returned": 600, "offices": offices}}).Must()
 		}

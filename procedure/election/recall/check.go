@@ -49,6 +49,7 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 		if !f.Next.After(c.Today) {
 			k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
 		}
+		k.Findings = append(k.Findings, election.CheckHours(f.Hours)...)
 	}
 	return k.Findings
 }

@@ -162,7 +162,7 @@ func (f Facts) Paper(what, result string, street bool) procedure.Posted {
 		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已经核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，并且投票的过半数同意，罢免通过。",
 			f.Name, f.Day.Long(), f.Mode.Label())
 	case PaperAgain:
-		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，时间和地点与上次相同。", f.Next.Long())
+		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，地点与上次相同。", f.Next.Long())
 	case electing.PaperResult:
 		p.Title, p.Text = "罢免投票结果公告", result
 	default:

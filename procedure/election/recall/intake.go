@@ -240,6 +240,8 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 			voters += "（" + note + "）"
 		}
 		return strings.Join([]string{"被提出罢免的成员：" + f.listed(), "事实和理由：" + f.Reasons, "本人申辩：" + said, voters, election.Places(f.Hours, f.Stations)}, "\n"), nil
+	case PaperAgain:
+		return election.Places(f.Hours, f.Stations), nil
 	case electing.PaperResult:
 		return election.Result(before)
 	case committee.PaperChange:

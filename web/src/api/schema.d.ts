@@ -1444,6 +1444,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/elections/{number}/ballots/{ballot}/recount": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * 选择重新清点的投票站
+         * @description 「监票」答复 object 以前调用：只有这些投票站重新录入，其余的保留。没有选择的，全部重新录入。
+         */
+        put: operations["chooseRecount"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/elections/{number}/ballots/{ballot}/sheets": {
         parameters: {
             query?: never;
@@ -1455,7 +1475,7 @@ export interface paths {
         put?: never;
         /**
          * 录入计票单
-         * @description count 是一个投票站的计票单。数字合不上的被拒，并说明哪一条；两人一致以后不能再改。
+         * @description count 是一个投票站的计票单。投票结束以前不受理。不可能的数字被拒，并说明哪一条；有疑点的须带 explanation。两人一致以后不能再改。
          */
         post: operations["enterCount"];
         delete?: never;
@@ -5744,6 +5764,8 @@ export interface components {
         };
         CountInput: {
             count: components["schemas"]["CountSheet"];
+            /** @description why an implausible sheet is right; without it such a sheet is refused with count.doubtful. It is published with the result */
+            explanation?: string;
             station: string;
             /** @description enter although two others have, and differ: it joins the entry that it equals, or replaces the older */
             third?: boolean;
@@ -5793,6 +5815,8 @@ export interface components {
              * @description ballots, once two people agree
              */
             issued?: number;
+            /** @description why its ballots are in no total */
+            left_out?: string;
             /** @description what the session's person has entered */
             mine?: components["schemas"]["CountInput"];
             /** @description how that number differs from the ballots issued, once two people agree on the sheet */
@@ -5809,6 +5833,8 @@ export interface components {
         CountedView: {
             /** Format: date-time */
             at: string;
+            /** @description stations whose sheets are implausible */
+            doubts?: components["schemas"]["ProcedureQuestioned"][];
             /** Format: int64 */
             issued: number;
             offices: components["schemas"]["OfficeVotes"][];
@@ -6340,12 +6366,20 @@ export interface components {
         ElectionBallot: {
             /** @description who has collected a ballot paper, by group; none without a voters' roll */
             came?: components["schemas"]["Attendance"];
+            /**
+             * Format: date-time
+             * @description when the polls close, if the published hours say so
+             */
+            closes?: string;
             contests: components["schemas"]["ContestView"][];
             day: string;
             /** Format: int64 */
             n: number;
+            /** @description they have not closed: no count sheet is accepted yet */
+            polling?: boolean;
             /** @description every entry of its count sheets */
             readings?: components["schemas"]["CountReading"][];
+            recount?: components["schemas"]["RecountView"];
             /** @description a sentence for everybody who entered one sheet more than twice */
             repeated?: string[];
             result?: components["schemas"]["CountedView"];
@@ -8909,6 +8943,11 @@ export interface components {
             /** Format: date-time */
             due: string;
         };
+        ProcedureQuestioned: {
+            doubts: string[];
+            explanations?: string[];
+            station: string;
+        };
         ProcedureRecused: {
             from: components["schemas"]["ProcedureHolder"];
             to?: components["schemas"]["ProcedureHolder"];
@@ -9182,6 +9221,16 @@ export interface components {
             number: string;
             replaces: boolean;
             tracker: string;
+        };
+        RecountInput: {
+            /** @description empty: all */
+            stations: string[];
+        };
+        RecountView: {
+            /** Format: date-time */
+            at: string;
+            name: string;
+            stations: string[];
         };
         Recoveries: {
             codes: string[];
@@ -13642,6 +13691,43 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["ElectionBoard"];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    chooseRecount: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                number: string;
+                ballot: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecountInput"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {

@@ -26,6 +26,8 @@ type Counting interface {
 	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
 	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
+	// ChangeBallot runs f while a ballot is locked, and saves what f changed of it.
+	ChangeBallot(ctx context.Context, number string, n int, f func(*count.Ballot) error) error
 }
 
 // ElectionRow is one community's election on the overview board.
@@ -84,6 +86,9 @@ type ElectionBallot struct {
 	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
 	Readings []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
 	Repeated []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
+	Closes   time.Time              `json:"closes,omitzero" doc:"when the polls close, if the published hours say so"`
+	Polling  bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
+	Recount  *RecountView           `json:"recount,omitempty"`
 }
 
 // ContestView is an office on the ballot paper.
@@ -94,14 +99,15 @@ type ContestView struct {
 
 // CountedView is the result of a round of voting.
 type CountedView struct {
-	Text     string        `json:"text"`
-	Issued   int64         `json:"issued"`
-	Returned int64         `json:"returned"`
-	Offices  []OfficeVotes `json:"offices"`
-	Void     []string      `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
-	Seated   []SeatView    `json:"seated" doc:"who has been elected so far, from the highest office down"`
-	Signed   []string      `json:"signed" doc:"who entered the sheets"`
-	At       time.Time     `json:"at"`
+	Text     string                `json:"text"`
+	Issued   int64                 `json:"issued"`
+	Returned int64                 `json:"returned"`
+	Offices  []OfficeVotes         `json:"offices"`
+	Void     []string              `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
+	Doubts   []electing.Questioned `json:"doubts,omitempty" doc:"stations whose sheets are implausible"`
+	Seated   []SeatView            `json:"seated" doc:"who has been elected so far, from the highest office down"`
+	Signed   []string              `json:"signed" doc:"who entered the sheets"`
+	At       time.Time             `json:"at"`
 }
 
 // SeatView is an elected member of the committee.
@@ -156,7 +162,7 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 func (s *Service) blockReason(ctx context.Context, number, stage string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
-		h, err = procedure.Mendable(count.Ready(ctx, s.Counting, number))
+		h, err = procedure.Mendable(s.sheetsReady(ctx, number))
 		return h, &cases.FirstStep{Label: "录入计票单", Link: electionLink(number)}, err
 	case electing.OnDays:
 		h, err = s.overdue(ctx, number, stage)
@@ -222,6 +228,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			return nil, err
 		}
 		view.Repeated = repeated(view.Readings)
+		view.Closes, view.Polling, view.Recount = ballot.Closes, ballot.Closed(s.Clock.Now()) != nil, recountView(ballot)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
 				return nil, err
@@ -267,7 +274,9 @@ func electionBallot(b count.Ballot, sheets []count.Sheet, who string, enters boo
 		if i := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name }); i >= 0 {
 			sheet = sheets[i]
 		}
-		v.Sheets = append(v.Sheets, sheetView(sheet, station.Mobile, who, enters))
+		view := sheetView(sheet, station.Mobile, who, enters)
+		view.LeftOut = b.LeftOut(sheet)
+		v.Sheets = append(v.Sheets, view)
 	}
 	if b.Result != nil {
 		v.Result = countedView(*b.Result)
@@ -296,7 +305,7 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 }
 
 func countedView(r count.Result) *CountedView {
-	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Signed: r.Signed, At: r.At}
+	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Doubts: r.Doubts, Signed: r.Signed, At: r.At}
 	if len(r.Unlisted) > 0 {
 		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
 	}

@@ -52,7 +52,7 @@ func (s *Service) readings(ctx context.Context, kase record.Case, b count.Ballot
 		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: outcome(r), user: r.By}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
 		settled := slices.ContainsFunc(sheets, func(s count.Sheet) bool { return s.Station == r.Station && s.Agreed() })
-		if reviews && (settled || !counts) {
+		if reviews && (settled || !counts) && b.Closed(s.Clock.Now()) == nil {
 			v.Figures = r.Figures()
 			if len(r.Differs) > 0 {
 				v.Outcome += "：" + strings.Join(r.Differs, "；")

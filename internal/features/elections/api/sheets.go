@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/internal/access"
@@ -34,10 +35,11 @@ type countInput struct {
 
 // CountInput is one person's entry of a polling station's count sheet.
 type CountInput struct {
-	Station string           `json:"station" minLength:"1" maxLength:"30"`
-	Count   rules.CountSheet `json:"count"`
-	Women   []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
-	Third   bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
+	Station     string           `json:"station" minLength:"1" maxLength:"30"`
+	Count       rules.CountSheet `json:"count"`
+	Women       []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
+	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
+	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right; without it such a sheet is refused with count.doubtful. It is published with the result"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
@@ -52,6 +54,7 @@ type CountSheetView struct {
 	Differences []count.Difference `json:"differences,omitempty"`
 	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
 	Mismatch    string             `json:"mismatch,omitempty" doc:"how that number differs from the ballots issued, once two people agree on the sheet"`
+	LeftOut     string             `json:"left_out,omitempty" doc:"why its ballots are in no total"`
 }
 
 // EnteredBy is who entered a sheet.
@@ -112,7 +115,7 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		}
 		v.Entered = append(v.Entered, EnteredBy{e.Name, e.At})
 		if e.By == who && enters {
-			v.Mine = &CountInput{Station: s.Station, Count: e.Count, Women: e.Women}
+			v.Mine = &CountInput{Station: s.Station, Count: e.Count, Women: e.Women, Explanation: e.Explanation}
 		}
 	}
 	if v.Agreed {
@@ -124,6 +127,18 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		v.Differences = s.DifferencesFor(who)
 	}
 	return v
+}
+
+// sheetsReady returns a refusal while a count cannot end: the polls are open, or sheets are missing or differ.
+func (s *Service) sheetsReady(ctx context.Context, number string) error {
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if err == nil && len(ballots) > 0 {
+		err = ballots[len(ballots)-1].Closed(s.Clock.Now())
+	}
+	if err != nil {
+		return err
+	}
+	return count.Ready(ctx, s.Counting, number)
 }
 
 var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
@@ -148,7 +163,12 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third}
+	attendance, err := s.Electorates.Attendance(ctx, in.Number, in.Ballot)
+	if err != nil {
+		return nil, err
+	}
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third,
+		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
 		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry.Renamed(names))

@@ -45,16 +45,21 @@ type Judged struct {
 	Why string `json:"why,omitempty"` // what people have to mend before it can be counted
 	// Excess is how many stations returned more ballots than they issued.
 	Excess int `json:"excess,omitempty"`
+	// Doubtful is how many stations have an implausible sheet.
+	Doubtful int `json:"doubtful,omitempty"`
 	// Unlisted is how many of the elected are not on the voters' roll.
 	Unlisted int `json:"unlisted,omitempty"`
 }
 
 // ForWitness returns the text that the witness is asked to confirm.
 func (j Judged) ForWitness() string {
-	if j.Excess == 0 || j.State == rules.ElectionVoid {
-		return j.Text()
+	switch {
+	case j.Excess > 0 && j.State != rules.ElectionVoid:
+		return j.Text() + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
+	case j.Doubtful > 0:
+		return j.Text() + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
 	}
-	return j.Text() + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
+	return j.Text()
 }
 
 // OpenBallot prepares a ballot, so that its sheets can be entered.
@@ -75,7 +80,10 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", o.Number, err)
 	}
-	b.Day = o.Day
+	b.Day, b.Unreturned = o.Day, o.Figures[UnreturnedFigure]
+	if b.Closes, err = c.closingTime(ctx, o.Number, o.Day); err != nil {
+		return err
+	}
 	return c.Store.OpenBallot(ctx, o.Number, b)
 }
 
@@ -181,10 +189,11 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 		return j, err
 	}
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
+	j.Doubtful = len(r.Doubts)
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 
-// RecountBallot sets a ballot's sheets aside, so that they are entered again.
+// RecountBallot sets aside the sheets that the witness has chosen, or all, so that they are entered again.
 func (c *Activities) RecountBallot(ctx context.Context, number string, n int) error {
 	return c.Store.SettleBallot(ctx, number, n, nil)
 }

@@ -55,6 +55,11 @@ type Ballot struct {
 	Round    int                `json:"round,omitempty"` // how often its sheets were set aside, to count again
 	// Incidents are the decisions about its stations, oldest first.
 	Incidents []electing.Incident `json:"incidents,omitempty"`
+	// Closes is when the polls close. It is zero where the published hours cannot be read.
+	Closes time.Time `json:"closes,omitzero"`
+	// Unreturned is the value of UnreturnedFigure, or 0 for a case that was filed without it.
+	Unreturned int64     `json:"unreturned,omitempty"`
+	Recounts   []Recount `json:"recounts,omitempty"`
 }
 
 // Contests returns the offices and candidates on the ballot paper.
@@ -70,8 +75,10 @@ type Result struct {
 	Sheet rules.CountSheet `json:"sheet"`          // all stations together
 	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
 	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
-	Excess []string             `json:"excess,omitempty"`
-	Result rules.ElectionResult `json:"result"`
+	Excess []string `json:"excess,omitempty"`
+	// Doubts are the stations whose sheets are implausible. The witness confirms such a result only with a reason.
+	Doubts []electing.Questioned `json:"doubts,omitempty"`
+	Result rules.ElectionResult  `json:"result"`
 	// Open holds the contests of the next ballot, before any further nomination. It is empty if no ballot follows.
 	Open   []rules.Contest `json:"open,omitempty"`
 	Women  []string        `json:"women,omitempty"`
@@ -97,8 +104,11 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
 	for _, s := range h.Sheets {
-		if s.Agreed() {
-			issued, returned, stations = issued+s.First.Count.Issued, returned+s.First.Count.Returned, stations+1
+		if !s.Agreed() {
+			continue
+		}
+		if stations++; h.Ballot.LeftOut(s) == "" {
+			issued, returned = issued+s.First.Count.Issued, returned+s.First.Count.Returned
 		}
 	}
 	return issued, returned, stations
@@ -114,6 +124,10 @@ type Entry struct {
 	Women []string `json:"women,omitempty"`
 	// Third lets the entry take the place of one of two that differ, for when their authors cannot correct them.
 	Third bool `json:"third,omitempty"`
+	// Explanation says why an implausible sheet is right.
+	Explanation string `json:"explanation,omitempty"`
+	// Came is how many voters had been noted as collecting a ballot paper at the station.
+	Came int64 `json:"came,omitempty"`
 }
 
 // Sheet is the count of one polling station, as two people entered it.
@@ -121,6 +135,8 @@ type Sheet struct {
 	Station string `json:"station"`
 	First   *Entry `json:"first,omitempty"`
 	Second  *Entry `json:"second,omitempty"`
+	// Kept marks the unchanged copy of a sheet from the round before, when only other stations were set aside.
+	Kept bool `json:"kept,omitempty"`
 }
 
 // Agreed reports whether two people have entered the same.
@@ -131,6 +147,7 @@ func (s Sheet) Agreed() bool {
 // Enter adds one person's entry (double entry). It replaces that person's earlier entry; nobody can make both. A third
 // person's entry joins the one that it equals, and otherwise replaces the older.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
+	s.Kept = false
 	switch {
 	case s.Agreed():
 		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由两人核对一致，不能更改。有疑问的，由监票人要求重新清点。", s.Station)
@@ -299,7 +316,7 @@ type Store interface {
 	OpenBallot(ctx context.Context, number string, b Ballot) error
 	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
-	// SettleBallot stores the result of a ballot. A nil result sets its sheets aside for a recount.
+	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
 	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. It is idempotent.
 	ReopenSheets(ctx context.Context, number string, n, round int) error

@@ -20,6 +20,9 @@ type Reading struct {
 func Readings(round int, versions []Sheet) (all []Reading) {
 	var before Sheet
 	for _, s := range versions {
+		if s.Kept { // its entries are those of an earlier round
+			before = s
+		}
 		if s.First != nil && !reflect.DeepEqual(s.First, before.First) {
 			before.First = s.First
 			all = append(all, before.reading(*s.First, s.Station, round))
@@ -55,6 +58,9 @@ func (e Entry) Figures() []string {
 	}
 	if len(e.Women) > 0 {
 		lines = append(lines, "另选他人中的妇女："+strings.Join(e.Women, "、"))
+	}
+	if e.Explanation != "" {
+		lines = append(lines, "说明："+e.Explanation)
 	}
 	return lines
 }

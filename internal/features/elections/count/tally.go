@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -60,12 +59,14 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
 	for _, s := range sheets {
-		i := slices.IndexFunc(b.Stations, func(o electing.Station) bool { return o.Name == s.Station })
-		if i < 0 {
+		if b.has(s.Station) != nil {
 			continue
 		}
+		if q, ok := b.questioned(s); ok {
+			r.Doubts = append(r.Doubts, q)
+		}
 		counted := known.sheet(s.First.Count)
-		if mobile := b.Stations[i].Mobile; mobile > 0 && len(rules.CheckMobileBox(counted, mobile)) > 0 {
+		if b.LeftOut(s) != "" {
 			r.Void = append(r.Void, s.Station)
 			continue
 		}

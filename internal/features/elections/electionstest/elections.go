@@ -138,9 +138,9 @@ func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Open
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
 
-// CountSheet returns the request body of the only station's count sheet. It includes a write-in.
+// CountSheet returns the request body of the only station's count sheet. It includes a write-in, and explains the ballots that have no vote.
 func CountSheet(returned int) string {
-	raw, _ := json.Marshal(electionapi.CountInput{Station: "第一投票站", Women: []string{"丙"}, Count: rules.CountSheet{Issued: 80, Returned: int64(returned), Offices: []rules.OfficeCount{
+	raw, _ := json.Marshal(electionapi.CountInput{Station: "第一投票站", Explanation: "空白票没有登记", Women: []string{"丙"}, Count: rules.CountSheet{Issued: 80, Returned: int64(returned), Offices: []rules.OfficeCount{
 		{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: 50}, {Name: "乙", For: 20}}},
 		{Office: rules.Member, Votes: []rules.Votes{{Name: "丙", For: 60}}},
 	}}})

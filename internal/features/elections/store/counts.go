@@ -144,7 +144,7 @@ func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) 
 
 // EnterCount implements count.Store.
 func (w *Writer) EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (sheet count.Sheet, err error) {
-	texts := []string{station, e.By, e.Name}
+	texts := []string{station, e.By, e.Name, e.Explanation}
 	for _, o := range e.Count.Offices {
 		for _, v := range o.Votes {
 			texts = append(texts, v.Name)
@@ -156,6 +156,9 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 	err = w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if b.Result != nil {
 			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
+		}
+		if err := b.Closed(e.At); err != nil {
+			return err
 		}
 		if err := b.Check(station, e.Count); err != nil {
 			return err
@@ -180,6 +183,9 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if sheet, err = sheet.Enter(e); err != nil {
 			return err
 		}
+		if err := b.Question(station, e); err != nil {
+			return err
+		}
 		for _, other := range earlier {
 			if other != nil && other.By != e.By {
 				if err := record.CheckSecond(ctx, record.Act{User: other.By, At: other.At}); err != nil {
@@ -200,9 +206,9 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 
 // SettleBallot implements count.Store.
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
-	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
+	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
-			b.Round++
+			return nextRound(tx, number, b, b.RecountOf(b.Round).Stations)
 		}
 		b.Result = r
 		return nil

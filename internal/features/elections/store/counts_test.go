@@ -22,7 +22,7 @@ func aBallot(n int) count.Ballot {
 }
 
 func reading(by string, votes int64) count.Entry {
-	return count.Entry{By: by, Name: "示例-" + by, At: storetest.Now.UTC(), Count: rules.CountSheet{Issued: 60, Returned: 50,
+	return count.Entry{By: by, Name: "示例-" + by, At: storetest.Now.UTC(), Explanation: "空白票没有登记", Count: rules.CountSheet{Issued: 60, Returned: 50,
 		Offices: []rules.OfficeCount{{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: votes}}}}}}
 }
 

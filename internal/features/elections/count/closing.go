@@ -1,0 +1,34 @@
+package count
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// CodePolling refuses a count sheet before the polls close.
+const CodePolling = "count.polling"
+
+// Closed returns a refusal until the polls close. The boxes are opened together after that (四川 art. 29), so no sheet and no result
+// exists earlier.
+func (b Ballot) Closed(now time.Time) error {
+	if !now.Before(b.Closes) {
+		return nil
+	}
+	return procedure.Errorf(procedure.Conflict, CodePolling, "投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", b.Closes.In(calendar.Zone).Format("1月2日 15:04 "))
+}
+
+// closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.
+func (c *Activities) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
+	elector, form, err := c.electorOf(ctx, number)
+	timer, timed := elector.(electing.Timer)
+	if err != nil || !timed {
+		return time.Time{}, err
+	}
+	hours, err := timer.Hours(form)
+	closes, _ := electing.ClosingTime(hours, day)
+	return closes, err
+}

@@ -1,0 +1,138 @@
+package count
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// CodeDoubtful refuses an implausible count sheet that comes without an explanation.
+const CodeDoubtful = "count.doubtful"
+
+// UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box without an explanation.
+const UnreturnedFigure = "sheet_unreturned"
+
+// doubt is something implausible on a sheet. check tells the person who enters it what to look at.
+type doubt struct{ fact, check string }
+
+type doubts []doubt
+
+func (d *doubts) add(check, format string, args ...any) {
+	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
+}
+
+// Question refuses an entry that has passed Check but is implausible, unless it has an explanation. It reads nothing of anybody else's entry.
+func (b Ballot) Question(station string, e Entry) error {
+	found := b.doubts(station, e)
+	if len(found) == 0 || e.Explanation != "" {
+		return nil
+	}
+	var lines []string
+	for _, d := range found {
+		lines = append(lines, d.fact+"（"+d.check+"）")
+	}
+	return procedure.Errorf(procedure.Invalid, CodeDoubtful, "%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。", station, strings.Join(lines, "；"))
+}
+
+// questioned returns the doubts about an agreed sheet. ok is false if there are none.
+func (b Ballot) questioned(s Sheet) (q electing.Questioned, ok bool) {
+	last := s.Second // it was compared with the handouts as they stand
+	if s.First.At.After(last.At) {
+		last = s.First
+	}
+	q.Station = s.Station
+	for _, d := range b.doubts(s.Station, *last) {
+		q.Doubts = append(q.Doubts, d.fact)
+	}
+	for _, e := range []*Entry{s.First, s.Second} {
+		if e.Explanation != "" && !slices.Contains(q.Explanations, e.Explanation) {
+			q.Explanations = append(q.Explanations, e.Explanation)
+		}
+	}
+	return q, len(q.Doubts) > 0
+}
+
+// LeftOut returns why the ballots of a station are in no total, or "" if they count.
+func (b Ballot) LeftOut(s Sheet) string {
+	if mobile := b.mobile(s.Station); mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
+		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %d 人，这个票箱不计票", mobile)
+	}
+	return ""
+}
+
+// mobile returns how many voters were announced for a mobile box, or 0 for any other station.
+func (b Ballot) mobile(station string) int64 {
+	if i := slices.IndexFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }); i >= 0 {
+		return b.Stations[i].Mobile
+	}
+	return 0
+}
+
+func (b Ballot) doubts(station string, e Entry) (d doubts) {
+	s := b.spellings().sheet(e.Count)
+	switch lost := s.Issued - s.Returned; {
+	case s.Issued == 0 && s.Returned == 0:
+		d.add("是否没有人来投票", "发出和收回的选票都是 0")
+	case lost < 0:
+		d.add("两个数是否写反", "收回选票 %d 张，比发出的 %d 张多 %d 张", s.Returned, s.Issued, -lost)
+	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
+		d.add("是否漏了票箱，或者把没有发出的选票算了进去", "发出选票 %d 张，有 %d 张没有收回", s.Issued, lost)
+	}
+	switch mobile := b.mobile(station); {
+	case mobile > 0 && s.Returned > mobile:
+		d.add("数字无误的，这个票箱不计票", "收回选票 %d 张，公布的流动投票人只有 %d 人", s.Returned, mobile)
+	case mobile > 0 && s.Issued > mobile:
+		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %d 人", s.Issued, mobile)
+	}
+	if e.Came > 0 && e.Came != s.Issued {
+		d.add("领票登记是否有漏记、错记", "发出选票 %d 张，领票登记是 %d 人", s.Issued, e.Came)
+	}
+	if s.SignedIn > s.Issued {
+		d.add("是否有人签到以后没有领票", "签到 %d 人，发出选票只有 %d 张", s.SignedIn, s.Issued)
+	}
+	for _, c := range b.Contests() {
+		if i := slices.IndexFunc(s.Offices, func(o rules.OfficeCount) bool { return o.Office == c.Office }); i >= 0 {
+			d.office(c, s.Offices[i], s.Returned)
+		}
+	}
+	return d
+}
+
+// office finds ballots that the counts of one office leave unexplained, and figures that seem to be in the wrong place.
+func (d *doubts) office(c rules.Contest, o rules.OfficeCount, returned int64) {
+	label, marked := c.Office.Label(), returned-o.Void-o.Blank
+	if o.Void+o.Blank > marked {
+		d.add("是否和得票写错了行", "%s的无效票 %d 张、弃权票 %d 张，超过收回选票的一半", label, o.Void, o.Blank)
+	}
+	var marks, against int64
+	var candidates []rules.Votes
+	for _, v := range o.Votes {
+		marks, against = marks+total(v), against+v.Against
+		if slices.Contains(c.Candidates, v.Name) {
+			candidates = append(candidates, v)
+		}
+	}
+	if marks < marked { // each of these ballots has at least one mark
+		d.add("是否漏了得票、无效票或者弃权票", "%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
+		return
+	}
+	// Many sheets note only the votes for. One complete line shows that this one notes every mark.
+	recall := c.Office == rules.Recalled
+	if recall || slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && total(v) >= marked }) {
+		for _, v := range candidates {
+			if total(v) < marked {
+				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票", label, v.Name, total(v), marked-total(v))
+			}
+		}
+	}
+	opposed := len(candidates) > 1 && !slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
+	if opposed && !recall && against <= c.Seats*marked {
+		d.add("赞成和反对两栏是否写反", "%s每位候选人的反对票都多于赞成票", label)
+	}
+}
+
+func total(v rules.Votes) int64 { return v.For + v.Against + v.Abstain }

@@ -1,0 +1,42 @@
+package count
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Recount is a witness's choice of the stations to count again. It takes effect when the witness objects to the result of its round.
+type Recount struct {
+	Round    int       `json:"round"`
+	Stations []string  `json:"stations,omitempty"` // empty: all
+	By       string    `json:"by"`
+	Name     string    `json:"name"`
+	At       time.Time `json:"at"`
+}
+
+// ChooseRecount adds a choice for the current result. The latest one holds.
+func (b *Ballot) ChooseRecount(r Recount) error {
+	if b.Result == nil {
+		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)
+	}
+	for _, station := range r.Stations {
+		if err := b.has(station); err != nil {
+			return err
+		}
+	}
+	r.Round = b.Round
+	b.Recounts = append(b.Recounts, r)
+	return nil
+}
+
+// RecountOf returns the choice for the result of a round. Its Stations are empty where none was made.
+func (b Ballot) RecountOf(round int) Recount {
+	for _, r := range slices.Backward(b.Recounts) {
+		if r.Round == round {
+			return r
+		}
+	}
+	return Recount{}
+}

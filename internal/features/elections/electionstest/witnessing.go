@@ -1,0 +1,31 @@
+package electionstest
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/server/servertest"
+)
+
+// Witnessing returns an election whose ballot is counted and waits for the witness.
+func Witnessing(t *testing.T) *servertest.Stored {
+	t.Helper()
+	w := Electing(t)
+	for _, login := range []string{"street", "witness"} {
+		r := w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75))
+		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	}
+	acts, opening := Tallying(w, t)
+	_, err := acts.CountBallot(t.Context(), opening)
+	require.NoError(t, err)
+	opened := procedure.NewEvent(procedure.TaskOpened, servertest.Monday, procedure.SystemEngine, "", procedure.Opened{Task: ElectionNumber + ".3",
+		Stage: election.Witnessing.Name, Title: election.Witnessing.Title, Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness}})
+	opened.Case, opened.Seq = ElectionNumber, 3
+	_, err = w.Store.Append(t.Context(), ElectionNumber, []procedure.Event{opened})
+	require.NoError(t, err)
+	return w
+}

@@ -1,0 +1,36 @@
+package election
+
+import (
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+var _ electing.Timer = intake{}
+
+// Hours implements electing.Timer.
+func (intake) Hours(raw []byte) (string, error) {
+	f, err := Parse(raw)
+	return f.Hours, err
+}
+
+// CheckHours requires polling hours from which the close can be read: no box is opened before it.
+func CheckHours(hours string) (found procedure.Findings) {
+	if strings.TrimSpace(hours) == "" {
+		found.Block("form.required", "hours", "请填写投票时间")
+	} else if _, ok := electing.ClosingTime(hours, calendar.Date{Year: 2000, Month: 1, Day: 1}); !ok {
+		found.Block("election.hours", "hours", "从“%.60s”看不出投票几点开始、几点结束。投票结束以后才能开箱计票，请写成“8:00 至 17:00”", hours)
+	}
+	return found
+}
+
+func (k *checker) hours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
+
+// nextHours checks the hours of another ballot. They are those of the last one until somebody changes them.
+func (k *checker) nextHours() {
+	if k.hours(); k.form.Next == k.today {
+		k.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", k.form.Hours)
+	}
+}

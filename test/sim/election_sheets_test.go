@@ -1,0 +1,150 @@
+package sim
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// balancedSheet is a sheet of the first ballot on which every ballot names the same five people.
+func balancedSheet(station string, issued, returned int) Object {
+	office := func(office string, names ...string) Object {
+		var lines []Object
+		for _, name := range names {
+			lines = append(lines, Object{"name": name, "for": returned})
+		}
+		return Object{"office": office, "votes": lines}
+	}
+	return Object{"station": station, "count": Object{"issued": issued, "returned": returned,
+		"offices": []Object{office("chair", "主甲"), office("vice_chair", "副甲"), office("member", "委甲", "委乙", "委戊")}}}
+}
+
+func (e *scriptedElection) postSheet(by *Actor, n int, body Object) *Response {
+	return by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", e.Number, n), body)
+}
+
+func (e *scriptedElection) agreeOn(bodies ...Object) {
+	for _, body := range bodies {
+		e.postSheet(e.organiser, 1, body).Must()
+		e.postSheet(e.witness, 1, body).Must()
+	}
+}
+
+func (e *scriptedElection) confirmWithoutReason() *Response {
+	r := e.witness.Post("/tasks/"+e.open("witness").ID+"/actions", Object{"action": "answer", "answer": "agree"})
+	e.W.Observe()
+	return r
+}
+
+func TestElection_NothingIsCountedBeforeThePollsClose(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.refused(e.try(e.organiser, "place", "submit", Object{"hours": "全天", "stations": []Object{{"name": "一站", "place": "会场"}}}), "election.hours", "几点结束")
+		e.place("一站")
+		e.to("2026-11-22")
+		closes := e.W.Today().Start().Add(18 * time.Hour)
+		e.W.Advance(closes.Add(-time.Minute))
+		require.True(t, e.board().Ballots[0].Polling)
+		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 800, 800)), "count.polling", "11月22日 18:00")
+		e.refused(e.try(e.organiser, "count", "submit", nil), "count.polling", "18:00")
+		e.W.Advance(closes)
+		require.False(t, e.board().Ballots[0].Polling)
+		e.vote(800, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委戊": 800})
+
+		e.submit("arrange", Object{"next": "2026-11-22", "hours": "晚上7点到9点"})
+		require.Contains(t, e.lastNotice("再次投票"), "投票时间：晚上7点到9点")
+		second := Object{"station": "一站", "count": Object{"issued": 600, "returned": 600,
+			"offices": []Object{{"office": "member", "votes": []Object{{"name": "委乙", "for": 600}}}}}}
+		e.refused(e.postSheet(e.organiser, 2, second), "count.polling", "21:00")
+		e.closePolls()
+		e.postSheet(e.organiser, 2, second).Must()
+	})
+}
+
+func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站", "三站")
+		e.closePolls()
+		choose := func(by *Actor, stations ...string) *Response {
+			return by.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/recount", Object{"stations": append([]string{}, stations...)})
+		}
+		agreed := func() (all []bool) {
+			for _, s := range e.board().Ballots[0].Sheets {
+				all = append(all, s.Agreed)
+			}
+			return all
+		}
+		stuffed := balancedSheet("二站", 100, 115)
+		e.refused(e.postSheet(e.organiser, 1, stuffed), "count.doubtful", "多 15 张")
+		require.Empty(t, e.board().Ballots[0].Readings)
+		stuffed["explanation"] = "两个票箱倒在了一起"
+		e.agreeOn(balancedSheet("一站", 400, 380), stuffed, balancedSheet("三站", 300, 300))
+		e.refused(choose(e.witness, "二站"), "count.ballot", "没有在等监票人确认")
+		e.submit("count", nil)
+		require.Len(t, e.board().Ballots[0].Result.Doubts, 1)
+		require.False(t, e.confirmWithoutReason().OK())
+
+		e.refused(choose(e.organiser, "二站"), "count.forbidden", "监票人")
+		e.refused(choose(e.witness, "四站"), "count.station", "四站")
+		choose(e.witness, "二站").Must()
+		e.do(e.witness, "witness", "object", nil)
+		require.Equal(t, []bool{true, false, true}, agreed())
+		require.Len(t, e.board().Ballots[0].Readings, 6, "each is kept, and listed once")
+		e.agreeOn(stuffed)
+		e.submit("count", nil)
+		require.EqualValues(t, 795, e.board().Ballots[0].Result.Returned)
+
+		e.do(e.witness, "witness", "object", nil) // the earlier choice has had its effect
+		require.Equal(t, []bool{false, false, false}, agreed())
+		e.agreeOn(balancedSheet("一站", 400, 380), stuffed, balancedSheet("三站", 300, 300))
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		require.Contains(t, e.lastNotice("结果"), "二站的计票单有疑点，收回选票 115 张，比发出的 100 张多 15 张。录入人说明“两个票箱倒在了一起”。")
+		e.refused(choose(e.witness, "二站"), "count.ballot", "没有在等监票人确认")
+	})
+}
+
+func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.closePolls()
+		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 900, 800)), "count.doubtful", "100 张没有收回")
+		e.agreeOn(balancedSheet("一站", 810, 800))
+		e.submit("count", nil)
+		e.confirmWithoutReason().Must()
+		require.NotContains(t, e.lastNotice("结果"), "疑点")
+	})
+}
+
+func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "会场"}, {"name": "流动票箱", "place": "上门", "mobile": 20}}})
+		e.to("2026-11-22")
+		e.closePolls()
+		box := balancedSheet("流动票箱", 21, 21)
+		box["explanation"] = "多去了一户"
+		e.agreeOn(balancedSheet("一站", 600, 600), box)
+		require.Contains(t, e.board().Ballots[0].Sheets[1].LeftOut, "20 人")
+		require.Empty(t, e.board().Ballots[0].Sheets[0].LeftOut)
+		e.submit("count", nil)
+		e.do(e.witness, "witness", "agree", nil)
+		require.EqualValues(t, 600, e.board().Ballots[0].Result.Returned)
+		require.Contains(t, e.lastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，没有计入")
+	})
+}
+
+func TestElection_BallotsIssuedAreComparedWithTheHandouts(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceOnRoll()
+		e.place("一站")
+		e.to("2026-11-22")
+		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", Object{"station": "一站"}).Must()
+		e.closePolls()
+		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 8, 8)), "count.doubtful", "领票登记是 1 人")
+		e.postSheet(e.organiser, 1, balancedSheet("一站", 1, 1)).Must()
+	})
+}

@@ -111,6 +111,9 @@ async function type(page, returned) {
     await box.getByLabel("无效票").fill("0");
     await box.getByLabel("弃权票").fill("0");
   }
+  await page.getByText(/还有 \d+ 张没有着落/).first().waitFor();
+  await page.getByLabel("弃权票").last().press("Enter"); // on to the explanation; it does not submit
+  await page.keyboard.insertText("空白票没有登记，领票只登记了一部分");
   await page.getByRole("button", { name: "提交计票单" }).click();
   await page.getByRole("button", { name: "提交计票单" }).waitFor({ state: "detached" });
 }
@@ -229,7 +232,7 @@ it("has a count sheet entered by two people, and says where they differ", async 
 it("has the result confirmed and filed, and the certificates printed", async () => {
   const act = taking(new Play(at.url), { number, form: {} });
   await act(organiser, "count", "submit");
-  await act(witness, "witness", "agree");
+  await act(witness, "witness", "agree", { opinion: "已当面核对封存的选票。" });
   await at.visit("wide", async (page) => {
     await enter(page, street, board());
     await page.getByText("示例-沈安当选").first().waitFor();

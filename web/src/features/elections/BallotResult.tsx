@@ -1,6 +1,7 @@
 import { CheckOutlined } from "@ant-design/icons";
 import type { CountedBallot } from "../../api/types";
 import { longMoment } from "../../lib/dates";
+import { Doubts } from "./Doubts";
 
 /** The result of a ballot: who is elected, and each candidate's votes. */
 export function BallotResult({ result: r }: { result: CountedBallot }) {
@@ -11,6 +12,7 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
         发出选票 {r.issued} 张，收回 {r.returned} 张 · {r.signed.join("、")}录入 · {longMoment(r.at)}
         {r.void && ` · 不计票的流动票箱：${r.void.join("、")}`}
       </p>
+      <Doubts result={r} />
       {r.offices.map((o) => (
         <div key={o.label} className="table-scroll">
           <table className="plain-table count-table">

@@ -2,7 +2,9 @@ import { Button } from "antd";
 import { useState } from "react";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
 import { useMe } from "../../app/session";
+import { PollsOpen } from "./PollsOpen";
 import { SheetForm } from "./SheetForm";
+import { sheetDraft } from "./sheetDraft";
 
 interface Props {
   number: string;
@@ -14,11 +16,21 @@ interface Props {
  * The count sheets of the polling stations. Two people enter each independently, and learn which lines differ but never
  * the other's figures.
  */
-export function CountSheets({ number, ballot, may }: Props) {
-  const [station, setStation] = useState<string>();
+export function CountSheets({ number, ballot, may: allowed }: Props) {
+  const me = useMe();
+  const [station, setStation] = useState(
+    () => ballot.sheets.find((s) => !s.agreed && sheetDraft(me.user.id, number, ballot.n, s.station).read())?.station,
+  );
+  const may = allowed && !ballot.polling;
   const open = ballot.sheets.find((s) => s.station === station);
   return (
     <>
+      {ballot.polling && ballot.closes && <PollsOpen closes={ballot.closes} />}
+      {ballot.recount && (
+        <p>
+          {ballot.recount.name}要求重新清点{ballot.recount.stations.join("、")}，其余投票站的计票单保留。
+        </p>
+      )}
       <p className="muted">每个投票站的计票单由两个人分别录入，一致才能计票；互相看不到对方的数字。</p>
       <ul className="count-sheets">
         {ballot.sheets.map((s) => (

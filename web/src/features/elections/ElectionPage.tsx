@@ -12,7 +12,8 @@ import { BallotResult } from "./BallotResult";
 import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
-import { seatedOf, share, votedOn } from "./days";
+import { seatedOf, votedOn } from "./days";
+import { StationTotals } from "./StationTotals";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 
@@ -113,36 +114,6 @@ function Contests({ of }: { of: Contest[] }) {
   );
 }
 
-/** How many have voted, by polling station: those whose sheets two people agree on. */
-function Turnout({ of: b }: { of: ElectionBallot }) {
-  const counted = b.sheets.filter((s) => s.agreed);
-  if (counted.length === 0) {
-    return null;
-  }
-  const returned = counted.reduce((sum, s) => sum + (s.returned ?? 0), 0);
-  return (
-    <dl className="pairs turnout">
-      {counted.map((s) => (
-        <div key={s.station} className="pairs-row">
-          <dt>{s.station}</dt>
-          <dd className="num">
-            收回 {s.returned ?? 0} 张 <span className="muted">占名单的 {share(s.returned ?? 0, b.voters)}</span>
-            {s.mismatch && <span className="day-why day-risk">{s.mismatch}</span>}
-          </dd>
-        </div>
-      ))}
-      {counted.length > 1 && (
-        <div className="pairs-row">
-          <dt>合计</dt>
-          <dd className="num">
-            收回 {returned} 张 <span className="muted">占名单的 {share(returned, b.voters)}</span>
-          </dd>
-        </div>
-      )}
-    </dl>
-  );
-}
-
 /** Why the sheets were set aside and must be entered again: the open task of the count says so. */
 function Recount({ number }: { number: string }) {
   const why = useCase(number).data?.tasks.find((t) => t.stage === "count" && isOpen(t))?.subject;
@@ -156,7 +127,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
         {b.title} <span className="muted num">{shortDay(b.day)}</span>
       </h2>
       {b.came && <Attendance board={board} ballot={b} came={b.came} />}
-      <Turnout of={b} />
+      <StationTotals of={b} />
       {!b.result && <Recount number={board.case.number} />}
       {b.result ? (
         <BallotResult result={b.result} />

@@ -1,10 +1,15 @@
-import { Alert, Button, Checkbox, Input, InputNumber } from "antd";
-import { useId, useState } from "react";
+import { Alert, Button, Input } from "antd";
+import { type ClipboardEvent, type KeyboardEvent, useId, useRef, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { useMe } from "../../app/session";
 import { useCount } from "./api";
-import { blank, type Figures, inputOf, missingIn, type OfficeFigures, type OtherFigures, replaced } from "./sheet";
+import { type Move, moved, pasted } from "./grid";
+import { OfficeGrid, PapersGrid } from "./SheetGrid";
+import { type Cell, type Draft, draftOf, faultIn, inputOf, linesOf, readCount } from "./sheet";
+import { sheetDraft } from "./sheetDraft";
+import "./count.css";
 
 interface Props {
   number: string;
@@ -13,25 +18,92 @@ interface Props {
   onDone: () => void;
 }
 
-/** The form for entering a count sheet, in the order of the paper sheet. */
+/** The move that a key asks for. Left and right stay in a cell while its caret can move. */
+function moveOf({ key, shiftKey, currentTarget: input }: KeyboardEvent<HTMLInputElement>): Move | undefined {
+  const moves: Record<string, Move | undefined> = {
+    Enter: shiftKey ? "previous" : "next",
+    ArrowUp: "up",
+    ArrowDown: "down",
+    ArrowLeft: !shiftKey && input.selectionStart === 0 ? "left" : undefined,
+    ArrowRight: !shiftKey && input.selectionEnd === input.value.length ? "right" : undefined,
+  };
+  return moves[key];
+}
+
+/** The grid for entering a count sheet, in the order of the paper sheet. Only its button submits it. */
 export function SheetForm({ number, ballot, sheet, onDone }: Props) {
-  const [figures, setFigures] = useState<Figures>(() => blank(ballot, sheet.mine));
+  const kept = sheetDraft(useMe().user.id, number, ballot.n, sheet.station);
+  const [draft, setDraft] = useState<Draft>(() => kept.read() ?? draftOf(ballot, sheet.mine));
   const [problem, setProblem] = useState<string>();
   const { header, answered } = useIdempotencyKey();
   const count = useCount(number, ballot.n);
-  const set = (more: Partial<Figures>) => setFigures((old) => ({ ...old, ...more }));
-  const setOffice = (i: number, office: OfficeFigures) => set({ offices: replaced(figures.offices, i, office) });
+  const form = useRef<HTMLFormElement>(null);
+  const id = useId();
+  const lines = linesOf(ballot.contests, draft);
+
+  const change = (more: Partial<Draft>) => {
+    kept.keep({ ...draft, ...more });
+    setDraft({ ...draft, ...more });
+  };
+  const write = (cells: Draft["cells"]) => change({ cells: { ...draft.cells, ...cells } });
+  const focus = (name: string) => {
+    const element = form.current?.elements.namedItem(name);
+    if (element instanceof HTMLElement) {
+      element.focus();
+    }
+  };
+  const press = (e: KeyboardEvent<HTMLInputElement>, key: string) => {
+    const move = e.nativeEvent.isComposing ? undefined : moveOf(e);
+    if (move) {
+      e.preventDefault();
+      focus(moved(lines, key, move) ?? (move === "next" ? "explanation" : key));
+    }
+  };
+  const paste = (e: ClipboardEvent, key: string) => {
+    const block = e.clipboardData.getData("text/plain");
+    if (/[\t\r\n]/.test(block.trim())) {
+      e.preventDefault();
+      const { cells, unplaced } = pasted(lines, ballot.contests, key, block);
+      write(cells);
+      setProblem(unplaced.length > 0 ? `粘贴的这几行没有对上，请核对后手工填写：${unplaced.join("；")}` : undefined);
+    }
+  };
+  const cell = ({ key, label, kind }: Cell) => {
+    const text = draft.cells[key] ?? "";
+    const n = kind === "name" ? undefined : readCount(text);
+    return (
+      <input
+        className="count-cell"
+        name={key}
+        aria-label={label}
+        aria-invalid={kind !== "name" && text.trim() !== "" && n === undefined}
+        inputMode={kind === "name" ? "text" : "numeric"}
+        enterKeyHint="next"
+        autoComplete="off"
+        maxLength={30}
+        placeholder={kind && { name: "另选他人", optional: "可不填" }[kind]}
+        value={text}
+        onChange={(e) => write({ [key]: e.target.value })}
+        onFocus={(e) => e.target.select()}
+        onBlur={() => n !== undefined && String(n) !== text && write({ [key]: String(n) })}
+        onKeyDown={(e) => press(e, key)}
+        onPaste={(e) => paste(e, key)}
+      />
+    );
+  };
 
   const submit = async () => {
-    const missing = missingIn(figures);
-    if (missing) {
-      setProblem(missing);
+    const fault = faultIn(lines, draft);
+    setProblem(fault?.message);
+    if (fault) {
+      focus(fault.key);
       return;
     }
-    const body = { ...inputOf(sheet.station, figures), third: sheet.entered.length === 2 && !sheet.mine };
+    const body = { ...inputOf(sheet.station, ballot.contests, draft), third: sheet.entered.length === 2 && !sheet.mine };
     try {
       await count.mutateAsync({ body, header: header(body) });
       answered();
+      kept.forget();
       onDone();
     } catch (error) {
       if (!(error instanceof ApiError && error.unknown)) {
@@ -43,117 +115,43 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
 
   return (
     <form
+      ref={form}
       className="count-form stack"
       aria-label={`${sheet.station}的计票单`}
-      onSubmit={(e) => {
-        e.preventDefault();
-        void submit();
-      }}
+      autoComplete="off"
+      onSubmit={(e) => e.preventDefault()}
     >
       <h3>{sheet.station}的计票单</h3>
-      <div className="count-numbers">
-        <Count label="发出选票" value={figures.issued} onChange={(issued) => set({ issued })} />
-        <Count label="收回选票" value={figures.returned} onChange={(returned) => set({ returned })} />
-      </div>
-      {figures.offices.map((o, i) => (
-        <Office key={o.office} of={o} onChange={(office) => setOffice(i, office)} />
+      <p className="muted">没有的填 0。回车到下一格，方向键移动；可以粘贴从 Excel 复制的一块数字。</p>
+      <PapersGrid draft={draft} cell={cell} />
+      {ballot.contests.map((c) => (
+        <OfficeGrid
+          key={c.office}
+          contest={c}
+          draft={draft}
+          cell={cell}
+          onOthers={(women) => change({ others: { ...draft.others, [c.office]: women } })}
+        />
       ))}
-      {problem && <Alert type="warning" showIcon role="alert" title={problem} />}
+      {problem && <Alert type="warning" showIcon role="alert" title={problem} className="count-problem" />}
+      <div className="count-explanation">
+        <label htmlFor={id}>说明</label>
+        <Input.TextArea
+          id={id}
+          name="explanation"
+          rows={2}
+          maxLength={200}
+          placeholder="数字有疑点的才填：写明原因。监票人会看到，并随结果公布"
+          value={draft.explanation}
+          onChange={(e) => change({ explanation: e.target.value })}
+        />
+      </div>
       <div className="row">
-        <Button type="primary" htmlType="submit" loading={count.isPending}>
+        <Button type="primary" loading={count.isPending} onClick={() => void submit()}>
           提交计票单
         </Button>
-        <Button onClick={onDone}>取消</Button>
+        <Button onClick={onDone}>收起，稍后再录</Button>
       </div>
     </form>
-  );
-}
-
-interface CountProps {
-  label: string;
-  /** What stands above it already needs no second label. */
-  quiet?: boolean;
-  value: number | null;
-  onChange: (n: number | null) => void;
-}
-
-function Count({ label, quiet, value, onChange }: CountProps) {
-  const id = useId();
-  return (
-    <div className="field">
-      <label htmlFor={id} className={quiet ? "visually-hidden" : undefined}>
-        {label}
-      </label>
-      <InputNumber id={id} min={0} precision={0} value={value} onChange={onChange} />
-    </div>
-  );
-}
-
-function Office({ of: o, onChange }: { of: OfficeFigures; onChange: (o: OfficeFigures) => void }) {
-  const other = (i: number, more: Partial<OtherFigures>) =>
-    onChange({ ...o, others: o.others.map((p, n) => (n === i ? { ...p, ...more } : p)) });
-  return (
-    <fieldset className="count-office">
-      <legend>{o.label}</legend>
-      <div className="table-scroll">
-        <table className="plain-table count-table">
-          <thead>
-            <tr>
-              <th scope="col">姓名</th>
-              <th scope="col">赞成</th>
-              <th scope="col">反对</th>
-              <th scope="col">弃权</th>
-            </tr>
-          </thead>
-          <tbody>
-            {o.votes.map((v, i) => (
-              <tr key={v.name}>
-                <th scope="row">{v.name}</th>
-                {(["for", "against", "abstain"] as const).map((way) => (
-                  <td key={way}>
-                    <Count
-                      quiet
-                      label={`${o.label} ${v.name} ${{ for: "赞成", against: "反对", abstain: "弃权" }[way]}`}
-                      value={v[way]}
-                      onChange={(n) => onChange({ ...o, votes: replaced(o.votes, i, { ...v, [way]: n }) })}
-                    />
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {o.others.map((p, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: names change while they are typed
-        <div key={i} className="row count-other">
-          <Input
-            aria-label={`${o.label} 另选他人 ${i + 1} 姓名`}
-            placeholder="另选他人的姓名"
-            value={p.name}
-            maxLength={30}
-            onChange={(e) => other(i, { name: e.target.value })}
-          />
-          <Count
-            quiet
-            label={`${o.label} 另选他人 ${i + 1} 得票`}
-            value={p.for}
-            onChange={(n) => other(i, { for: n })}
-          />
-          <Checkbox checked={p.woman} onChange={(e) => other(i, { woman: e.target.checked })}>
-            女
-          </Checkbox>
-        </div>
-      ))}
-      <div className="count-numbers">
-        <Count label="无效票" value={o.void} onChange={(n) => onChange({ ...o, void: n })} />
-        <Count label="弃权票" value={o.blank} onChange={(n) => onChange({ ...o, blank: n })} />
-        {o.office !== "recalled" && (
-          <Button onClick={() => onChange({ ...o, others: [...o.others, { name: "", for: null, woman: false }] })}>
-            加一位另选他人
-          </Button>
-        )}
-      </div>
-    </fieldset>
   );
 }

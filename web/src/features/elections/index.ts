@@ -28,6 +28,10 @@ export const elections: Feature = {
   messageLinks: ({ communities }) =>
     communities ? [{ to: renewalLink(communities), label: "发起换届工作", primary: true }] : [],
   slots: {
+    answerBrief: {
+      when: ({ detail, stage }) => hasElection(detail) && stage === "witness",
+      Component: lazy(() => import("./WitnessBrief")),
+    },
     caseNotices: { when: ({ detail }) => hasElection(detail), Component: lazy(() => import("./NoticeSeries")) },
   },
 };

@@ -1,113 +1,177 @@
-import type { CountInput, ElectionBallot } from "../../api/types";
+import type { Contest, CountInput, ElectionBallot } from "../../api/types";
 
-// A count sheet while it is typed. What nobody has typed is null, and asked for: an empty field is no zero.
-
-export interface VoteFigures {
-  name: string;
-  for: number | null;
-  against: number | null;
-  abstain: number | null;
+/** A count sheet while it is typed. An empty cell is asked for: it is no zero. */
+export interface Draft {
+  /** The text of each cell, by Cell.key. */
+  cells: Record<string, string>;
+  /** For each office, one entry per write-in (另选他人): whether it is a woman. */
+  others: Record<string, boolean[]>;
+  explanation: string;
 }
 
-/** The votes of a write-in candidate (另选他人). */
-export interface OtherFigures {
-  name: string;
-  for: number | null;
-  woman: boolean;
-}
-
-export interface OfficeFigures {
-  office: string;
+export interface Cell {
+  key: string;
   label: string;
-  void: number | null;
-  blank: number | null;
-  votes: VoteFigures[];
-  others: OtherFigures[];
+  /** A name is text; an optional count may stay empty, and Enter passes over it. */
+  kind?: "name" | "optional";
 }
 
-export interface Figures {
-  issued: number | null;
-  returned: number | null;
-  offices: OfficeFigures[];
+/** One line of the paper sheet. */
+export interface Line {
+  kind: "papers" | "candidate" | "other" | "rest";
+  office?: string;
+  name: string;
+  cells: Cell[];
 }
 
-export function replaced<T>(list: T[], at: number, item: T): T[] {
-  return list.map((old, i) => (i === at ? item : old));
+export const papers: Line = {
+  kind: "papers",
+  name: "选票",
+  cells: [
+    { key: "issued", label: "发出选票" },
+    { key: "returned", label: "收回选票" },
+    { key: "signed_in", label: "签到人数", kind: "optional" },
+  ],
+};
+
+export const ways = [
+  ["for", "赞成"],
+  ["against", "反对"],
+  ["abstain", "弃权"],
+] as const;
+
+const voteKey = (office: string, name: string, way: string) => `${office}/vote/${name}/${way}`;
+const otherKey = (office: string, i: number, part: "name" | "for") => `${office}/other/${i}/${part}`;
+
+export function officeLines({ office, label, candidates }: Contest, d: Draft): Line[] {
+  const candidate = (name: string): Line => ({
+    kind: "candidate",
+    office,
+    name,
+    cells: ways.map(([way, word]) => ({ key: voteKey(office, name, way), label: `${label} ${name} ${word}` })),
+  });
+  const other = (_: boolean, i: number): Line => ({
+    kind: "other",
+    office,
+    name: d.cells[otherKey(office, i, "name")]?.trim() ?? "",
+    cells: [
+      { key: otherKey(office, i, "name"), label: `${label} 另选他人 ${i + 1} 姓名`, kind: "name" },
+      { key: otherKey(office, i, "for"), label: `${label} 另选他人 ${i + 1} 得票` },
+    ],
+  });
+  const rest = [
+    { key: `${office}/void`, label: "无效票" },
+    { key: `${office}/blank`, label: "弃权票" },
+  ];
+  return [
+    ...(candidates ?? []).map(candidate),
+    ...(d.others[office] ?? []).map(other),
+    { kind: "rest", office, name: label, cells: rest },
+  ];
+}
+
+export function linesOf(contests: Contest[], d: Draft): Line[] {
+  return [papers, ...contests.flatMap((c) => officeLines(c, d))];
+}
+
+/** Reads a count, also in full-width digits or with thousands separators. Anything else is undefined. */
+export function readCount(text = ""): number | undefined {
+  const plain = text.normalize("NFKC").trim();
+  return /^(\d{1,9}|\d{1,3}(,\d{3}){1,2})$/.test(plain) ? Number(plain.replaceAll(",", "")) : undefined;
 }
 
 /** The initial values of a count sheet: empty, or the user's earlier entry. */
-export function blank(ballot: ElectionBallot, mine: CountInput | undefined): Figures {
-  return {
-    issued: mine?.count.issued ?? null,
-    returned: mine?.count.returned ?? null,
-    offices: ballot.contests.map((c) => {
-      const entered = mine?.count.offices.find((o) => o.office === c.office);
-      const candidates = c.candidates ?? [];
-      return {
-        office: c.office,
-        label: c.label,
-        void: entered ? (entered.void ?? 0) : null,
-        blank: entered ? (entered.blank ?? 0) : null,
-        votes: candidates.map((name) => {
-          const v = entered?.votes.find((x) => x.name === name);
-          return {
-            name,
-            for: v?.for ?? null,
-            against: v ? (v.against ?? 0) : null,
-            abstain: v ? (v.abstain ?? 0) : null,
-          };
-        }),
-        others: (entered?.votes ?? [])
-          .filter((v) => !candidates.includes(v.name))
-          .map((v) => ({ name: v.name, for: v.for, woman: mine?.women?.includes(v.name) ?? false })),
-      };
-    }),
+export function draftOf(ballot: ElectionBallot, mine: CountInput | undefined): Draft {
+  const d: Draft = { cells: {}, others: {}, explanation: mine?.explanation ?? "" };
+  if (!mine) {
+    return d;
+  }
+  const put = (key: string, n = 0) => {
+    d.cells[key] = String(n);
   };
+  put("issued", mine.count.issued);
+  put("returned", mine.count.returned);
+  d.cells.signed_in = String(mine.count.signed_in || "");
+  for (const { office, votes, ...rest } of mine.count.offices) {
+    const candidates = ballot.contests.find((c) => c.office === office)?.candidates ?? [];
+    const others = votes.filter((v) => !candidates.includes(v.name));
+    put(`${office}/void`, rest.void);
+    put(`${office}/blank`, rest.blank);
+    for (const v of votes.filter((v) => candidates.includes(v.name))) {
+      for (const [way] of ways) {
+        put(voteKey(office, v.name, way), v[way]);
+      }
+    }
+    for (const [i, v] of others.entries()) {
+      d.cells[otherKey(office, i, "name")] = v.name;
+      put(otherKey(office, i, "for"), v.for);
+    }
+    d.others[office] = others.map((v) => mine.women?.includes(v.name) ?? false);
+  }
+  return d;
 }
 
-/** The message for the first missing value, if any. */
-export function missingIn(f: Figures): string | undefined {
-  if (f.issued === null || f.returned === null) {
-    return "请填写发出和收回的选票数。";
-  }
-  for (const o of f.offices) {
-    const vote = o.votes.find((v) => v.for === null || v.against === null || v.abstain === null);
-    if (vote) {
-      return `请填写${o.label} ${vote.name} 的票数，没有的填 0。`;
+/** The first cell that is empty or cannot be read, with the message for it. */
+export function faultIn(lines: Line[], d: Draft): { key: string; message: string } | undefined {
+  for (const line of lines) {
+    const text = (c: Cell) => d.cells[c.key]?.trim() ?? "";
+    if (line.kind === "other" && !line.name && line.cells.every((c) => !text(c) || readCount(text(c)) === 0)) {
+      continue;
     }
-    if (o.others.some((p) => p.name.trim() && p.for === null)) {
-      return `请填写${o.label}另选他人的得票数。`;
-    }
-    if (o.void === null || o.blank === null) {
-      return `请填写${o.label}的无效票和弃权票，没有的填 0。`;
+    for (const c of line.cells) {
+      const what = line.kind === "rest" ? `${line.name}的${c.label}` : c.label;
+      if (text(c) && c.kind !== "name" && readCount(text(c)) === undefined) {
+        return { key: c.key, message: `${what}写的是“${text(c)}”，请填写整数。` };
+      }
+      if (!text(c) && c.kind !== "optional") {
+        const zero = c.kind === "name" ? "" : "，没有的填 0";
+        return { key: c.key, message: line === papers ? "请填写发出和收回的选票数。" : `请填写${what}${zero}。` };
+      }
     }
   }
   return undefined;
 }
 
-/** Converts the form to the request body. Write-in rows without a name are dropped. */
-export function inputOf(station: string, f: Figures): CountInput {
-  const others = (o: OfficeFigures) => o.others.filter((p) => p.name.trim());
-  const women = f.offices.flatMap((o) =>
-    others(o)
-      .filter((p) => p.woman)
-      .map((p) => p.name.trim()),
-  );
+/** The counts of one office. Write-ins without a name are dropped. */
+function officeCount(c: Contest, d: Draft) {
+  const n = (key: string) => readCount(d.cells[key]) ?? 0;
+  const others = (d.others[c.office] ?? [])
+    .map((woman, i) => ({ woman, name: d.cells[otherKey(c.office, i, "name")]?.trim() ?? "", i }))
+    .filter((p) => p.name);
+  const votes = [
+    ...(c.candidates ?? []).map((name) => {
+      const of = (way: string) => n(voteKey(c.office, name, way));
+      return { name, for: of("for"), against: of("against"), abstain: of("abstain") };
+    }),
+    ...others.map((p) => ({ name: p.name, for: n(otherKey(c.office, p.i, "for")), against: 0, abstain: 0 })),
+  ];
+  return {
+    count: { office: c.office, void: n(`${c.office}/void`), blank: n(`${c.office}/blank`), votes },
+    women: others.filter((p) => p.woman).map((p) => p.name),
+  };
+}
+
+/** The running sums of an office: its votes for, the ballots that name somebody, and how far the two disagree. */
+export function sumsOf(c: Contest, d: Draft) {
+  const { count } = officeCount(c, d);
+  const marked = (readCount(d.cells.returned) ?? 0) - count.void - count.blank;
+  const votes = count.votes.reduce((sum, v) => sum + v.for, 0);
+  const marks = count.votes.reduce((sum, v) => sum + v.for + v.against + v.abstain, 0);
+  return { votes, marked, unexplained: Math.max(marked - marks, 0), excess: Math.max(votes - c.seats * marked, 0) };
+}
+
+/** Converts a draft to the request body. */
+export function inputOf(station: string, contests: Contest[], d: Draft): CountInput {
+  const offices = contests.map((c) => officeCount(c, d));
   return {
     station,
-    women: [...new Set(women)],
+    women: [...new Set(offices.flatMap((o) => o.women))],
+    explanation: d.explanation.trim() || undefined,
     count: {
-      issued: f.issued ?? 0,
-      returned: f.returned ?? 0,
-      offices: f.offices.map((o) => ({
-        office: o.office,
-        void: o.void ?? 0,
-        blank: o.blank ?? 0,
-        votes: [
-          ...o.votes.map((v) => ({ name: v.name, for: v.for ?? 0, against: v.against ?? 0, abstain: v.abstain ?? 0 })),
-          ...others(o).map((p) => ({ name: p.name.trim(), for: p.for ?? 0 })),
-        ],
-      })),
+      issued: readCount(d.cells.issued) ?? 0,
+      returned: readCount(d.cells.returned) ?? 0,
+      signed_in: readCount(d.cells.signed_in),
+      offices: offices.map((o) => o.count),
     },
   };
 }

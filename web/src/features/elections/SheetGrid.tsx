@@ -1,0 +1,120 @@
+import { Button, Checkbox } from "antd";
+import type { ReactNode } from "react";
+import type { Contest } from "../../api/types";
+import { type Cell, type Draft, type Line, officeLines, papers, readCount, sumsOf, ways } from "./sheet";
+
+interface Props {
+  draft: Draft;
+  /** Renders the input of a cell. */
+  cell: (c: Cell) => ReactNode;
+}
+
+function Labelled({ line, cell }: { line: Line; cell: Props["cell"] }) {
+  return (
+    <div className="count-labelled">
+      {line.cells.map((c) => (
+        <div key={c.key}>
+          <span aria-hidden>{c.label}</span>
+          {cell(c)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** The ballot papers of a station, with the difference between those issued and those returned. */
+export function PapersGrid({ draft, cell }: Props) {
+  const [issued, returned] = [readCount(draft.cells.issued), readCount(draft.cells.returned)];
+  const lost = issued === undefined || returned === undefined ? 0 : issued - returned;
+  return (
+    <div>
+      <Labelled line={papers} cell={cell} />
+      <p className="count-sums num">
+        {lost > 0 && `有 ${lost} 张没有收回`}
+        {lost < 0 && <strong>收回的比发出的多 {-lost} 张</strong>}
+      </p>
+    </div>
+  );
+}
+
+interface OfficeProps extends Props {
+  contest: Contest;
+  onOthers: (women: boolean[]) => void;
+}
+
+/** The lines of one office, with their running sums. */
+export function OfficeGrid({ contest: c, draft, cell, onOthers }: OfficeProps) {
+  const lines = officeLines(c, draft);
+  const women = draft.others[c.office] ?? [];
+  const total = (line: Line) => line.cells.reduce((sum, one) => sum + (readCount(draft.cells[one.key]) ?? 0), 0);
+  const of = (kind: Line["kind"]) => lines.filter((l) => l.kind === kind);
+  return (
+    <fieldset className="count-office">
+      <legend>{c.label}</legend>
+      <table className="count-grid">
+        <thead>
+          <tr>
+            {["姓名", ...ways.map(([, word]) => word), "合计"].map((head) => (
+              <th key={head} scope="col">
+                {head}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {of("candidate").map((line) => (
+            <tr key={line.name}>
+              <th scope="row">{line.name}</th>
+              {line.cells.map((one) => (
+                <td key={one.key}>{cell(one)}</td>
+              ))}
+              <td className="num muted">{total(line)}</td>
+            </tr>
+          ))}
+          {of("other").map((line, i) => (
+            <tr key={line.cells[0]?.key}>
+              {line.cells.map((one) => (
+                <td key={one.key}>{cell(one)}</td>
+              ))}
+              <td colSpan={3}>
+                <Checkbox checked={women[i]} onChange={(e) => onOthers(women.map((w, n) => (n === i ? e.target.checked : w)))}>
+                  女
+                </Checkbox>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {of("rest").map((line) => (
+        <Labelled key={line.name} line={line} cell={cell} />
+      ))}
+      <Sums contest={c} draft={draft} />
+      {c.office !== "recalled" && (
+        <div>
+          <Button onClick={() => onOthers([...women, false])}>加一位另选他人</Button>
+        </div>
+      )}
+    </fieldset>
+  );
+}
+
+function Sums({ contest, draft }: { contest: Contest; draft: Draft }) {
+  const { votes, marked, unexplained, excess } = sumsOf(contest, draft);
+  if (readCount(draft.cells.returned) === undefined) {
+    return <p className="count-sums num">赞成合计 {votes} 票</p>;
+  }
+  if (marked < 0) {
+    return (
+      <p className="count-sums num">
+        <strong>无效票和弃权票比收回的选票多 {-marked} 张</strong>
+      </p>
+    );
+  }
+  return (
+    <p className="count-sums num">
+      赞成合计 {votes} 票；除去无效票、弃权票，有 {marked} 张。
+      {unexplained > 0 && <strong>还有 {unexplained} 张没有着落</strong>}
+      {excess > 0 && <strong>赞成票多了 {excess} 票</strong>}
+    </p>
+  );
+}

@@ -1,0 +1,53 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, Checkbox } from "antd";
+import { api, data, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import type { ElectionBallot } from "../../api/types";
+import type { SlotProps } from "../../app/feature";
+import { useElection } from "./api";
+import { Doubts } from "./Doubts";
+
+/** What a witness needs beside the answer: the doubts about the sheets, and the choice of stations to count again. */
+export default function WitnessBrief({ detail, answer }: SlotProps["answerBrief"]) {
+  const ballot = useElection(detail.case.number).data?.ballots.at(-1);
+  if (!ballot?.result) {
+    return null;
+  }
+  return (
+    <div className="stack">
+      {answer === "object" && ballot.sheets.length > 1 && <RecountChoice number={detail.case.number} ballot={ballot} />}
+      <Doubts result={ballot.result} />
+    </div>
+  );
+}
+
+function RecountChoice({ number, ballot }: { number: string; ballot: ElectionBallot }) {
+  const client = useQueryClient();
+  const choose = useMutation({
+    mutationFn: (stations: string[]) =>
+      data(
+        api.PUT("/api/v1/elections/{number}/ballots/{ballot}/recount", {
+          params: { path: { number, ballot: ballot.n }, header: once() },
+          body: { stations },
+        }),
+      ),
+    scope: { id: `recount ${number}` }, // one after the other, so that the last choice holds
+    onSettled: () => client.invalidateQueries({ queryKey: keys.election(number) }),
+  });
+  const stored = ballot.recount?.stations ?? [];
+  return (
+    <fieldset className="stack">
+      <legend>重新清点哪些投票站</legend>
+      <Checkbox.Group
+        options={ballot.sheets.map((s) => s.station)}
+        value={choose.isPending ? choose.variables : stored}
+        onChange={(stations) => choose.mutate(stations)}
+      />
+      <p className="muted" role="status">
+        {stored.length > 0 ? `只重新录入${stored.join("、")}，其余的保留。` : "没有勾选：全部投票站都重新录入。"}
+      </p>
+      {choose.error && <Alert type="error" showIcon title={errorMessage(choose.error)} />}
+    </fieldset>
+  );
+}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/document/fill"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -26,6 +27,8 @@ type Spec[T any] struct {
 	Template string
 	// Sample fills the preview of a template.
 	Sample T
+	// OnePage sets a document that is a little longer than a page in a smaller size.
+	OnePage bool
 	// NoArchive keeps the documents out of a case's archive. It is meant for personal papers in bulk, such as voter cards.
 	NoArchive bool
 	// MayRead refuses a session with a *procedure.Error. If it is nil, whoever sees the case may read.
@@ -68,10 +71,7 @@ type Case struct {
 func (c Case) UnitName(code string, at time.Time) string { return c.Units[code].NameAt(at) }
 
 // Image is the value of a placeholder that prints a picture. Width and Height are in millimetres.
-type Image struct {
-	PNG           []byte
-	Width, Height int
-}
+type Image = fill.Image
 
 // Kind is a Spec without its type parameter.
 type Kind struct {
@@ -93,7 +93,7 @@ func Define[T any](s Spec[T]) Kind {
 		return all, err
 	}
 	return Kind{data: reflect.TypeFor[T](), Spec: Spec[any]{Key: s.Key, Title: s.Title, Procedures: s.Procedures, Template: s.Template,
-		Sample: s.Sample, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
+		Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
 }
 
 // Serves reports whether the cases of a procedure have documents of this kind.

@@ -1,0 +1,88 @@
+package docx
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Fit sets a section that is a little longer than a page in a smaller size, down to three quarters. One that is much longer keeps its size.
+// The height is an estimate, because only the program that prints knows the fonts.
+func (s Section) Fit() Section {
+	page := s.Page()
+	for _, sixteenths := range []int{16, 15, 14, 13, 12} {
+		body := s.Body.Clone()
+		scale(body, sixteenths)
+		if height(body, page.TextWidth()) <= (page.Height-page.Top-page.Bottom)*97/100 {
+			s.Body = body
+			break
+		}
+	}
+	return s
+}
+
+func scale(root *Node, sixteenths int) {
+	for n := range root.All {
+		var lengths []string
+		switch n.Name {
+		case "w:sz", "w:szCs":
+			lengths = []string{"w:val"}
+		case "w:spacing":
+			lengths = []string{"w:before", "w:after"}
+			if rule := n.Attr("w:lineRule"); rule == "exact" || rule == "atLeast" { // lines close up faster than the type shrinks
+				n.Set("w:line", strconv.Itoa(n.Int("w:line")*sixteenths*(sixteenths+16)/(16*32)))
+			}
+		case "w:ind":
+			lengths = []string{"w:firstLine"}
+		}
+		for _, name := range lengths {
+			if n.Attr(name) != "" {
+				n.Set(name, strconv.Itoa(n.Int(name)*sixteenths/16))
+			}
+		}
+	}
+}
+
+// height estimates the height of the paragraphs and tables in an element, in twips.
+func height(n *Node, width int) (total int) {
+	const cellMargins, border = 216, 15
+	for _, block := range n.Kids {
+		if block.Name == "w:p" {
+			total += paragraphHeight(block, width)
+		}
+		for _, row := range block.Kids {
+			if row.Name != "w:tr" {
+				continue
+			}
+			tallest := row.Child("w:trPr", "w:trHeight").Int("w:val")
+			cells := slices.DeleteFunc(slices.Clone(row.Kids), func(k *Node) bool { return k.Name != "w:tc" })
+			for i, w := range CellWidths(row, Columns(block)) {
+				tallest = max(tallest, height(cells[i], w-cellMargins))
+			}
+			total += tallest + border
+		}
+	}
+	return total
+}
+
+func paragraphHeight(p *Node, width int) int {
+	const emuPerTwip = 635
+	spacing, indent := p.Child("w:pPr", "w:spacing"), p.Child("w:pPr", "w:ind")
+	char := max(2, FontSize(p)*10+p.Child("w:r", "w:rPr", "w:spacing").Int("w:val"))
+	perLine := max(1, (width-indent.Int("w:left")-indent.Int("w:right"))/char) * 2
+	lines, halves := 0, 2*indent.Int("w:firstLine")/char
+	for line := range strings.SplitSeq(Text(p), "\n") {
+		lines, halves = lines+max(1, (halves+HalfWidths(line)+perLine-1)/perLine), 0
+	}
+	return spacing.Int("w:before") + spacing.Int("w:after") + max(lines*LineHeight(p), p.Find("wp:inline").Child("wp:extent").Int("cy")/emuPerTwip)
+}
+
+// HalfWidths returns the width of a text in half characters: letters and digits take one, Chinese characters two.
+func HalfWidths(text string) (n int) {
+	for _, r := range text {
+		if n++; r >= 0x2E80 {
+			n++
+		}
+	}
+	return n
+}

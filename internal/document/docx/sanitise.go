@@ -1,0 +1,172 @@
+package docx
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// unwrapped elements give way to their content: links, content controls and tracked insertions.
+var unwrapped = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir")
+
+// dropped elements go with their content: tracked deletions, comments, and what only an editor needs.
+var dropped = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
+	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
+	w:commentReference w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
+
+// unsupported returns the name of content that a preview could not show, or "".
+func unsupported(n *Node) string {
+	switch n.Name {
+	case "w:object", "w:altChunk", "w:subDoc", "w:control":
+		return "嵌入的对象或文件"
+	case "w:footnoteReference", "w:endnoteReference":
+		return "脚注或尾注"
+	case "m:oMath", "m:oMathPara":
+		return "公式"
+	case "a:graphicData":
+		if len(n.Kids) == 0 {
+			return "图表或 SmartArt 图形"
+		}
+	}
+	return ""
+}
+
+// sanitiser removes from a part whatever could run or fetch something.
+type sanitiser struct {
+	*reader
+	rels targets
+	// fields are the complex fields that are open, innermost last.
+	fields []*field
+}
+
+type field struct {
+	code   string
+	result bool // the code has ended
+}
+
+func (s *sanitiser) children(n *Node) error {
+	kids := n.Kids
+	n.Kids = nil
+	for _, k := range kids {
+		kept, err := s.element(k)
+		if err != nil {
+			return err
+		}
+		n.Kids = append(n.Kids, kept...)
+	}
+	return nil
+}
+
+// element returns what stands in place of an element.
+func (s *sanitiser) element(n *Node) ([]*Node, error) {
+	if what := unsupported(n); what != "" {
+		return nil, refuse("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
+	}
+	unwrap := slices.Contains(unwrapped, n.Name)
+	switch {
+	case slices.Contains(dropped, n.Name), strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
+		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil, n.Name == "w:instrText", n.Name == "w:fldChar", n.Name == "w:delInstrText":
+		return nil, nil
+	case n.Name == "w:r":
+		return s.run(n)
+	case n.Name == "w:fldSimple":
+		if counter := pageField(n.Attr("w:instr"), n.Child("w:r", "w:rPr")); counter != nil {
+			return []*Node{counter}, s.children(counter)
+		}
+		unwrap = true
+	case n.Name == "mc:AlternateContent":
+		if choice := n.Child("mc:Choice"); choice.Attr("Requires") == "wps" || choice.Attr("Requires") == "wpg" {
+			n.Kids = []*Node{choice}
+		} else {
+			n.Kids, unwrap = slices.Collect(n.Child("mc:Fallback").Children), true
+		}
+	case n.Name == "a:blip" || n.Name == "v:imagedata":
+		if keep, err := s.picture(n); !keep {
+			return nil, err
+		}
+	case !unwrap && !isMarginReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
+		return nil, nil
+	}
+	n.Unset("href", "src", "althref")
+	if err := s.children(n); err != nil || unwrap {
+		return n.Kids, err
+	}
+	return []*Node{n}, nil
+}
+
+// run returns one run for each piece of content. Fields other than page numbers become the text that they showed last.
+func (s *sanitiser) run(n *Node) (runs []*Node, err error) {
+	props := n.Child("w:rPr")
+	if props != nil {
+		if err := s.children(props); err != nil {
+			return nil, err
+		}
+	}
+	for _, k := range n.Kids {
+		var open *field
+		if len(s.fields) > 0 {
+			open = s.fields[len(s.fields)-1]
+		}
+		switch mark := k.Attr("w:fldCharType"); {
+		case k.Name == "w:rPr":
+		case mark == "begin":
+			s.fields = append(s.fields, &field{})
+		case open != nil && mark == "separate":
+			open.result = true
+		case open != nil && mark == "end":
+			s.fields = s.fields[:len(s.fields)-1]
+			if counter := pageField(open.code, props); counter != nil {
+				runs = append(runs, counter)
+			}
+		case open != nil && k.Name == "w:instrText":
+			open.code += k.Text[:min(len(k.Text), max(0, 200-len(open.code)))]
+		case open != nil && (!open.result || pageField(open.code, nil) != nil):
+		default:
+			kept, err := s.element(k)
+			if err != nil {
+				return nil, err
+			}
+			for _, content := range kept {
+				runs = append(runs, New("w:r").Add(props, content))
+			}
+		}
+	}
+	return runs, nil
+}
+
+// pageField returns the simple field for the code of a page number or of the number of pages, else nil.
+func pageField(code string, props *Node) *Node {
+	words := strings.Fields(strings.ToUpper(code))
+	if len(words) == 0 || words[0] != "PAGE" && words[0] != "NUMPAGES" {
+		return nil
+	}
+	return New("w:fldSimple", "w:instr", words[0]).Add(Run(props, "1"))
+}
+
+// picture loads the image of an element, and reports whether it has one.
+func (s *sanitiser) picture(n *Node) (bool, error) {
+	id := cmp.Or(n.Attr("r:embed"), n.Attr("r:id"), n.Attr("r:link"), n.Attr("r:href"), n.Attr("src"))
+	if id == "" {
+		return false, nil
+	}
+	name := s.rels.withID(id)
+	if name == "" {
+		return false, refuse("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
+	}
+	if s.images[name] == nil {
+		data, err := s.read(name)
+		if err != nil {
+			return false, err
+		}
+		for _, format := range []Attr{{"png", "\x89PNG"}, {"jpeg", "\xFF\xD8\xFF"}, {"gif", "GIF8"}} {
+			if bytes.HasPrefix(data, []byte(format.Value)) {
+				s.images[name] = &Image{Format: format.Name, Data: data}
+			}
+		}
+	}
+	if n.Attrs, n.Image = nil, s.images[name]; n.Image == nil {
+		return false, refuse("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")
+	}
+	return true, nil
+}

@@ -1,0 +1,246 @@
+package docx
+
+import (
+	"archive/zip"
+	"bufio"
+	"bytes"
+	"compress/flate"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+const (
+	prolog   = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
+	wordType = "application/vnd.openxmlformats-officedocument.wordprocessingml."
+)
+
+// Write streams the file. It stops at the first error of out.
+func (f *File) Write(out io.Writer) error {
+	z := zip.NewWriter(out)
+	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
+	p := &packer{margins: map[string]string{}, images: map[*Image]string{}}
+	body := &Node{Name: "w:body", More: func(yield func(*Node) bool) { p.body(f.Sections, yield) }}
+	w, err := z.Create("word/document.xml")
+	if err != nil {
+		return err
+	}
+	rels, err := p.encode(w, New("w:document").Add(body))
+	if err != nil {
+		return err
+	}
+	for _, part := range f.sharedParts() {
+		if *part.root != nil {
+			p.addPart(part.kind, part.kind+".xml", *part.root)
+		}
+	}
+	p.addPart("settings", "settings.xml", New("w:settings").Add(New("w:compat").Add(
+		New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", "15"))))
+	p.files = append(p.files, packed{"word/_rels/document.xml.rels", relationships(append(rels, p.parts...))},
+		packed{"_rels/.rels", relationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packed{"[Content_Types].xml", p.contentTypes()})
+	for _, file := range p.files {
+		w, err := z.Create(file.name)
+		if err == nil {
+			_, err = w.Write(file.content)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return z.Close()
+}
+
+// Bytes returns the file.
+func (f *File) Bytes() []byte {
+	var out bytes.Buffer
+	_ = f.Write(&out) // a buffer does not fail
+	return out.Bytes()
+}
+
+// packer collects the parts that the main part refers to.
+type packer struct {
+	files    []packed
+	parts    targets
+	margins  map[string]string // ids by content
+	images   map[*Image]string
+	drawings int
+}
+
+type packed struct {
+	name    string
+	content []byte
+}
+
+// body yields the blocks of all sections. The properties of each but the last stand in a paragraph at its end.
+func (p *packer) body(sections []Section, yield func(*Node) bool) {
+	for i, s := range sections {
+		last := ""
+		for n := range s.Body.Children {
+			if last = n.Name; !yield(n) {
+				return
+			}
+		}
+		props := New("w:sectPr").Add(p.references(s)...).Add(s.Props.Kids...)
+		if i < len(sections)-1 {
+			end := Hairline()
+			end.Kids[0].Add(props)
+			props = end
+		} else if last != "w:p" && !yield(Hairline()) {
+			return
+		}
+		if !yield(props) {
+			return
+		}
+	}
+}
+
+// references adds the headers and footers of a section. A missing one is written empty, or Word would repeat that of the section before.
+func (p *packer) references(s Section) (all []*Node) {
+	for _, place := range []Attr{{"w:hdr", "header"}, {"w:ftr", "footer"}} {
+		for _, pages := range []string{"default", "first"} {
+			root := New(place.Name).Add(Hairline())
+			if i := slices.IndexFunc(s.Margins, func(m Margin) bool { return m.Root.Name == place.Name && m.First == (pages == "first") }); i >= 0 {
+				root = s.Margins[i].Root
+			} else if pages == "first" && !s.Props.On("w:titlePg") {
+				continue
+			}
+			var content strings.Builder
+			_, _ = p.encode(&content, root) // a builder does not fail
+			id, known := p.margins[content.String()]
+			if !known {
+				id = p.addPart(place.Value, fmt.Sprintf("%s%d.xml", place.Value, len(p.margins)+1), root)
+				p.margins[content.String()] = id
+			}
+			all = append(all, New("w:"+place.Value+"Reference", "w:type", pages, "r:id", id))
+		}
+	}
+	return all
+}
+
+func (p *packer) addPart(kind, name string, root *Node) (id string) {
+	var content bytes.Buffer
+	rels, _ := p.encode(&content, root) // a buffer does not fail
+	p.files = append(p.files, packed{"word/" + name, content.Bytes()})
+	if len(rels) > 0 {
+		p.files = append(p.files, packed{"word/_rels/" + name + ".rels", relationships(rels)})
+	}
+	id = "part" + strconv.Itoa(len(p.parts)+1)
+	p.parts = append(p.parts, target{id, kind, name})
+	return id
+}
+
+func relationships(all targets) []byte {
+	b := []byte(prolog + `<Relationships xmlns="` + schemas + `package/2006/relationships">`)
+	for _, t := range all {
+		b = fmt.Appendf(b, `<Relationship Id="%s" Type="%s/%s" Target="%s"/>`, t.id, relations, t.kind, t.name)
+	}
+	return append(b, "</Relationships>"...)
+}
+
+func (p *packer) contentTypes() []byte {
+	b := []byte(prolog + `<Types xmlns="` + schemas + `package/2006/content-types">` +
+		`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>` +
+		`<Default Extension="png" ContentType="image/png"/><Default Extension="jpeg" ContentType="image/jpeg"/><Default Extension="gif" ContentType="image/gif"/>` +
+		`<Override PartName="/word/document.xml" ContentType="` + wordType + `document.main+xml"/>`)
+	for _, t := range p.parts {
+		media := wordType + t.kind
+		if t.kind == "theme" {
+			media = "application/vnd.openxmlformats-officedocument.theme"
+		}
+		b = fmt.Appendf(b, `<Override PartName="/word/%s" ContentType="%s+xml"/>`, t.name, media)
+	}
+	return append(b, "</Types>"...)
+}
+
+// encode writes a part and returns its relationships to images.
+func (p *packer) encode(out io.Writer, root *Node) (targets, error) {
+	e := &encoder{packer: p, w: bufio.NewWriterSize(out, 32<<10)}
+	declared := &Node{Name: root.Name, Kids: root.Kids}
+	for _, ns := range namespaces {
+		declared.Attrs = append(declared.Attrs, Attr{"xmlns:" + ns.Name, ns.Value})
+	}
+	e.put(prolog)
+	e.node(declared)
+	return e.rels, e.w.Flush()
+}
+
+type encoder struct {
+	*packer
+	w    *bufio.Writer
+	rels targets
+	err  error
+}
+
+func (e *encoder) put(texts ...string) {
+	for _, s := range texts {
+		_, e.err = e.w.WriteString(s) // the writer keeps its first error
+	}
+}
+
+func (e *encoder) node(n *Node) {
+	if n.Name == "w:tbl" && n.Find("w:tr") == nil { // Word refuses a table without rows
+		return
+	}
+	e.put("<", n.Name)
+	for _, a := range n.Attrs {
+		if n.Name == "wp:docPr" && a.Name == "id" { // unique within the file
+			e.drawings++
+			a.Value = strconv.Itoa(e.drawings)
+		}
+		e.put(" ", a.Name, `="`, Escape(a.Value), `"`)
+	}
+	switch {
+	case n.Name == "w:t":
+		e.put(` xml:space="preserve"`)
+	case n.Name == "a:blip" && n.Image != nil:
+		e.put(` r:embed="`, e.image(n.Image), `"`)
+	case n.Image != nil:
+		e.put(` r:id="`, e.image(n.Image), `"`)
+	case n.Text == "" && len(n.Kids) == 0 && n.More == nil:
+		e.put("/>")
+		return
+	}
+	e.put(">", Escape(n.Text))
+	for _, k := range n.Kids {
+		e.node(k)
+	}
+	if n.More != nil {
+		e.more(n)
+	}
+	e.put("</", n.Name, ">")
+}
+
+func (e *encoder) more(n *Node) {
+	for k := range n.More {
+		if e.node(k); e.err != nil {
+			return
+		}
+	}
+}
+
+func (e *encoder) image(img *Image) (id string) {
+	if e.images[img] == "" {
+		e.images[img] = "image" + strconv.Itoa(len(e.images)+1)
+		e.files = append(e.files, packed{"word/media/" + e.images[img] + "." + img.Format, img.Data})
+	}
+	id = e.images[img]
+	if e.rels.withID(id) == "" {
+		e.rels = append(e.rels, target{id, "image", "media/" + id + "." + img.Format})
+	}
+	return id
+}
+
+var entities = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;")
+
+// Escape returns a text for XML or HTML, without control characters and invalid bytes.
+func Escape(text string) string {
+	return entities.Replace(strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && r != '\t' || r >= unicode.ReplacementChar && r <= 0xFFFF {
+			return -1
+		}
+		return r
+	}, text))
+}

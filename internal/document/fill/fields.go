@@ -1,0 +1,139 @@
+// Package fill fills the placeholders of a Word file from a Go struct.
+package fill
+
+import (
+	"fmt"
+	"reflect"
+	"strconv"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Type is what a placeholder holds.
+type Type string
+
+// The types of placeholder.
+const (
+	Text    Type = "text"
+	Flag    Type = "flag"
+	Picture Type = "picture"
+	Texts   Type = "texts"
+	List    Type = "list"
+	Group   Type = "group"
+)
+
+// Image is the value of a placeholder that prints a picture. Width and Height are in millimetres.
+type Image struct {
+	PNG           []byte
+	Width, Height int
+}
+
+// Field is a placeholder.
+type Field struct {
+	Name, Help string
+	Type       Type
+	Required   bool
+	// Fields are the placeholders inside a list or a group.
+	Fields []*Field
+	index  []int
+}
+
+// The placeholders that every list has.
+const (
+	positionName = "序号"
+	itemName     = "本项"
+)
+
+// FieldsOf returns the placeholders of a struct type, from the tags doc and help.
+func FieldsOf(t reflect.Type) (fields []*Field, err error) {
+	for _, f := range reflect.VisibleFields(t) {
+		name, option, _ := strings.Cut(f.Tag.Get("doc"), ",")
+		if name == "" {
+			continue
+		}
+		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", index: f.Index}
+		if err := field.setType(f.Type); err != nil {
+			return nil, fmt.Errorf("%s.%s: %w", t, f.Name, err)
+		}
+		if named(fields, name) != nil {
+			return nil, fmt.Errorf("%s has two placeholders %s", t, name)
+		}
+		fields = append(fields, field)
+	}
+	return fields, nil
+}
+
+func (f *Field) setType(t reflect.Type) (err error) {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	switch zero := reflect.Zero(t); {
+	case t == reflect.TypeFor[Image]():
+		f.Type = Picture
+	case t == reflect.TypeFor[time.Time](), t.Kind() == reflect.String, zero.CanInt(), zero.CanUint():
+		f.Type = Text
+	case t.Kind() == reflect.Bool:
+		f.Type = Flag
+	case t.Kind() == reflect.Struct:
+		f.Type = Group
+		f.Fields, err = FieldsOf(t)
+	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.String:
+		f.Type = Texts
+	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Struct:
+		f.Type = List
+		f.Fields, err = FieldsOf(t.Elem())
+	default:
+		err = fmt.Errorf("a placeholder cannot hold %s", t)
+	}
+	return err
+}
+
+func (f *Field) repeats() bool { return f.Type == List || f.Type == Texts }
+
+func named(fields []*Field, name string) *Field {
+	for _, f := range fields {
+		if f.Name == name {
+			return f
+		}
+	}
+	return nil
+}
+
+// format returns a value as it is printed.
+func format(v reflect.Value) string {
+	switch v = reflect.Indirect(v); {
+	case !v.IsValid():
+		return ""
+	case v.Kind() == reflect.String:
+		return v.String()
+	case v.CanInt():
+		return strconv.FormatInt(v.Int(), 10)
+	case v.CanUint():
+		return strconv.FormatUint(v.Uint(), 10)
+	case v.Kind() == reflect.Bool && v.Bool():
+		return "是"
+	case v.Kind() == reflect.Bool:
+		return "否"
+	case v.Kind() == reflect.Slice:
+		texts := make([]string, v.Len())
+		for i := range texts {
+			texts[i] = v.Index(i).String()
+		}
+		return strings.Join(texts, "、")
+	}
+	t, _ := v.Interface().(time.Time)
+	if t.IsZero() {
+		return ""
+	}
+	return t.In(calendar.Zone).Format("2006年1月2日")
+}
+
+// present reports whether a block is shown for a value.
+func present(v reflect.Value) bool {
+	if v.Kind() == reflect.Slice {
+		return v.Len() > 0
+	}
+	return v.IsValid() && !v.IsZero()
+}

@@ -1,5 +1,5 @@
 import { Alert, Button, Input } from "antd";
-import { type ClipboardEvent, type KeyboardEvent, useId, useRef, useState } from "react";
+import { type ClipboardEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import type { CountSheetView, ElectionBallot } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
@@ -40,6 +40,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
   const form = useRef<HTMLFormElement>(null);
   const id = useId();
   const lines = linesOf(ballot.contests, draft);
+  useEffect(() => form.current?.querySelector("input")?.focus(), []);
 
   const change = (more: Partial<Draft>) => {
     kept.keep({ ...draft, ...more });

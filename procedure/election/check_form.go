@@ -161,7 +161,7 @@ func (k *checker) distinct() {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			k.Block(rules.CodeSheetNames, "people", "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
+			k.Block(rules.CodeSheetNames, k.form.personRow(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
 		}
 	}
 }
@@ -207,9 +207,9 @@ func (k *checker) place() {
 			k.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.form.Voters)
 		}
 	}
-	for _, s := range k.form.Staff {
+	for i, s := range k.form.Staff {
 		if k.form.stands(s.Name, s.No) {
-			k.Block("election.staff", "staff", "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
+			k.Block("election.staff", rowOf("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
 		}
 	}
 	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
@@ -229,22 +229,22 @@ func (k *checker) proxies() {
 		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
 		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
-			k.Block("election.proxy", "proxies", "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
+			k.Block("election.proxy", rowOf("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
 		case voters[voter]:
-			k.Block("election.proxy", "proxies", "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
+			k.Block("election.proxy", rowOf("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
 		if k.form.stands(p.Agent, p.AgentNo) {
-			k.Block("election.proxy", "proxies", "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
+			k.Block("election.proxy", rowOf("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
 		}
 		voters[voter] = true
-		if agents[agent]++; agents[agent] == most+1 {
-			k.Block("election.proxy", "proxies", "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
+		if agents[agent]++; agents[agent] > most {
+			k.Block("election.proxy", rowOf("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
 		}
 	}
-	for _, p := range k.form.Proxies {
+	for i, p := range k.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			k.Block("election.proxy", "proxies", "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
+			k.Block("election.proxy", rowOf("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
 		}
 	}
 }

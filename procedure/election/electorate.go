@@ -14,6 +14,7 @@ import (
 // mention is a place where the form names somebody who can be on the roll.
 type mention struct {
 	field string
+	row   string // the field of a finding about it
 	name  string
 	no    *string
 }
@@ -22,13 +23,14 @@ type mention struct {
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
-		all = append(all, mention{"people", p.written(), &f.People[i].No})
+		all = append(all, mention{"people", f.personRow(i), p.written(), &f.People[i].No})
 	}
 	for i, s := range f.Staff {
-		all = append(all, mention{"staff", s.Name, &f.Staff[i].No})
+		all = append(all, mention{"staff", rowOf("staff", i), s.Name, &f.Staff[i].No})
 	}
 	for i, p := range f.Proxies {
-		all = append(all, mention{"proxies", p.Voter, &f.Proxies[i].VoterNo}, mention{"proxies", p.Agent, &f.Proxies[i].AgentNo})
+		row := rowOf("proxies", i)
+		all = append(all, mention{"proxies", row, p.Voter, &f.Proxies[i].VoterNo}, mention{"proxies", row, p.Agent, &f.Proxies[i].AgentNo})
 	}
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
@@ -99,9 +101,8 @@ func declared(mentions []mention) (lines []procedure.RollLine) {
 }
 
 // identify gives each mention the number of its line. In the list that the stage enters it refuses a wrong number, asks for the number of a
-// namesake, and returns the names that are on no line.
-func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field string, imported bool) (strangers []string) {
-	asked := map[string]bool{}
+// namesake, and returns the mentions that are on no line.
+func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
@@ -110,16 +111,13 @@ func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field s
 			// The remark tells the person apart: nothing is known of a roll on paper, and staff need not be voters.
 		case len(lines) == 1:
 			*m.no = lines[0].No
-		case m.field != field || asked[m.name+"#"+*m.no]:
+		case m.field != field:
 		case *m.no != "":
-			k.Block("election.roll_number", field, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
+			k.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
 		case len(lines) > 1:
-			k.Block("election.namesake", field, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
+			k.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
 		default:
-			strangers = append(strangers, m.name)
-		}
-		if m.field == field && len(lines) != 1 {
-			asked[m.name+"#"+*m.no] = true
+			strangers = append(strangers, m)
 		}
 	}
 	return strangers
@@ -140,15 +138,21 @@ func choices(prefix string, lines []procedure.RollLine) string {
 }
 
 // strangers says who is not on the roll.
-func (k *checker) strangers(stage string, names []string) {
-	slices.Sort(names)
+func (k *checker) strangers(stage string, strangers []mention) {
+	var names []string
+	for _, m := range strangers {
+		names = append(names, m.name)
+	}
+	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
 	case listAt[stage] == "people":
 		k.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
 	case stage != Proxies.Name:
 	case k.form.Mode == rules.AllVoters:
-		k.Block("election.proxy", "proxies", "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", said, lawCommittee)
+		for _, m := range strangers {
+			k.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, lawCommittee)
+		}
 	default: // the roll has one of each household
 		k.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
 	}

@@ -28,7 +28,7 @@ func broken(p Plan, cal *calendar.Calendar) []string {
 	must(at("final").DaysUntil(vote) >= 5 && at("place").DaysUntil(vote) >= 5, "正式候选人和投票地点在选举日的5日前公布")
 	must(at("proxies").Before(vote), "委托名单在选举日以前公布")
 	must(at("meeting_notice").DaysUntil(at("committee")) >= 10, "居民会议提前10日通知")
-	must(vote.DaysUntil(at("second_ballot")) <= 10, "另行选举在10日内")
+	must(vote.DaysUntil(at("second_ballot")) == 10, "另行选举的最后一天是选举日后第10日，休息日也是")
 	for _, then := range [][2]string{
 		{"programme", "meeting_notice"}, {"audit", "committee"}, {"committee", "method"}, {"method", "registration_from"}, {"registration_to", "roll"},
 		{"roll", "nomination_from"}, {"nomination_to", "vetting"}, {"nominees", "preselection"}, {"preselection", "final"},

@@ -3,6 +3,7 @@ package election
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
@@ -90,6 +91,17 @@ func (f Form) relativeOf(p Person) string {
 		}
 	}
 	return ""
+}
+
+// rowOf is the field of a finding about one row of a list. The console shows it at that row.
+func rowOf(list string, i int) string { return list + "." + strconv.Itoa(i) }
+
+// personRow is rowOf for a nominee. Once Drop has removed people, indexes no longer match the form that was sent.
+func (f Form) personRow(i int) string {
+	if len(f.Withdrawn) > 0 {
+		return "people"
+	}
+	return rowOf("people", i)
 }
 
 // voterKey is equal for two mentions of one voter.

@@ -140,11 +140,7 @@ func (k *planner) forward(i int) {
 	if d.Day.After(s.Counted) {
 		s.Safe = k.workday(s.Counted)
 	}
-	day := s.Latest
-	if r.fixed {
-		day = k.workday(day)
-	}
-	k.settle(i, day)
+	k.settle(i, s.Latest)
 }
 
 // settle gives a step its day, unless people have chosen another.

@@ -1,12 +1,16 @@
 package election
 
-import "slices"
+import (
+	"slices"
+
+	"gongzhi/procedure/election/electing"
+)
 
 // The keys of steps that other code refers to.
 const (
 	rollStep  = "roll"
 	RollAgain = "roll_again"
-	Vote      = "vote"
+	Vote      = electing.VoteStep
 
 	meetingStep = "candidates_meeting"
 )
@@ -87,7 +91,7 @@ func rows(again bool) []row {
 		row{key: "proxies", title: "公布委托投票名单", act: true, plan: "plan_proxies", limit: "proxies_notice", next: Vote},
 		row{key: meetingStep, title: "组织候选人与居民见面", plan: meetingFigure, next: Vote, order: lawCommittee + "第十八条"}, // on days off people have time
 		row{key: Vote, title: "投票、计票，当场公布结果", basis: lawCommittee + "第十九条"},
-		row{key: "second_ballot", title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
+		row{key: electing.SecondBallotStep, title: "另行选举的最后一天", after: Vote, within: "second_ballot", fixed: true},
 		row{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
 		row{key: "leaders", title: "推选居民小组长、居务监督委员会的最后一天", after: Vote, within: "leaders"},
 	)
@@ -100,6 +104,6 @@ func partial(all []row, enrolled bool) []row {
 		first = "registration_from"
 	}
 	from := slices.IndexFunc(all, func(r row) bool { return r.key == first })
-	to := slices.IndexFunc(all, func(r row) bool { return r.key == "second_ballot" })
+	to := slices.IndexFunc(all, func(r row) bool { return r.key == electing.SecondBallotStep })
 	return all[from : to+1]
 }

@@ -25,6 +25,12 @@ const OnDays procedure.Precondition = "days"
 // PaperResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
 const PaperResult = "result"
 
+// The keys of the steps of a plan whose state follows from the results.
+const (
+	VoteStep         = "vote"
+	SecondBallotStep = "second_ballot"
+)
+
 // PollingHours heads the line of a notice that says when people vote. The lines below it say where.
 const PollingHours = "投票时间"
 

@@ -1407,6 +1407,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/elections/totals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 各街道的换届结果和投票率 */
+        get: operations["electionTotals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/elections/voting": {
         parameters: {
             query?: never;
@@ -1514,6 +1531,23 @@ export interface paths {
         post?: never;
         /** 撤销领票登记 */
         delete: operations["takeBackHandout"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/elections/{number}/choices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 填表时可以选的候选人和当选人 */
+        get: operations["electionChoices"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1636,6 +1670,23 @@ export interface paths {
         put?: never;
         /** 答复对选民名单的申诉 */
         post: operations["answerRollObjection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/elections/{number}/roll/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 填表时从选民名单里找人 */
+        post: operations["searchRoll"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4499,6 +4550,14 @@ export interface components {
             value: string;
             why: string;
         };
+        BallotOutcome: {
+            label: string;
+            /**
+             * @description open: valid, and another ballot is needed
+             * @enum {string}
+             */
+            state: "counting" | "unconfirmed" | "failed" | "open" | "decided";
+        };
         BallotView: {
             /** Format: date-time */
             at: string;
@@ -5833,6 +5892,8 @@ export interface components {
         CountedView: {
             /** Format: date-time */
             at: string;
+            /** @description by the witness; until then nobody is elected, and elected and seated say who would be */
+            confirmed: boolean;
             /** @description stations whose sheets are implausible */
             doubts?: components["schemas"]["ProcedureQuestioned"][];
             /** Format: int64 */
@@ -5978,10 +6039,10 @@ export interface components {
             safe?: string;
             stage?: string;
             /**
-             * @description running: somebody has the task; held: a linked case makes it wait, or did
+             * @description running: somebody has the task; held: it waits for a linked case or a result; failed: the vote was not valid; skipped: not needed
              * @enum {string}
              */
-            state: "done" | "late" | "today" | "coming" | "running" | "held";
+            state: "done" | "late" | "today" | "coming" | "running" | "held" | "failed" | "skipped";
             title: string;
         };
         Deadline: {
@@ -6375,8 +6436,10 @@ export interface components {
             day: string;
             /** Format: int64 */
             n: number;
+            outcome: components["schemas"]["BallotOutcome"];
             /** @description they have not closed: no count sheet is accepted yet */
             polling?: boolean;
+            quorum: components["schemas"]["QuorumView"];
             /** @description every entry of its count sheets */
             readings?: components["schemas"]["CountReading"][];
             recount?: components["schemas"]["RecountView"];
@@ -6393,6 +6456,8 @@ export interface components {
             voters: number;
         };
         ElectionBoard: {
+            /** @description title of the last ballot */
+            ballot?: string;
             ballots: components["schemas"]["ElectionBallot"][];
             case: components["schemas"]["CaseRow"];
             /** @description who stands, as the application has it now */
@@ -6413,8 +6478,12 @@ export interface components {
             left: number;
             line: components["schemas"]["DayMark"][];
             may: components["schemas"]["ElectionRights"];
+            /** @description of the last ballot */
+            outcome?: components["schemas"]["BallotOutcome"];
             /** @description the same, by the parts of the stage bar */
             parts: components["schemas"]["ElectionPart"][];
+            /** @description of the last ballot */
+            quorum?: components["schemas"]["QuorumView"];
             /** @description it has a voters' roll: a recall has none */
             roll: boolean;
             /** @description of the last ballot, once people count */
@@ -6429,7 +6498,7 @@ export interface components {
              * @description next: the part in which the election is
              * @enum {string}
              */
-            state: "done" | "late" | "today" | "next" | "coming";
+            state: "done" | "late" | "today" | "next" | "coming" | "failed";
             title: string;
         };
         ElectionRights: {
@@ -6437,6 +6506,8 @@ export interface components {
             enter: boolean;
         };
         ElectionRow: {
+            /** @description title of the last ballot */
+            ballot?: string;
             case: components["schemas"]["CaseRow"];
             /** @description election day; empty while it is not chosen */
             day: string;
@@ -6451,10 +6522,18 @@ export interface components {
              */
             left: number;
             line: components["schemas"]["DayMark"][];
+            /** @description of the last ballot */
+            outcome?: components["schemas"]["BallotOutcome"];
             /** @description the same, by the parts of the stage bar */
             parts: components["schemas"]["ElectionPart"][];
+            /** @description of the last ballot */
+            quorum?: components["schemas"]["QuorumView"];
             /** @description of the last ballot, once people count */
             turnout?: components["schemas"]["TurnoutView"];
+        };
+        ElectionTotals: {
+            streets: components["schemas"]["StreetTotal"][];
+            total: components["schemas"]["StreetTotal"];
         };
         ElectionTrial: {
             day: string;
@@ -7032,6 +7111,12 @@ export interface components {
             assumed?: components["schemas"]["ProcedureAssumption"][];
             form: unknown;
         };
+        FormChoices: {
+            /** @description vetted, standing and elected; none for a recall */
+            lists: {
+                [key: string]: components["schemas"]["ProcedureChoice"][] | null;
+            };
+        };
         FormFile: {
             ContentType: string;
             Filename: string;
@@ -7073,6 +7158,18 @@ export interface components {
             path: string;
             /** Format: date-time */
             until: string;
+        };
+        Found: {
+            /** @description voters with this number or this whole name */
+            exact: components["schemas"]["Pick"][];
+            /**
+             * Format: int64
+             * @description similar voters that are left out
+             */
+            more?: number;
+            /** @description others whose name or home contains the term, or whose group it is */
+            similar: components["schemas"]["Pick"][];
+            term: string;
         };
         FoundPeople: {
             /**
@@ -7989,6 +8086,11 @@ export interface components {
         };
         OfficeVotes: {
             label: string;
+            /**
+             * Format: int64
+             * @description the least number of votes that elects; none if the ballot is not valid, or more votes win
+             */
+            need?: number;
             /** @description recalled: it was voted on a recall, and elected are those who are recalled */
             office: string;
             /** Format: int64 */
@@ -8444,11 +8546,27 @@ export interface components {
             elected: boolean;
             /** Format: int64 */
             for: number;
+            /**
+             * Format: int64
+             * @description votes short of the office's need
+             */
+            missing?: number;
             name: string;
         };
         Phrase: {
             strong?: boolean;
             text: string;
+        };
+        Pick: {
+            group: string;
+            home?: string;
+            kind: string;
+            name: string;
+            /** @description another voter has the same name */
+            namesake?: boolean;
+            no: string;
+            /** @description female or male; empty if the roll does not say */
+            sex?: string;
         };
         PinnedCase: {
             figures: components["schemas"]["FigureChange"][];
@@ -8825,6 +8943,14 @@ export interface components {
             who_decides: string[];
             why_not?: string;
         };
+        ProcedureChoice: {
+            /** @description as notices and count sheets write it: a namesake has the roll number added */
+            name: string;
+            /** @description the person's row in the form, where there is one */
+            values?: {
+                [key: string]: unknown;
+            };
+        };
         ProcedureDayMove: {
             from?: string;
             key: string;
@@ -9186,6 +9312,31 @@ export interface components {
             /** @description 办件 */
             title: string;
         };
+        QuorumView: {
+            /** @description which number counts as taking part, in Chinese */
+            basis: string;
+            /** Format: int64 */
+            missing: number;
+            /**
+             * Format: int64
+             * @description the least turnout that makes the ballot valid; 0 if it requires none
+             */
+            need: number;
+            /** @description such as 超过 1/2; empty if this ballot requires no turnout */
+            rule?: string;
+            /** @description rounded down to two places: 50.04% */
+            share: string;
+            /**
+             * Format: int64
+             * @description who took part, by the local rule; during the count, at the stations whose sheets are agreed
+             */
+            took: number;
+            /**
+             * Format: int64
+             * @description on the roll
+             */
+            voters: number;
+        };
         Ratio: {
             /** Format: int64 */
             den: number;
@@ -9506,6 +9657,10 @@ export interface components {
             unused: string[];
             /** Format: int64 */
             voters: number;
+        };
+        RollSearch: {
+            /** @description each a number, a name, a group or a home */
+            terms: string[];
         };
         RollVersion: {
             /** Format: date-time */
@@ -9952,6 +10107,43 @@ export interface components {
             segment: string;
             /** Format: int64 */
             yellow: number;
+        };
+        StreetTotal: {
+            /**
+             * Format: int64
+             * @description the committee is elected
+             */
+            decided: number;
+            /** Format: int64 */
+            elections: number;
+            /**
+             * Format: int64
+             * @description too few took part, or the ballot is void
+             */
+            failed: number;
+            /**
+             * Format: int64
+             * @description valid, and seats wait for another ballot
+             */
+            open: number;
+            /** @description rounded down to two places */
+            share: string;
+            street: string;
+            /**
+             * Format: int64
+             * @description who took part in their last ballot on the whole list
+             */
+            took: number;
+            /**
+             * Format: int64
+             * @description on the rolls of those with a result
+             */
+            voters: number;
+            /**
+             * Format: int64
+             * @description no result yet
+             */
+            waiting: number;
         };
         SupplierLetter: {
             /** Format: date-time */
@@ -13640,6 +13832,38 @@ export interface operations {
             };
         };
     };
+    electionTotals: {
+        parameters: {
+            query?: {
+                /** @description with everything below it */
+                unit?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ElectionTotals"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     votingNow: {
         parameters: {
             query?: {
@@ -13878,6 +14102,37 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    electionChoices: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FormChoices"];
+                };
             };
             /** @description 出错 */
             default: {
@@ -14176,6 +14431,41 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    searchRoll: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RollSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Found"][];
+                };
             };
             /** @description 出错 */
             default: {

@@ -1,6 +1,7 @@
 import type { ComponentType, LazyExoticComponent } from "react";
 import type { RouteObject } from "react-router";
-import type { CaseDetail, Me, Message, Notice } from "../api/types";
+import type { CaseDetail, FormData, Me, Message, Notice } from "../api/types";
+import type { FieldSchema } from "../lib/form";
 
 /**
  * What a feature adds to the console; its index.ts exports one. The login page loads every index, so an index imports its pages and
@@ -20,6 +21,8 @@ export interface Feature {
   messageTarget?: (message: Message) => string | undefined;
   /** Buttons below an inbox message. */
   messageLinks?: (message: Message) => FeatureLink[];
+  /** Form widgets by the names that a procedure's ui.json gives them. */
+  formWidgets?: Record<string, LazyExoticComponent<ComponentType<FormWidgetProps>>>;
   slots?: { [Name in keyof SlotProps]?: SlotContent<SlotProps[Name]> };
 }
 
@@ -41,6 +44,24 @@ export interface FeatureLink {
 /** The props of a component that is shown for one case. */
 export interface CaseProps {
   detail: CaseDetail;
+}
+
+/** What a feature's form widget gets for its field. */
+export interface FormWidgetProps {
+  id: string;
+  name: string;
+  schema: FieldSchema;
+  value: unknown;
+  onChange: (value: unknown) => void;
+  /** What follows the colon in the widget's name. */
+  option?: string;
+  /** The widgets of all fields, by dotted path. */
+  widgets: Record<string, string>;
+  form: FormData;
+  /** The case that the form belongs to; none while it is filed. */
+  number?: string;
+  /** What stands against single rows of a list, by their index. */
+  rowErrors: Map<number, string[]>;
 }
 
 /** The places in core pages that a feature can fill, each with the props that it passes. */

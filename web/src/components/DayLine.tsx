@@ -25,6 +25,8 @@ export function DayLine({ line, moved }: Props) {
           <span className="day-what">
             {d.title}
             {d.state === "late" && <span className="tag tag-red">{markLabels.late}</span>}
+            {d.state === "failed" && <span className="tag tag-red">{markLabels.failed}</span>}
+            {d.state === "skipped" && <span className="tag tag-grey">{markLabels.skipped}</span>}
             {d.state === "today" && <span className="tag tag-accent">今天</span>}
             {d.state === "running" && <span className="tag tag-accent">{markLabels.running}</span>}
             {d.state === "held" && <span className="tag tag-yellow">{markLabels.held}</span>}

@@ -35,6 +35,8 @@ interface Props {
   hint: string;
   /** Of the line, such as 例如 3-1-302. */
   example: string;
+  /** How many characters the line may have. */
+  lineLength?: number;
   items: ObjectionItem[];
   may: boolean;
   add: (o: ObjectionInput) => Promise<unknown>;
@@ -42,7 +44,8 @@ interface Props {
 }
 
 /** Lists objections with their answers. Residents have no account, so a clerk enters their objections. */
-export function ObjectionList({ id, title, empty, hint, example, items, may, add, answer }: Props): ReactNode {
+export function ObjectionList(props: Props): ReactNode {
+  const { id, title, empty, hint, example, lineLength, items, may, add, answer } = props;
   const [adding, setAdding] = useState(false);
   return (
     <section className="panel" aria-labelledby={`objections-${id}`}>
@@ -50,7 +53,7 @@ export function ObjectionList({ id, title, empty, hint, example, items, may, add
         <h2 id={`objections-${id}`}>{title}</h2>
         {may && !adding && <Button onClick={() => setAdding(true)}>登记异议</Button>}
       </div>
-      {adding && <NewObjection example={example} add={add} onDone={() => setAdding(false)} />}
+      {adding && <NewObjection example={example} lineLength={lineLength} add={add} onDone={() => setAdding(false)} />}
       {items.length === 0 ? (
         <EmptyState title={empty} hint={hint} />
       ) : (
@@ -100,7 +103,12 @@ function Item({ of: o, mayAnswer, answer }: { of: ObjectionItem; mayAnswer: bool
   );
 }
 
-function NewObjection({ example, add, onDone }: { example: string; add: Props["add"]; onDone: () => void }) {
+function NewObjection({
+  example,
+  lineLength = 64,
+  add,
+  onDone,
+}: Pick<Props, "example" | "lineLength" | "add"> & { onDone: () => void }) {
   const [who, setWho] = useState("");
   const [line, setLine] = useState("");
   const [text, setText] = useState("");
@@ -124,7 +132,7 @@ function NewObjection({ example, add, onDone }: { example: string; add: Props["a
             <Input
               id={id}
               value={line}
-              maxLength={64}
+              maxLength={lineLength}
               onChange={(e) => setLine(e.target.value)}
               placeholder={example}
             />

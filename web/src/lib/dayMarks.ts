@@ -8,9 +8,11 @@ export const markLabels = {
   coming: "还没有到",
   running: "办理中",
   held: "暂停",
+  failed: "没有成立",
+  skipped: "不需要",
 } satisfies Record<DayMark["state"], string>;
 
 /** The next planned day that needs action; an overdue one comes first. */
 export function nextOf(line: DayMark[]): DayMark | undefined {
-  return line.find((d) => d.state === "late") ?? line.find((d) => d.state !== "done" && d.state !== "held");
+  return line.find((d) => d.state === "late") ?? line.find((d) => ["today", "coming", "running"].includes(d.state));
 }

@@ -14,6 +14,8 @@ export interface FieldSchema {
   required?: string[];
   default?: unknown;
   maxLength?: number;
+  minimum?: number;
+  maximum?: number;
 }
 
 /** The layout hints of a form, as in the procedure's ui.json. */
@@ -22,6 +24,8 @@ export interface FormHints {
   /** What a field begins with, by the post of whoever fills it in. */
   by_role?: Record<string, Record<string, unknown>>;
   widgets?: Record<string, string>;
+  /** Widgets that replace those of `widgets` at a stage. */
+  stage_widgets?: Record<string, Record<string, string>>;
   /** Fields that take any community of the district, not only the filer's own. */
   anywhere?: string[];
   /** Shows a field only when other fields have one of the named values; true means «filled in». */

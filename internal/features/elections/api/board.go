@@ -9,7 +9,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -18,13 +17,14 @@ import (
 
 // plannedElection is an election with its days, and what the law says against them.
 type plannedElection struct {
-	row      ElectionRow // without its case
-	findings []procedure.Finding
-	plan     procedure.DayPlan
-	done     map[string]calendar.Date
-	unit     string // whose people vote
-	profiles map[string]electing.Profile
-	left     string // who has left the committee, where that is what the case is about
+	row       ElectionRow // without its case
+	findings  []procedure.Finding
+	plan      procedure.DayPlan
+	done      map[string]calendar.Date
+	unit      string // whose people vote
+	profiles  map[string]electing.Profile
+	announced announced
+	left      string // who has left the committee, where that is what the case is about
 }
 
 // plannedElections caches computed schedules. An election's schedule stays valid until it has a new event or the day
@@ -86,7 +86,7 @@ func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.
 	return all, nil
 }
 
-// listElections is the board of whoever follows many elections. What is late stands first, then what is due first.
+// listElections is the board of whoever follows many elections. What has failed stands first, then what is late, then what is due first.
 func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
 	open := true
 	cases, err := s.electionCases(ctx, record.CaseFilter{Open: &open, Unit: in.Unit})
@@ -106,7 +106,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 		lines[i] = line{c, planned[i]}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int {
-		return cmp.Or(cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
+		return cmp.Or(cmp.Compare(b.row.failedParts(), a.row.failedParts()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
 	})
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
@@ -124,7 +124,10 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	}
 	out := record.Page[ElectionRow]{Items: make([]ElectionRow, 0, len(rows))}
 	for i, l := range lines[from:to] {
-		l.row.Case, l.row.Turnout = rows[i], turnout(held, l.of.Number)
+		l.row.Case = rows[i]
+		if h, voted := held[l.of.Number]; voted {
+			l.describe(&l.row, h)
+		}
 		out.Items = append(out.Items, l.row)
 	}
 	if to < len(lines) {
@@ -133,22 +136,21 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	return rest.Answer(out), nil
 }
 
+func (r ElectionRow) failedParts() (n int) {
+	for _, p := range r.Parts {
+		if p.State == dayFailed {
+			n++
+		}
+	}
+	return n
+}
+
 func numbersOf(cases []record.Case) []string {
 	numbers := make([]string, len(cases))
 	for i, c := range cases {
 		numbers[i] = c.Number
 	}
 	return numbers
-}
-
-func turnout(all map[string]count.Held, number string) *TurnoutView {
-	h, voted := all[number]
-	if !voted {
-		return nil
-	}
-	v := &TurnoutView{Day: h.Ballot.Day.String(), Voters: h.Ballot.Election.Voters, Stations: len(h.Ballot.Stations)}
-	v.Issued, v.Returned, v.Counted = h.Turnout()
-	return v
 }
 
 // planned computes the days of an election.
@@ -201,7 +203,11 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 			return empty, err
 		}
 	}
+	if p.announced, err = s.announcedOf(ctx, kind, c.Number); err != nil {
+		return empty, err
+	}
 	p.findings, p.row.Line = p.plan.Findings, days.Line
+	p.announced.mark(p.row.Line, today)
 	p.row.Parts = parts(kind, p.row.Line)
 	for _, m := range p.row.Line {
 		if m.State == "late" {
@@ -233,7 +239,7 @@ func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 	for _, title := range kind.Segments {
 		part := ElectionPart{Title: title, State: "done"}
 		for i, m := range line {
-			if of[i] != title {
+			if of[i] != title || m.State == daySkipped {
 				continue
 			}
 			if part.Day = m.Day.String(); m.State == "done" {
@@ -243,6 +249,8 @@ func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 				part.Next = m.Title
 			}
 			switch {
+			case m.State == dayFailed || part.State == dayFailed:
+				part.State = dayFailed
 			case m.State == "late" || part.State == "late":
 				part.State = "late"
 			case m.State == "today" || part.State == "today":

@@ -39,13 +39,16 @@ type ElectionRow struct {
 	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
 	Parts   []ElectionPart  `json:"parts" doc:"the same, by the parts of the stage bar"`
 	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"of the last ballot, once people count"`
+	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
+	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"of the last ballot"`
+	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"of the last ballot"`
 }
 
 // ElectionPart is a part of an election as one cell of the board.
 type ElectionPart struct {
 	Title string `json:"title"`
 	Day   string `json:"day" doc:"the last day of the part; once it is over, of its last step"`
-	State string `json:"state" enum:"done,late,today,next,coming" doc:"next: the part in which the election is"`
+	State string `json:"state" enum:"done,late,today,next,coming,failed" doc:"next: the part in which the election is"`
 	Next  string `json:"next,omitempty" doc:"what is to be done there next"`
 }
 
@@ -82,6 +85,8 @@ type ElectionBallot struct {
 	Voters   int64                  `json:"voters" doc:"on the roll"`
 	Contests []ContestView          `json:"contests"`
 	Sheets   []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	Quorum   QuorumView             `json:"quorum"`
+	Outcome  BallotOutcome          `json:"outcome"`
 	Result   *CountedView           `json:"result,omitempty"`
 	Came     *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
 	Readings []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
@@ -99,15 +104,16 @@ type ContestView struct {
 
 // CountedView is the result of a round of voting.
 type CountedView struct {
-	Text     string                `json:"text"`
-	Issued   int64                 `json:"issued"`
-	Returned int64                 `json:"returned"`
-	Offices  []OfficeVotes         `json:"offices"`
-	Void     []string              `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
-	Doubts   []electing.Questioned `json:"doubts,omitempty" doc:"stations whose sheets are implausible"`
-	Seated   []SeatView            `json:"seated" doc:"who has been elected so far, from the highest office down"`
-	Signed   []string              `json:"signed" doc:"who entered the sheets"`
-	At       time.Time             `json:"at"`
+	Text      string                `json:"text"`
+	Issued    int64                 `json:"issued"`
+	Returned  int64                 `json:"returned"`
+	Offices   []OfficeVotes         `json:"offices"`
+	Void      []string              `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
+	Doubts    []electing.Questioned `json:"doubts,omitempty" doc:"stations whose sheets are implausible"`
+	Seated    []SeatView            `json:"seated" doc:"who has been elected so far, from the highest office down"`
+	Signed    []string              `json:"signed" doc:"who entered the sheets"`
+	At        time.Time             `json:"at"`
+	Confirmed bool                  `json:"confirmed" doc:"by the witness; until then nobody is elected, and elected and seated say who would be"`
 }
 
 // SeatView is an elected member of the committee.
@@ -121,13 +127,15 @@ type OfficeVotes struct {
 	Office rules.Office `json:"office" doc:"recalled: it was voted on a recall, and elected are those who are recalled"`
 	Label  string       `json:"label"`
 	Seats  int64        `json:"seats"`
+	Need   int64        `json:"need,omitempty" doc:"the least number of votes that elects; none if the ballot is not valid, or more votes win"`
 	Votes  []PersonVote `json:"votes"`
 }
 
 // PersonVote is the votes that one person received.
 type PersonVote struct {
 	rules.Votes
-	Elected bool `json:"elected"`
+	Elected bool  `json:"elected"`
+	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
 
 // electionBlockers checks the precondition of each answer of a task, as the workflow will.
@@ -223,7 +231,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		view := electionBallot(ballot, sheets, who.User, enters)
+		view := electionBallot(ballot, p.announced, sheets, who.User, enters)
 		if view.Readings, err = s.readings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err
 		}
@@ -236,6 +244,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 		view.Result.markVoided(ballots)
 		b.Ballots = append(b.Ballots, view)
+		p.describe(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
 		b.May.Enter = enters && ballot.Result == nil
 	}
 	return rest.Answer(b), nil
@@ -267,8 +276,9 @@ func contestViews(contests []rules.Contest) []ContestView {
 	return views
 }
 
-func electionBallot(b count.Ballot, sheets []count.Sheet, who string, enters bool) ElectionBallot {
+func electionBallot(b count.Ballot, a announced, sheets []count.Sheet, who string, enters bool) ElectionBallot {
 	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
+	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
 	for _, station := range b.Stations {
 		sheet := count.Sheet{Station: station.Name}
 		if i := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name }); i >= 0 {
@@ -280,6 +290,7 @@ func electionBallot(b count.Ballot, sheets []count.Sheet, who string, enters boo
 	}
 	if b.Result != nil {
 		v.Result = countedView(*b.Result)
+		v.Result.judge(b, a.has(b))
 		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
 			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
 				v.Result.Offices[i].Seats = b.Contests()[at].Seats
@@ -321,7 +332,7 @@ func countedView(r count.Result) *CountedView {
 			votes.Seats, elected = r.Result.Offices[i].Seats, r.Result.Offices[i].Elected
 		}
 		for _, p := range o.Votes {
-			votes.Votes = append(votes.Votes, PersonVote{p, slices.Contains(elected, p.Name)})
+			votes.Votes = append(votes.Votes, PersonVote{Votes: p, Elected: slices.Contains(elected, p.Name)})
 		}
 		slices.SortStableFunc(votes.Votes, func(a, b PersonVote) int { return cmp.Compare(b.For, a.For) })
 		v.Offices = append(v.Offices, votes)

@@ -86,7 +86,7 @@ func TestElectionsXLSX(t *testing.T) {
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	_, votes = read("street")
-	require.Equal(t, []string{electionstest.ElectionNumber, "2026-11-22", "选举", "80", "75", "主任", "1", "甲", "50", "当选"}, votes[1][1:])
+	require.Equal(t, []string{electionstest.ElectionNumber, "2026-11-22", "选举", "80", "75", "主任", "1", "甲", "50", "待监票人确认", "38", "", "待监票人确认"}, votes[1][1:])
 	days, _ = read("stranger")
 	require.Len(t, days, 1, "only what the session may see")
 

@@ -177,7 +177,7 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 	case err != nil:
 		return nil, err
 	case !f.may.People:
-		return nil, procedure.Errorf(procedure.Forbidden, "electorate.persons", "选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+		return nil, errRollPersons
 	}
 	voters, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Group: in.Group, Text: in.Text}, in.After, in.Limit+1)
 	if err != nil {

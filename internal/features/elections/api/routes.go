@@ -17,6 +17,7 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Get("/elections", "elections", access.Sees, "换届选举进度", rest.Bind(s.listElections)).
 			Described("您能查看的、还没有办结的选举，先到期的在前，一页至多 50 个；line 是每一天的进度。"),
+		rest.Get("/elections/totals", "electionTotals", access.Sees, "各街道的换届结果和投票率", rest.Bind(s.electionTotals)),
 		rest.Get("/elections.xlsx", "electionsXLSX", access.Sees, "下载换届选举进度和计票", rest.Bind(s.electionsXLSX)).
 			Described("进度一张表，一个社区一行、一个环节一列，只列没有办结的；计票一张表，一人一行，含已经办结的选举。"),
 		rest.Get("/elections/{number}", "election", access.Sees, "一个社区的换届选举", rest.Bind(s.getElection)).
@@ -25,6 +26,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections/roll-template", "electorateTemplate", access.SignedIn, "选民名单模板", rest.Bind(s.electorateTemplate)),
 		rest.Get("/elections/{number}/roll", "electorate", access.Sees, "选民名单", rest.Bind(s.getElectorate)),
 		rest.Get("/elections/{number}/roll/voters", "rollVoters", access.SeesVoters, "选民", rest.Bind(s.listRollVoters)),
+		rest.Post("/elections/{number}/roll/search", "searchRoll", access.SeesVoters, "填表时从选民名单里找人", rest.Bind(s.searchRoll)).WithoutKey(),
+		rest.Get("/elections/{number}/choices", "electionChoices", access.Sees, "填表时可以选的候选人和当选人", rest.Bind(s.formChoices)),
 		rest.Post("/elections/{number}/roll/check", "checkElectorate", access.Organises, "选民名单导入前核对", rest.Bind(s.checkElectorate)).WithoutKey(),
 		rest.Post("/elections/{number}/roll", "importElectorate", access.Organises, "导入选民名单", rest.Once(s.importElectorate)),
 		rest.Post("/elections/{number}/roll/former", "takeOverRoll", access.Organises, "补选沿用上次的选民名单", rest.Once(s.takeOverRoll)),

@@ -21,9 +21,10 @@ type electionsFileInput struct {
 // is reported of them.
 func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*rest.Stream, error) {
 	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
-	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选"}}
+	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果"}}
 	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
-	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记"}}
+	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记",
+		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果"}}
 	groups := table.Sheet{Name: "小组领票", Texts: []float64{36, 16, 12, 16, 12}, Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"}}
 	var steps []string // those of all elections, by their keys
 	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
@@ -45,14 +46,18 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 		}
 	}
 	dayCells(longest, &steps, &days.Heads)
+	var outcomes []string // for the rows of days
 	for i, c := range cases {
-		if p := planned[i]; c.State.Open() {
-			p.row.Case.Case = c
-			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
-		}
+		p := planned[i]
 		ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
 		if err != nil {
 			return nil, err
+		}
+		if c.State.Open() {
+			if p.row.Case.Case = c; len(ballots) > 0 {
+				p.describe(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
+			}
+			days.Rows, outcomes = append(days.Rows, dayCells(p.row, &steps, &days.Heads)), append(outcomes, p.row.summary())
 		}
 		for _, b := range ballots {
 			sheets, err := s.Counting.CountSheets(ctx, c.Number, b.N)
@@ -65,12 +70,14 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 					return nil, err
 				}
 			}
-			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, sheets, papers)...)
+			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b), sheets, papers)...)
 			for _, g := range papers.Groups {
 				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
 			}
 			if b.Result != nil {
-				votes.Rows = append(votes.Rows, countCells(c, electionBallot(b, nil, "", false))...)
+				view := electionBallot(b, p.announced, nil, "", false)
+				view.Result.markVoided(ballots)
+				votes.Rows = append(votes.Rows, countCells(c, view)...)
 			}
 		}
 	}
@@ -90,18 +97,34 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 		people.Rows = append(people.Rows, append([]any{v.Title, v.Number, v.Day}, v.cells()...))
 	}
 	people.Rows = append(people.Rows, append([]any{"合计", "", ""}, committees.Total.cells()...))
+	totals, err := s.totals(ctx, cases, planned)
+	if err != nil {
+		return nil, err
+	}
 	for range steps {
 		days.Texts = append(days.Texts, 16)
 	}
+	for i, row := range days.Rows {
+		days.Rows[i] = append(append(row, slices.Repeat([]any{""}, len(days.Heads)-len(row))...), outcomes[i])
+	}
+	days.Heads, days.Texts = append(days.Heads, "投票结果"), append(days.Texts, 28)
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
-	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings})
+	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings, totals.sheet()})
 	if err != nil {
 		return nil, err
 	}
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
-var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天"}
+var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayHeld: " 等投票结果"}
+
+// summary is the row's outcome in one cell.
+func (r ElectionRow) summary() string {
+	if r.Outcome == nil {
+		return ""
+	}
+	return r.Outcome.Label
+}
 
 // dayCells is one election: each step in its column, which it adds where no election before had it.
 func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
@@ -127,8 +150,8 @@ func (f CommitteeFigures) cells() []any {
 }
 
 // turnoutCells has a row for every polling station whose sheet is agreed on, and one for all of them. Where nobody has noted who collected a
-// ballot paper, the last cell is empty.
-func turnoutCells(c record.Case, b count.Ballot, sheets []count.Sheet, papers electorate.Attendance) [][]any {
+// ballot paper, that cell is empty.
+func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance) [][]any {
 	about := []any{c.Title, c.Number, b.Day.String()}
 	noted := func(came int) any {
 		if papers.Came == 0 {
@@ -139,11 +162,21 @@ func turnoutCells(c record.Case, b count.Ballot, sheets []count.Sheet, papers el
 	var rows [][]any
 	for _, s := range sheets {
 		if s.Agreed() {
-			rows = append(rows, append(slices.Clone(about), s.Station, "", s.First.Count.Issued, s.First.Count.Returned, noted(papers.Stations[s.Station])))
+			rows = append(rows, append(slices.Clone(about), s.Station, "", s.First.Count.Issued, s.First.Count.Returned, noted(papers.Stations[s.Station]), b.Kind.Title()))
 		}
 	}
 	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()
-	return append(rows, append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came)))
+	q := quorumView(b, sheets)
+	return append(rows, append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
+		b.Kind.Title(), q.Took, q.Share, positive(q.Need), positive(q.Missing), outcome.Label))
+}
+
+// positive leaves the cell of a zero empty.
+func positive(n int64) any {
+	if n == 0 {
+		return ""
+	}
+	return n
 }
 
 // countCells is a ballot with a row for everybody who was given a vote; one to which too few came has one row.
@@ -152,12 +185,16 @@ func countCells(c record.Case, b ElectionBallot) (rows [][]any) {
 	for _, o := range b.Result.Offices {
 		for _, v := range o.Votes {
 			elected := ""
-			if v.Elected && o.Office == rules.Recalled {
+			switch {
+			case !v.Elected:
+			case !b.Result.Confirmed:
+				elected = unconfirmedLabel
+			case o.Office == rules.Recalled:
 				elected = "罢免通过"
-			} else if v.Elected {
+			default:
 				elected = "当选"
 			}
-			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected))
+			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected, positive(o.Need), positive(v.Missing), b.Outcome.Label))
 		}
 	}
 	if len(rows) == 0 {

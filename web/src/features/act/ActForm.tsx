@@ -261,7 +261,9 @@ function blocksOf(findings: Finding[]) {
 /** Why nothing has happened yet. It stands at the button that was pressed, where the eye is. */
 function Trouble({ missing, error, kept }: { missing: string[]; error: Error | null; kept: boolean }) {
   if (missing.length > 0) {
-    return <Alert type="warning" showIcon title={`${missing.join("；")}。`} />;
+    const all = [...new Set(missing)];
+    const more = all.length > 4 ? `；另有 ${all.length - 4} 处` : "";
+    return <Alert type="warning" showIcon title={`${all.slice(0, 4).join("；")}${more}。`} />;
   }
   if (!error) {
     return null;

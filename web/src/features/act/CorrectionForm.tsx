@@ -41,6 +41,7 @@ export default function CorrectionForm({ detail, disputed, ui, form, onChange, f
         findings={findings}
         refused={[...refused, ...open.map((f) => ({ path: `form.${f}`, message: "审查时指出：须更正" }))]}
         showAll={tried}
+        number={detail.case.number}
       />
       {/* What the figures lead to is read before they are sent; what stops them stands at its field. */}
       <ul className="findings" aria-live="polite">

@@ -45,7 +45,7 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
 /** Shows a field and puts the cursor into it: the field itself, or the first thing in its group that takes one. */
 export function focusField(field: string) {
   const found = document.getElementById(field) ?? document.getElementById(`${field}-label`);
-  const group = found?.closest(".field, .form-field, fieldset");
+  const group = found?.closest("tbody[id], .field, .form-field, fieldset");
   group?.scrollIntoView({ block: "center" });
   group?.querySelector<HTMLElement>("input:enabled:not([hidden]), textarea, button")?.focus({ preventScroll: true });
 }

@@ -13,7 +13,9 @@ import { useDebounced } from "../../lib/useDebounced";
  */
 export function useCorrection(detail: CaseDetail, opened: Task | undefined, active: boolean) {
   const { schema } = detail.filing;
-  const ui = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
+  const hints = (opened?.ui as FormHints | undefined) ?? detail.filing.ui;
+  const at = opened?.stage ?? "";
+  const ui = useMemo(() => ({ ...hints, widgets: { ...hints.widgets, ...hints.stage_widgets?.[at] } }), [hints, at]);
   const task = active ? opened?.id : undefined;
   const stage = detail.procedure.stages.find((s) => s.name === opened?.stage);
   const asks = Boolean(stage?.asks?.length);

@@ -19,6 +19,11 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
             <caption>
               {o.label}{" "}
               <span className="muted">{o.office === "recalled" ? `${o.seats} 人` : `应选 ${o.seats} 人`}</span>
+              {o.need ? (
+                <span className="muted num">
+                  ，{o.office === "recalled" ? "罢免" : "当选"}至少须 {o.need} 票
+                </span>
+              ) : null}
             </caption>
             <thead>
               <tr>
@@ -37,7 +42,9 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                   <td className="num">{v.against ?? 0}</td>
                   <td className="num">{v.abstain ?? 0}</td>
                   <td>
-                    {v.elected && (
+                    {v.missing ? <span className="muted num">差 {v.missing} 票</span> : null}
+                    {v.elected && !r.confirmed && <span className="tag tag-yellow">待监票人确认</span>}
+                    {v.elected && r.confirmed && (
                       <span className="tag tag-accent">
                         <CheckOutlined aria-hidden /> {o.office === "recalled" ? "罢免通过" : "当选"}
                       </span>

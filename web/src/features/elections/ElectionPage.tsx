@@ -13,6 +13,7 @@ import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
 import { seatedOf, votedOn } from "./days";
+import { BallotQuorum, OutcomeTag } from "./Outcome";
 import { StationTotals } from "./StationTotals";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
@@ -124,8 +125,9 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
   return (
     <section className="panel panel-pad stack" aria-labelledby={`ballot-${b.n}`}>
       <h2 id={`ballot-${b.n}`}>
-        {b.title} <span className="muted num">{shortDay(b.day)}</span>
+        {b.title} <span className="muted num">{shortDay(b.day)}</span> <OutcomeTag of={b.outcome} />
       </h2>
+      <BallotQuorum of={b} />
       {b.came && <Attendance board={board} ballot={b} came={b.came} />}
       <StationTotals of={b} />
       {!b.result && <Recount number={board.case.number} />}

@@ -11,8 +11,9 @@ import { compact } from "../../lib/filters";
 import { useElections, workbookLink } from "./api";
 import { VotingNow } from "./attendance/VotingNow";
 import { Committees } from "./Committees";
-import { share } from "./days";
 import { ExpiringTerms } from "./ExpiringTerms";
+import { OutcomeTag, QuorumLine } from "./Outcome";
+import { StreetTotals } from "./StreetTotals";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
 
@@ -23,7 +24,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="每个社区的五个阶段和最后一天。有过期的排在前面，再按选举日。社区党组织的换届在「办件」里。"
+      hint="每个社区的五个阶段和最后一天。投票没有成立的、有过期的排在前面，再按选举日。社区党组织的换届在「办件」里。"
       actions={
         <div className="row">
           <Link to="/elections/terms">
@@ -52,7 +53,12 @@ export function Component() {
           <ExpiringTerms filter={filter} />
         </>
       }
-      below={<Committees filter={filter} />}
+      below={
+        <>
+          <StreetTotals filter={filter} />
+          <Committees filter={filter} />
+        </>
+      }
     >
       {(rows) => (
         <ul>
@@ -66,7 +72,12 @@ export function Component() {
 }
 
 /** What a part says in place of its day. */
-const partWords: Partial<Record<ElectionPart["state"], string>> = { done: "已办", late: "已过期", today: "今天" };
+const partWords: Partial<Record<ElectionPart["state"], string>> = {
+  done: "已办",
+  late: "已过期",
+  today: "今天",
+  failed: "没有成立",
+};
 
 /** A day of another year has its year on a line of its own: a part is too narrow for both. */
 function dayLines(part: ElectionPart): string[] {
@@ -75,7 +86,9 @@ function dayLines(part: ElectionPart): string[] {
 }
 
 function Row({ of: r }: { of: ElectionRow }) {
-  const next = nextOf(r.line);
+  // While a result is awaited, or another ballot is needed, the case knows better than the plan what comes next.
+  const undecided = r.outcome !== undefined && r.outcome.state !== "decided" && r.left <= 0;
+  const next = undecided ? undefined : nextOf(r.line);
   return (
     <li className="election-row">
       <div className="cell-title">
@@ -103,15 +116,18 @@ function Row({ of: r }: { of: ElectionRow }) {
             {next.title} <span className="muted num election-when">{shortDay(next.day)}</span>
           </span>
         ) : (
-          <span className="muted">{r.line.length > 0 ? "各项都已办理" : r.case.next_title}</span>
-        )}
-        {r.turnout && r.turnout.returned > 0 && (
-          <p className="muted num">
-            投票 {r.turnout.returned} / {r.turnout.voters}，{share(r.turnout.returned, r.turnout.voters)}；
-            {r.turnout.counted} / {r.turnout.stations} 个投票站已核对
-          </p>
+          <span className="muted">{r.case.next_title || (undecided ? "" : "各项都已办理")}</span>
         )}
       </div>
+      {r.outcome && r.quorum && r.turnout && (
+        <p className="election-outcome">
+          <span className="muted num">
+            {r.ballot} {shortDay(r.turnout.day)}
+          </span>{" "}
+          <OutcomeTag of={r.outcome} />{" "}
+          <QuorumLine of={r.quorum} counted={r.turnout.counted} stations={r.turnout.stations} />
+        </p>
+      )}
     </li>
   );
 }

@@ -53,6 +53,14 @@ export function useCommittees(filter: { unit?: string }) {
   });
 }
 
+/** Loads the results and turnout of the latest elections, by street. */
+export function useTotals(filter: { unit?: string }) {
+  return useQuery({
+    queryKey: keys.electionTotals(filter),
+    queryFn: () => data(api.GET("/api/v1/elections/totals", { params: { query: filter } })),
+  });
+}
+
 /** Submits one person's entry of a count sheet. */
 export function useCount(number: string, ballot: number) {
   const client = useQueryClient();

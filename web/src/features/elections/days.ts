@@ -1,4 +1,5 @@
 import type { Contest, ElectionBoard, Seat } from "../../api/types";
+import { percentFloor } from "../../lib/votes";
 
 /** Formats the days left until election day. */
 export function countdown(left: number): string {
@@ -8,14 +9,14 @@ export function countdown(left: number): string {
   return left === 0 ? "今天投票" : `已过 ${-left} 天`;
 }
 
-/** Formats a whole percentage: 50%. Empty if the total is zero. */
+/** Formats a percentage, rounded down so that a missed threshold never looks reached: 49.97%. Empty if the total is zero. */
 export function share(part: number, whole: number): string {
-  return whole > 0 ? `${Math.round((part / whole) * 100)}%` : "";
+  return whole > 0 ? percentFloor(part, whole) : "";
 }
 
-/** The committee's seats after the last counted ballot. */
+/** The committee's seats after the last ballot that the witness has confirmed. */
 export function seatedOf(board: ElectionBoard): Seat[] {
-  return board.ballots.filter((b) => b.result).at(-1)?.result?.seated ?? [];
+  return board.ballots.filter((b) => b.result?.confirmed).at(-1)?.result?.seated ?? [];
 }
 
 /** The contests of the next ballot. Empty once all ballots are counted, or while there are no candidates. */

@@ -5,6 +5,7 @@ import { useMemo, useState } from "react";
 import type { Finding, FormData, Procedure } from "../../api/types";
 import type { FieldSchema } from "../../lib/form";
 import type { FormFieldsContext } from "./context";
+import { featureWidgets } from "./featureWidgets";
 import { ArrayItemTemplate, ArrayTemplate, FieldTemplate, ObjectTemplate } from "./templates";
 import { useAfterPress } from "./useAfterPress";
 import { validator } from "./validator";
@@ -19,6 +20,8 @@ const templates = {
   ArrayFieldItemTemplate: ArrayItemTemplate,
 } as never;
 
+const allWidgets = { ...widgets, ...featureWidgets };
+
 interface Props {
   procedure: Procedure;
   form: FormData;
@@ -27,33 +30,35 @@ interface Props {
   refused: { path: string; message: string }[];
   /** Also say what is missing in fields that have not been touched yet. */
   showAll: boolean;
+  /** The case that the form belongs to. */
+  number?: string;
 }
 
 /** The fields of a form from its JSON Schema, in sections, each with its help and what is wrong with it. */
-export function FormFields({ procedure, form, onChange, findings, refused, showAll }: Props) {
+export function FormFields({ procedure, form, onChange, findings, refused, showAll, number }: Props) {
   const { schema, ui } = procedure;
   const [touched, setTouched] = useState<Set<string>>(new Set());
   const afterPress = useAfterPress();
   const uiSchema = useMemo(() => uiSchemaOf(schema, ui.widgets ?? {}), [schema, ui]);
-  const errors = useMemo(
-    () =>
-      errorsOf([
-        ...findings.filter(
-          (f) => f.level === "block" && f.field && (f.stops || showAll || isTouched(f.field, touched)),
-        ),
-        ...refused.map((r) => ({ field: r.path.replace(/^form\./, ""), message: r.message })),
-      ]),
+  const shown = useMemo(
+    () => [
+      ...findings.filter((f) => f.level === "block" && f.field && (f.stops || showAll || isTouched(f.field, touched))),
+      ...refused.map((r) => ({ field: r.path.replace(/^form\./, ""), message: r.message })),
+    ],
     [findings, refused, showAll, touched],
   );
+  const errors = useMemo(() => errorsOf(shown), [shown]);
   const context = useMemo(
     (): FormFieldsContext => ({
       procedure,
       form,
+      number,
+      errors: shown,
       wrong: findings.flatMap((f) => (f.level === "block" && f.field ? [f.field] : [])),
       stops: findings.filter((f) => f.stops).map((f) => f.message),
       earliest: Object.fromEntries(findings.filter((f) => f.earliest).map((f) => [`f_${f.field}`, f.earliest])),
     }),
-    [procedure, form, findings],
+    [procedure, form, findings, number, shown],
   );
   return (
     <Form
@@ -63,7 +68,7 @@ export function FormFields({ procedure, form, onChange, findings, refused, showA
       formContext={context}
       validator={validator}
       templates={templates}
-      widgets={widgets}
+      widgets={allWidgets}
       extraErrors={errors}
       showErrorList={false}
       noHtml5Validate

@@ -8,6 +8,10 @@ export interface FormFieldsContext {
   wrong: string[];
   /** The sentences that refuse the matter itself: they stand in red. */
   stops: string[];
+  /** The case that the form belongs to; none while it is filed. */
+  number?: string;
+  /** What is shown as wrong, by dotted path. */
+  errors: { field?: string; message: string }[];
   /** The first possible days, by the ids of their controls. */
   earliest: Record<string, string | undefined>;
 }

@@ -128,6 +128,7 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
       empty="没有申诉"
       hint="自名单公布之日起 5 日内可以申诉，登记后列在这里；3 日内答复，全部答复后名单才能确定。"
       example="例如 00012；漏登的人不用填"
+      lineLength={10}
       items={roll.objections.map(({ voter, due, ...o }) => ({
         ...o,
         due: shortDay(due),

@@ -1,0 +1,237 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// QuorumView is a ballot's turnout against the threshold.
+type QuorumView struct {
+	Voters  int64  `json:"voters" doc:"on the roll"`
+	Took    int64  `json:"took" doc:"who took part, by the local rule; during the count, at the stations whose sheets are agreed"`
+	Basis   string `json:"basis" doc:"which number counts as taking part, in Chinese"`
+	Share   string `json:"share" doc:"rounded down to two places: 50.04%"`
+	Rule    string `json:"rule,omitempty" doc:"such as 超过 1/2; empty if this ballot requires no turnout"`
+	Need    int64  `json:"need" doc:"the least turnout that makes the ballot valid; 0 if it requires none"`
+	Missing int64  `json:"missing"`
+}
+
+var turnoutBases = map[rules.TurnoutBasis]string{rules.ByIssued: "发出的选票", rules.BySignedIn: "签到人数"}
+
+func quorumView(b count.Ballot, sheets []count.Sheet) QuorumView {
+	t, required := b.Quorum(sheets)
+	v := QuorumView{Voters: t.Whole, Took: t.Part, Basis: "收回的选票", Share: rules.PercentFloor(t.Part, t.Whole)}
+	if basis, other := turnoutBases[b.Election.Rule.Basis]; other {
+		v.Basis = basis
+	}
+	if need := t.Least(t.Whole); required && need != rules.Unreachable {
+		v.Rule, v.Need, v.Missing = t.Ratio.String(), need, max(need-t.Part, 0)
+	}
+	return v
+}
+
+// BallotOutcome is what a ballot, or an election, has come to.
+type BallotOutcome struct {
+	State string `json:"state" enum:"counting,unconfirmed,failed,open,decided" doc:"open: valid, and another ballot is needed"`
+	Label string `json:"label"`
+}
+
+const (
+	outcomeCounting    = "counting"
+	outcomeUnconfirmed = "unconfirmed"
+	outcomeFailed      = "failed"
+	outcomeOpen        = "open"
+	outcomeDecided     = "decided"
+)
+
+// unconfirmedLabel stands in the place of a result until the witness has confirmed it.
+const unconfirmedLabel = "待监票人确认"
+
+// announced is what the event log says about the ballots of a case.
+type announced struct {
+	// ballots are those whose results the witness has confirmed, in order.
+	ballots []count.Ballot
+}
+
+// announcedOf reads the confirmed ballots of a case. A result is stored before the witness sees it, and enters the event log afterwards.
+func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, number string) (a announced, err error) {
+	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
+	if err != nil {
+		return a, err
+	}
+	last, witnessing := 0, false
+	for _, e := range events {
+		switch e.Type {
+		case procedure.BallotCounted:
+			var c procedure.Counted
+			err = json.Unmarshal(e.Data, &c)
+			last, witnessing = c.Ballot, false
+		case procedure.StageEntered:
+			var entered procedure.Entered
+			err = json.Unmarshal(e.Data, &entered)
+			stage, _ := kind.Stage(entered.Stage)
+			witnessing = witnessing || len(stage.Confirms) > 0
+		}
+		if err != nil {
+			return a, fmt.Errorf("event %d of %s: %w", e.Seq, number, err)
+		}
+	}
+	if last == 0 {
+		return a, nil
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	if witnessing && len(ballots) == last { // the ballot that was announced is counted again
+		last--
+	}
+	a.ballots = slices.DeleteFunc(ballots, func(b count.Ballot) bool { return b.Result == nil || b.N > last })
+	return a, err
+}
+
+func (a announced) has(b count.Ballot) bool {
+	return b.Result != nil && slices.ContainsFunc(a.ballots, func(o count.Ballot) bool { return o.N == b.N })
+}
+
+// outcome says what a ballot has come to.
+func (a announced) outcome(b count.Ballot) BallotOutcome {
+	switch {
+	case b.Result == nil:
+		return BallotOutcome{outcomeCounting, "投票计票中"}
+	case !a.has(b):
+		return BallotOutcome{outcomeUnconfirmed, unconfirmedLabel}
+	}
+	r := b.Result.Result
+	recall := len(r.Offices) == 1 && r.Offices[0].Office == rules.Recalled
+	switch {
+	case r.State == rules.ElectionVoid:
+		return BallotOutcome{outcomeFailed, "投票无效"}
+	case recall && r.State == rules.ElectionTooFew:
+		return BallotOutcome{outcomeFailed, "人数不够，罢免没有通过"}
+	case r.State == rules.ElectionTooFew && b.Election.Second:
+		return BallotOutcome{outcomeFailed, "另行选举不成立"}
+	case r.State != rules.ElectionValid:
+		return BallotOutcome{outcomeFailed, "选举不成立"}
+	case recall && len(r.Offices[0].Elected) == 0:
+		return BallotOutcome{outcomeDecided, "罢免没有通过"}
+	case recall:
+		return BallotOutcome{outcomeDecided, fmt.Sprintf("%d 人被罢免", len(r.Offices[0].Elected))}
+	case r.Next == rules.NextRevote:
+		return BallotOutcome{outcomeOpen, "得票相同，须重新投票"}
+	}
+	elected := len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting }))
+	switch r.Next {
+	case rules.NextSecond:
+		return BallotOutcome{outcomeOpen, fmt.Sprintf("当选 %d 人，须另行选举", elected)}
+	case rules.NextMayRest:
+		return BallotOutcome{outcomeDecided, fmt.Sprintf("当选 %d 人，缺额暂缺", elected)}
+	}
+	return BallotOutcome{outcomeDecided, fmt.Sprintf("当选 %d 人", elected)}
+}
+
+// main returns the last confirmed ballot on the whole list, and those that followed it. ok is false if there is none.
+func (a announced) main() (b count.Ballot, further []count.Ballot, ok bool) {
+	for i, b := range slices.Backward(a.ballots) {
+		if b.Tie == nil && !b.Election.Second {
+			return b, a.ballots[i+1:], true
+		}
+	}
+	return b, nil, false
+}
+
+// The states of a planned day that only results give.
+const (
+	dayFailed  = "failed"
+	daySkipped = "skipped"
+	dayHeld    = "held"
+)
+
+// mark sets the states of the vote and of the steps after it from the results. Their dates and stages do not tell: the witness also
+// answers for a ballot that has failed, or that is counted again.
+func (a announced) mark(line []cases.DayMark, today calendar.Date) {
+	at := slices.IndexFunc(line, func(m cases.DayMark) bool { return m.Key == electing.VoteStep })
+	if at < 0 {
+		return
+	}
+	vote := &line[at]
+	first, further, voted := a.main()
+	var last string
+	if voted {
+		last = a.outcome(a.ballots[len(a.ballots)-1]).State
+	}
+	valid := voted && a.outcome(first).State != outcomeFailed
+	switch {
+	case valid:
+		vote.State = "done"
+	case voted && !first.Day.Before(vote.Day):
+		vote.State = dayFailed
+	default: // nobody has voted yet, or another election day is set
+		vote.State = pending(vote.Day, today)
+	}
+	for i := at + 1; i < len(line); i++ {
+		m := &line[i]
+		switch second := m.Key == electing.SecondBallotStep; {
+		case second && last == outcomeDecided && len(further) == 0:
+			m.State, m.Risk = daySkipped, ""
+		case second && last == outcomeDecided:
+			m.State, m.Risk = "done", ""
+		case second && valid:
+			m.State, m.Stage = pending(m.Day, today), vote.Stage // it belongs to the voting now
+		case last != outcomeDecided && (second || m.State != "done") && (vote.State == dayFailed || m.Day.Before(today)):
+			m.State, m.Risk = dayHeld, ""
+		}
+	}
+}
+
+// pending is the state of a step that is not done.
+func pending(day, today calendar.Date) string {
+	switch {
+	case day.Before(today):
+		return "late"
+	case day == today:
+		return "today"
+	}
+	return "coming"
+}
+
+// describe adds the turnout and the outcome of an election's last ballot to its row.
+func (p plannedElection) describe(row *ElectionRow, h count.Held) {
+	b := h.Ballot
+	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
+	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
+	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
+}
+
+// judge adds the votes that each office needs, and whether the result stands.
+func (v *CountedView) judge(b count.Ballot, confirmed bool) {
+	r := b.Result.Result
+	if v.Confirmed = confirmed; !confirmed {
+		text := "计票结果" + unconfirmedLabel + "，还没有公布。"
+		if r.State != rules.ElectionValid {
+			text += "按录入的数字，" + v.Text
+		} else if r.Revote != nil {
+			text += "按录入的数字，" + r.Revote.String()
+		}
+		v.Text = text
+	}
+	if r.State != rules.ElectionValid || b.Tie != nil {
+		return
+	}
+	for i, o := range v.Offices {
+		at := slices.IndexFunc(r.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office })
+		if at < 0 || r.Offices[at].Need == rules.Unreachable {
+			continue
+		}
+		v.Offices[i].Need = r.Offices[at].Need
+		for j, p := range o.Votes {
+			o.Votes[j].Missing = max(r.Offices[at].Need-p.For, 0)
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/server/rest"
+)
+
+var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons", "选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+
+// RollSearch is a search of the voters' roll for several people at once.
+type RollSearch struct {
+	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"each a number, a name, a group or a home"`
+}
+
+type searchRollInput struct {
+	rest.CasePath
+	Body RollSearch
+}
+
+func (s *Service) searchRoll(ctx context.Context, in *searchRollInput) (*rest.Reply[[]electorate.Found], error) {
+	f, err := s.franchise(ctx, in.Number)
+	switch {
+	case err != nil:
+		return nil, err
+	case !f.may.People:
+		return nil, errRollPersons
+	}
+	found, err := electorate.Search(ctx, s.Electorates, in.Number, in.Body.Terms)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(found), s.Readings.Read(ctx, f.kase)
+}
+
+// FormChoices holds the lists from which the form of an election chooses.
+type FormChoices struct {
+	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing and elected; none for a recall"`
+}
+
+func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Reply[FormChoices], error) {
+	kase, err := s.Access.VisibleCase(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	lister, ok := s.Cases.Intakes[kase.Kind].(electing.ChoiceLister)
+	if !ok {
+		return rest.Answer(FormChoices{Lists: map[string][]electing.Choice{}}), nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	lists, err := lister.Choices(ctx, kase.Number, filing.Form)
+	return rest.Answer(FormChoices{Lists: lists}), err
+}

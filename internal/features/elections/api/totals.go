@@ -1,0 +1,106 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/table"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// ElectionTotals adds up the latest election of each community, by street. By-elections and recalls are not in it.
+type ElectionTotals struct {
+	Streets []StreetTotal `json:"streets"`
+	Total   StreetTotal   `json:"total"`
+}
+
+// StreetTotal is the sum of some elections. It counts only results that a witness has confirmed.
+type StreetTotal struct {
+	Street    string `json:"street"`
+	Elections int    `json:"elections"`
+	Decided   int    `json:"decided" doc:"the committee is elected"`
+	Open      int    `json:"open" doc:"valid, and seats wait for another ballot"`
+	Failed    int    `json:"failed" doc:"too few took part, or the ballot is void"`
+	Waiting   int    `json:"waiting" doc:"no result yet"`
+	Voters    int64  `json:"voters" doc:"on the rolls of those with a result"`
+	Took      int64  `json:"took" doc:"who took part in their last ballot on the whole list"`
+	Share     string `json:"share" doc:"rounded down to two places"`
+}
+
+func (t *StreetTotal) add(a announced) {
+	t.Elections++
+	first, _, voted := a.main()
+	switch {
+	case !voted:
+		t.Waiting++
+	case a.outcome(first).State == outcomeFailed:
+		t.Failed++
+	case a.outcome(a.ballots[len(a.ballots)-1]).State == outcomeDecided:
+		t.Decided++
+	default:
+		t.Open++
+	}
+	if voted {
+		q := quorumView(first, nil)
+		t.Voters, t.Took = t.Voters+q.Voters, t.Took+q.Took
+	}
+	t.Share = rules.PercentFloor(t.Took, t.Voters)
+}
+
+func (s *Service) electionTotals(ctx context.Context, in *committeesInput) (*rest.Reply[ElectionTotals], error) {
+	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
+	if err != nil {
+		return nil, err
+	}
+	planned, err := s.plannedAll(ctx, cases)
+	if err != nil {
+		return nil, err
+	}
+	totals, err := s.totals(ctx, cases, planned)
+	return rest.Answer(totals), err
+}
+
+func (s *Service) totals(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {
+	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计", Share: rules.PercentFloor(0, 0)}}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return all, err
+	}
+	latest := map[string]int{} // by community
+	for i, c := range cases {
+		_, whole := s.Cases.Intakes[c.Kind].(electing.Renewer)
+		if !whole || !c.State.Open() && len(planned[i].announced.ballots) == 0 { // or it ended without a vote
+			continue
+		}
+		if j, known := latest[planned[i].unit]; !known || c.StartedAt.After(cases[j].StartedAt) {
+			latest[planned[i].unit] = i
+		}
+	}
+	streets := map[string]StreetTotal{}
+	for community, i := range latest {
+		street := units[community].Parent
+		t := streets[street]
+		t.Street = units[street].Name
+		t.add(planned[i].announced)
+		streets[street] = t
+		all.Total.add(planned[i].announced)
+	}
+	for _, t := range streets {
+		all.Streets = append(all.Streets, t)
+	}
+	slices.SortFunc(all.Streets, func(a, b StreetTotal) int { return cmp.Compare(a.Street, b.Street) })
+	return all, nil
+}
+
+func (t ElectionTotals) sheet() table.Sheet {
+	sheet := table.Sheet{Name: "街道合计", Texts: []float64{20},
+		Heads: []any{"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果", "名单人数（有结果的）", "参加投票", "投票率"}}
+	for _, s := range append(slices.Clone(t.Streets), t.Total) {
+		sheet.Rows = append(sheet.Rows, []any{s.Street, s.Elections, s.Decided, s.Open, s.Failed, s.Waiting, s.Voters, s.Took, s.Share})
+	}
+	return sheet
+}

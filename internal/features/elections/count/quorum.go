@@ -1,0 +1,18 @@
+package count
+
+import (
+	"slices"
+
+	"gongzhi/rules"
+)
+
+// Quorum compares a ballot's turnout with the threshold: by its result, or before that by the agreed sheets. A vote among people with
+// equal votes requires no turnout.
+func (b Ballot) Quorum(sheets []Sheet) (t rules.ElectionTest, required bool) {
+	r := b.Result
+	if r == nil {
+		r = new(b.sum(slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return !s.Agreed() }), b.spellings()))
+	}
+	t, required = b.Election.Quorum(r.Sheet)
+	return t, required && b.Tie == nil
+}

@@ -1,0 +1,69 @@
+package election
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure/election/electing"
+)
+
+var _ electing.ChoiceLister = intake{}
+
+// Choices implements electing.ChoiceLister.
+func (i intake) Choices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	return f.Choices(ctx, i, number)
+}
+
+// Choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
+// standing (the candidates in force who have no seat yet) and elected.
+func (f Form) Choices(ctx context.Context, r Records, number string) (map[string][]electing.Choice, error) {
+	h, err := f.history(ctx, r, number)
+	if err != nil {
+		return nil, err
+	}
+	elected := h.last.elected()
+	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}}
+	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {
+		for _, p := range people {
+			if p.among(h.withdrawn) || p.among(elected) {
+				continue
+			}
+			choice, err := p.choice()
+			if err != nil {
+				return nil, err
+			}
+			lists[list] = append(lists[list], choice)
+		}
+	}
+	for _, name := range elected {
+		lists["elected"] = append(lists["elected"], electing.Choice{Name: name})
+	}
+	if h.last == nil {
+		return lists, nil
+	}
+	for _, c := range h.last.Open { // write-ins stand in a second ballot by their votes
+		for _, name := range c.Candidates {
+			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.among([]string{name}) }) {
+				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})
+			}
+		}
+	}
+	return lists, nil
+}
+
+// choice returns the person with the row that the form had.
+func (p Person) choice() (electing.Choice, error) {
+	c := electing.Choice{Name: p.Name}
+	p.Name = p.written()
+	raw, err := json.Marshal(p)
+	if err != nil {
+		return c, err
+	}
+	err = json.Unmarshal(raw, &c.Values)
+	return c, err
+}

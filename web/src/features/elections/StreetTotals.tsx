@@ -1,0 +1,55 @@
+import type { StreetTotal } from "../../api/types";
+import { grouped } from "../../lib/votes";
+import { useTotals } from "./api";
+
+const columns: [title: string, cell: (t: StreetTotal) => string | number][] = [
+  ["社区", (t) => t.elections],
+  ["已选出", (t) => t.decided],
+  ["须再次投票", (t) => t.open],
+  ["不成立或无效", (t) => t.failed],
+  ["还没有结果", (t) => t.waiting],
+  ["参加投票", (t) => `${grouped(t.took)} / ${grouped(t.voters)}`],
+  ["投票率", (t) => t.share],
+];
+
+/** The results and turnout of each street. Hidden until a community has a result. */
+export function StreetTotals({ filter }: { filter: { unit?: string } }) {
+  const totals = useTotals(filter).data;
+  if (!totals || totals.total.waiting === totals.total.elections) {
+    return null;
+  }
+  const rows = totals.streets.length > 1 ? [...totals.streets, totals.total] : totals.streets;
+  return (
+    <section className="panel panel-pad stack" aria-labelledby="totals-title">
+      <h2 id="totals-title">街道合计</h2>
+      <table className="plain-table card-table">
+        <thead>
+          <tr>
+            <th scope="col">街道</th>
+            {columns.map(([title]) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((t) => (
+            <tr key={t.street}>
+              <th scope="row" className="card-title">
+                {t.street}
+              </th>
+              {columns.map(([title, cell]) => (
+                <td key={title} className="num">
+                  <span className="only-card muted">{title} </span>
+                  {cell(t)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="muted">每个社区按最近一次换届，含已经办结的。投票率只算监票人确认过的结果，不含另行选举。</p>
+    </section>
+  );
+}

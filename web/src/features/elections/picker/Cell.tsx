@@ -1,0 +1,71 @@
+import { Checkbox, Input, InputNumber, Select } from "antd";
+import type { FieldSchema } from "../../../lib/form";
+import { textOf } from "./rows";
+
+interface Props {
+  id?: string;
+  label: string;
+  schema: FieldSchema;
+  /** The names that it chooses from, in place of free text. */
+  names?: string[];
+  value: unknown;
+  onChange: (value: unknown) => void;
+}
+
+/** The control for one property of a row. */
+export function Cell({ id, label, schema, names, value, onChange }: Props) {
+  const common = { id, "aria-label": label };
+  const options = names?.map((n) => ({ value: n, label: n })) ?? schema.oneOf?.map((o) => ({ value: textOf(o.const), label: o.title }));
+  if (schema.type === "array") {
+    return (
+      <Select
+        {...common}
+        mode="tags"
+        open={false}
+        suffixIcon={null}
+        tokenSeparators={["、", "，", ",", "；", ";", "\n"]}
+        value={Array.isArray(value) ? value : []}
+        onChange={(v: string[]) => onChange(v.length > 0 ? v : undefined)}
+      />
+    );
+  }
+  if (options) {
+    return (
+      <Select
+        {...common}
+        value={textOf(value) || undefined}
+        options={options}
+        allowClear
+        popupMatchSelectWidth={false}
+        notFoundContent="没有可选的"
+        onChange={(v?: string) => onChange(v)}
+      />
+    );
+  }
+  if (schema.type === "boolean") {
+    return <Checkbox {...common} checked={value === true} onChange={(e) => onChange(e.target.checked || undefined)} />;
+  }
+  if (schema.type === "integer") {
+    return (
+      <InputNumber
+        {...common}
+        value={typeof value === "number" ? value : null}
+        precision={0}
+        min={schema.minimum}
+        max={schema.maximum}
+        controls={false}
+        inputMode="numeric"
+        onChange={(v) => onChange(v ?? undefined)}
+      />
+    );
+  }
+  return (
+    <Input
+      {...common}
+      value={textOf(value)}
+      maxLength={schema.maxLength}
+      title={schema.description}
+      onChange={(e) => onChange(e.target.value || undefined)}
+    />
+  );
+}

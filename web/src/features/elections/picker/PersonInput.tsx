@@ -1,0 +1,59 @@
+import { AutoComplete, Input } from "antd";
+import { useState } from "react";
+import { useDebounced } from "../../../lib/useDebounced";
+import { useRollSearch } from "./api";
+import { describe, type Person } from "./terms";
+
+interface Props {
+  label: string;
+  /** The case whose roll is searched. Without one, the name and the number are typed. */
+  number?: string;
+  value: Person;
+  onChange: (p: Person) => void;
+}
+
+/** One person: a name that is typed, or chosen from the roll with its number. */
+export function PersonInput({ label, number, value, onChange }: Props) {
+  const [focused, setFocused] = useState(false);
+  const term = useDebounced(value.name.trim(), 250);
+  const [found] = useRollSearch(focused ? number : undefined, term ? [term] : []).data ?? [];
+  if (!number) {
+    return (
+      <span className="picker-typed">
+        <Input
+          aria-label={label}
+          value={value.name}
+          maxLength={30}
+          onChange={(e) => onChange({ name: e.target.value, no: value.no })}
+        />
+        <Input
+          aria-label={`${label}的名单编号`}
+          placeholder="编号"
+          title="名单上有同名的才填"
+          value={value.no}
+          maxLength={10}
+          onChange={(e) => onChange({ name: value.name, no: e.target.value })}
+        />
+      </span>
+    );
+  }
+  // Matches of an earlier text would let Enter choose the wrong person.
+  const matches = found?.term === value.name.trim() ? [...found.exact, ...found.similar].slice(0, 30) : [];
+  return (
+    <span className="picker-person">
+      <AutoComplete
+        aria-label={label}
+        value={value.name}
+        maxLength={30}
+        placeholder="姓名或编号"
+        popupMatchSelectWidth={280}
+        defaultActiveFirstOption={!value.no && found?.exact.length === 1}
+        options={matches.map((p) => ({ value: `#${p.no}`, label: `${p.name} ${describe(p)}` }))}
+        onFocus={() => setFocused(true)}
+        onBlur={() => setFocused(false)}
+        onChange={(text: string) => onChange(matches.find((p) => `#${p.no}` === text) ?? { name: text })}
+      />
+      {value.no && <span className="muted num">{describe({ ...value, sex: undefined })}</span>}
+    </span>
+  );
+}

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import type { RollPick } from "../../../api/types";
+import { choicesOf, slotsOf, withPerson } from "./rows";
+import { entriesOf, listedName, meant } from "./terms";
+
+it.each([
+  ["张三、李四，00012\n王五", [["张三"], ["李四"], ["00012"], ["王五"]]],
+  ["葛 成 李　明 张三丰", [["葛成"], ["李明"], ["张三丰"]]],
+  ["王芳 （3-1-201） Anna Lee 12", [["王芳 （3-1-201）"], ["Anna Lee"], ["12"]]],
+  [" \n", []],
+])("splits %j into terms", (text, want) => expect(entriesOf(text, false)).toEqual(want));
+
+it("reads two names on a line as a pair, and a list as single people", () => {
+  expect(entriesOf("赵一\t李 明\r\n赵二 12\n赵三、赵四", true)).toEqual([["赵一", "李明"], ["赵二", "12"], ["赵三"], ["赵四"]]);
+});
+
+const wang: RollPick = { no: "00001", name: "王芳", group: "1组", sex: "female", kind: "resident", namesake: true };
+
+it("never guesses between namesakes, nor from part of a pasted name", () => {
+  expect(meant({ term: "王芳", exact: [wang, { ...wang, no: "00002" }], similar: [] }, true)).toBeUndefined();
+  expect(meant({ term: "芳", exact: [], similar: [wang] }, false)).toBeUndefined();
+  expect(meant({ term: "芳", exact: [], similar: [wang] }, true)).toBe(wang);
+  expect(listedName(wang)).toBe("王芳（00001）");
+});
+
+it("fills a row with what the roll knows and the schema has", () => {
+  const nominee = { properties: { name: {}, no: {}, sex: {}, hukou: {}, office: {} } };
+  const proxy = { properties: { voter: {}, voter_no: {}, agent: {}, agent_no: {} } };
+  const filled = (schema: typeof nominee | typeof proxy) =>
+    slotsOf(schema).reduce((row, slot) => withPerson(row, slot, wang, schema), {});
+  expect(filled(nominee)).toEqual({ name: "王芳", no: "00001", sex: "female", hukou: "elsewhere" });
+  expect(filled(proxy)).toEqual({ voter: "王芳", voter_no: "00001", agent: "王芳", agent_no: "00001" });
+  expect(withPerson(filled(nominee), { name: "name", no: "no" }, { name: "李四" }, nominee).no).toBeUndefined();
+});
+
+it("offers each person once, and namesakes with their numbers", () => {
+  const people = [{ name: "王芳", no: "1" }, { name: "王芳", no: "00002" }, { name: "李四" }];
+  const offered = choicesOf("people+elected+missing", { people }, { elected: [{ name: "李四" }, { name: "丙" }] });
+  expect(offered.map((c) => c.name)).toEqual(["王芳（00001）", "王芳（00002）", "李四", "丙"]);
+});

@@ -1,0 +1,66 @@
+import type { FormData } from "../../../api/types";
+import type { FieldSchema } from "../../../lib/form";
+import { type Person, withNumber } from "./terms";
+
+export type Row = Record<string, unknown>;
+
+/** The properties of a row that hold one person. */
+export interface Slot {
+  name: string;
+  no: string;
+}
+
+export const textOf = (value: unknown) => (typeof value === "string" ? value : "");
+
+/** The people in a row: `name` with `no`, and every `x` with an `x_no`. */
+export function slotsOf({ properties = {} }: FieldSchema): Slot[] {
+  return Object.keys(properties)
+    .map((name) => ({ name, no: name === "name" ? "no" : `${name}_no` }))
+    .filter((slot) => slot.name === "name" || slot.no in properties);
+}
+
+/** The values that the schema of a row has a place for. */
+export function fitted(row: Row, { properties = {} }: FieldSchema): Row {
+  return Object.fromEntries(Object.entries(row).filter(([key, v]) => key in properties && v !== undefined && v !== ""));
+}
+
+/** Puts a person into a row, with what the roll knows. */
+export function withPerson(row: Row, slot: Slot, p: Person, schema: FieldSchema): Row {
+  const known = slot.name === "name" && {
+    ...(p.sex && { sex: p.sex }),
+    ...(p.kind && { hukou: p.kind === "local" ? "here" : "elsewhere" }),
+  };
+  return fitted({ ...row, ...known, [slot.name]: p.name, [slot.no]: p.no }, schema);
+}
+
+const bare = (name: unknown) => textOf(name).replace(/\s/g, "");
+
+/** Whether two rows are about one person. Without both numbers, the name decides. */
+export function samePerson(a: Row, b: Row): boolean {
+  const [x, y] = [textOf(a.no), textOf(b.no)];
+  return bare(a.name) === bare(b.name) && (!x || !y || x.padStart(5, "0") === y.padStart(5, "0"));
+}
+
+/** Somebody or something that can be chosen, with the row that goes with it. */
+export interface Choice {
+  name: string;
+  values?: Row;
+}
+
+/** The entries of a list of the form. Namesakes are named as on the ballot. */
+function choicesIn(list: unknown[]): Choice[] {
+  const rows = list.map((entry): Row => (typeof entry === "string" ? { name: entry } : (entry as Row)));
+  return rows.map((row) => {
+    const twice = rows.some((other) => bare(other.name) === bare(row.name) && !samePerson(other, row));
+    return { name: twice ? withNumber(textOf(row.name), textOf(row.no)) : textOf(row.name), values: row };
+  });
+}
+
+/** The choices of a widget `among:a+b`: each source is a list of the record, or else of the form. */
+export function choicesOf(sources: string, form: FormData, recorded: Record<string, Choice[] | null>): Choice[] {
+  const all = sources.split("+").flatMap((source) => {
+    const list = form[source];
+    return recorded[source] ?? (Array.isArray(list) ? choicesIn(list) : []);
+  });
+  return all.filter((c, i) => c.name && all.findIndex((other) => other.name === c.name) === i);
+}

@@ -1,7 +1,7 @@
 // 换届选举 in the browser: the board of a street, and a count sheet that two people enter apart.
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { enter, overflow, serving, shot, told } from "./browser.mjs";
+import { choose, enter, overflow, serving, shot, told } from "./browser.mjs";
 import { Play } from "./play.mjs";
 
 const [street, chair, organiser, witness] = ["jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo"];
@@ -247,11 +247,11 @@ it("has the result confirmed and filed, and the certificates printed", async () 
   });
 });
 
-const voters = `姓名,身份证号,居民小组,房号,类别
-示例-陈一,990101196103020011,1组,3-1-201,本地户籍
-示例-林二,990101198811200020,1组,3-1-202,非户籍常住
-示例-周三,99010120081122003X,2组,5-2-102,本地户籍
-示例-吴四,990101200811230043,2组,5-2-102,本地户籍
+const voters = `姓名,身份证号,居民小组,房号,类别,性别
+示例-陈一,990101196103020011,1组,3-1-201,本地户籍,男
+示例-林二,990101198811200020,1组,3-1-202,非户籍常住,女
+示例-周三,99010120081122003X,2组,5-2-102,本地户籍,男
+示例-吴四,990101200811230043,2组,5-2-102,本地户籍,女
 `;
 
 it("takes a voters' roll as a table, leaves out who may not vote, and is corrected person by person", async () => {
@@ -280,7 +280,7 @@ it("takes a voters' roll as a table, leaves out who may not vote, and is correct
   });
 });
 
-it("asks for the roll number of a nominee who has a namesake", async () => {
+it("picks nominees from the roll, and asks which namesake is meant", async () => {
   const play = new Play(at.url);
   const take = taking(play, second);
   await play.ask(street, "POST", `/cases/${second.number}/actions`, { action: "amend", stage: "move_day" });
@@ -300,13 +300,23 @@ it("asks for the roll number of a nominee who has a namesake", async () => {
     const question = page.getByText("选民名单上有 2 位示例-陈一").first();
     await question.waitFor();
     await shot(page, "election-namesake-wide");
-    await page.locator("#f_people_0_no").fill("1");
+    await page.getByLabel("第 1 项的姓名", { exact: true }).click();
+    await page.locator(".ant-select-item-option", { hasText: "00001" }).click();
     await question.waitFor({ state: "detached" });
+    await choose(page, page.getByLabel("这一批的职务"), "委员");
+    await choose(page, page.getByLabel("这一批的由谁提名"), "社区党组织");
+    await page.getByLabel("加入候选人").fill("示例-周三、示例-外人");
+    await page.getByLabel("加入候选人").press("Enter");
+    await page.getByLabel("第 10 项的姓名", { exact: true }).waitFor();
+    await page.getByText("选民名单上没有“示例-外人”").waitFor();
     await page.getByRole("button", { name: "提交资格审查" }).click();
     await told(page, "已办理");
   });
   const { filing } = await play.ask(street, "GET", `/cases/${second.number}`);
-  assert.equal(filing.form.people[0].no, "1");
+  assert.equal(filing.form.people[0].no, "00001");
+  assert.deepEqual(filing.form.people.slice(9), [
+    { name: "示例-周三", no: "00003", office: "member", by: "party", sex: "male", hukou: "here" },
+  ]);
 });
 
 it("shows a resident the notices on a phone, without an account", () =>

@@ -1,6 +1,6 @@
 import type { TimeLeft } from "../api/types";
 import { useToday } from "../app/now";
-import { hourOf, shortDay } from "../lib/dates";
+import { dueToday, hourOf, shortDay } from "../lib/dates";
 import { holderTitle } from "../lib/names";
 
 /** Shows 黄牌 or 红牌 as text and colour. */
@@ -24,19 +24,21 @@ interface DueProps {
 
 /** Shows the time left until a deadline, as worded by the server, and the due date with its weekday. */
 export function DueTag({ day, due, left, card, paused }: DueProps) {
-  const year = useToday().slice(0, 4);
+  const today = useToday();
+  const year = today.slice(0, 4);
+  const limit = dueToday(day, due, today) ? "当天" : "前";
   if (paused) {
     return <span className="due due-paused">已暂停计时</span>;
   }
   if (!left) {
-    return <span className="due due-none">{day ? `${shortDay(day, year)}前` : "无期限"}</span>;
+    return <span className="due due-none">{day ? `${shortDay(day, year)}${limit}` : "无期限"}</span>;
   }
   return (
     <span className={`due due-${left.tone}`}>
       <span className="due-left">
         {left.text} <CardTag card={card ?? (left.tone === "red" ? "red" : undefined)} />
       </span>
-      <span className="due-day">{`${shortDay(day, year)}${hourOf(due)}前`}</span>
+      <span className="due-day">{`${shortDay(day, year)}${hourOf(due)}${limit}`}</span>
     </span>
   );
 }

@@ -138,3 +138,8 @@ export function spansOf(days: Day[], year?: string): string[] {
 export function hourOf(due: string | null | undefined): string {
   return due && clockTime(due) !== "00:00" ? clockTime(due) : "";
 }
+
+/** Whether work is due by the end of today. "Before today" would misstate it, above all for a vote. */
+export function dueToday(day: string | undefined, due: string | null | undefined, today: string): boolean {
+  return day === today && hourOf(due) === "";
+}

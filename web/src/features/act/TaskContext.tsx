@@ -1,12 +1,13 @@
 import { Link } from "react-router";
 import type { CaseDetail, Task } from "../../api/types";
 import { samePerson } from "../../lib/names";
+import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { AnswerDots, Dot } from "../../components/AnswerDots";
 import { FileList } from "../../components/Uploads";
 import { useEvents } from "../../components/useCase";
 import { answersByStage, isMany, markOf, notableAnswers } from "../../lib/answers";
-import { hourOf, shortDay } from "../../lib/dates";
+import { dueToday, hourOf, shortDay } from "../../lib/dates";
 import { postFor } from "../../lib/posts";
 
 /** What is asked of the decider, until when, in which post, and on which basis. */
@@ -15,10 +16,11 @@ export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }
   const basis = !task.added && detail.procedure.stages.find((s) => s.name === task.stage)?.basis.text;
   const late = !task.paused && (task.card === "red" || task.left?.tone === "red");
   const due = task.day && `${shortDay(task.day)}${hourOf(task.due)}`;
+  const when = dueToday(task.day, task.due, useToday()) ? "今天" : due && `在${due}以前`;
   return (
     <section aria-label="请您办什么">
       <p className="asked-text">
-        请您{late ? "尽快" : due ? `在${due}以前` : ""}
+        请您{late ? "尽快" : when}
         {task.does}。
       </p>
       {late && (

@@ -85,6 +85,7 @@ type pollState struct {
 
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
+	c.boxes = k.watchBoxes(func() *election.Decided { return matter.Decided })
 	c.tell = func(j count.Judged) {
 		c.poll.unlisted = j.Unlisted
 		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")

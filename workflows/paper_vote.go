@@ -17,6 +17,7 @@ type paperVote struct {
 	Case
 	counting, witnesses procedure.Stage
 	tell                func(count.Judged) // publishes what a ballot came to. Whom the notice names is added by the recorder
+	boxes               *boxState
 }
 
 // until waits for the end of a day of the plan, or for its beginning.
@@ -47,8 +48,13 @@ func (c paperVote) ballot(n int, kind count.Kind, day calendar.Date) count.Openi
 
 // count has the sheets of a ballot entered, counts them, and has the witness confirm the result before it is announced.
 func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Counted {
+	defer c.boxes.begin(n, day)()
 	for why := ""; !c.over(); {
-		c.Decide(c.counting, DueOn(day), About(why), Provided(c.sheetsAgree))
+		due := c.awaitBoxes()
+		changed := c.boxes.changedSince() // a decision about a station starts the count anew
+		if c.Decide(c.counting, DueOn(due), About(why), Provided(c.sheetsAgree), Until(changed)); changed() {
+			continue
+		}
 		c.Forbid() // people have voted: nobody takes it back
 		j := c.judge(n, kind, day)
 		if why = j.Why; why != "" {
@@ -58,11 +64,13 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 		if j.Doubtful > 0 {
 			witnesses = election.WithReason(witnesses, procedure.Agree, "疑点已经查明，写明理由，确认并公布")
 		}
-		if c.Decide(witnesses, DueOn(day), About(j.ForWitness())) != procedure.Agree {
+		switch answer := c.Decide(witnesses, DueOn(due), About(j.ForWitness()), Until(changed)); {
+		case changed():
+		case answer == procedure.Agree:
+			return c.announce(j)
+		default:
 			c.writeActivity("重新清点", tally.RecountBallot, nil, c.filing.Case, n)
-			continue
 		}
-		return c.announce(j)
 	}
 	return procedure.Counted{}
 }

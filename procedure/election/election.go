@@ -174,7 +174,8 @@ func Procedure() procedure.Procedure {
 		Sealed: Roll.Name, SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
-			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, Count, Witnessing, Arrange, MoveNext, NewDay, Review, Bar, Handover, Leaders},
+			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
+			Witnessing, Arrange, MoveNext, NewDay, Review, Bar, Handover, Leaders},
 		Segments: []string{"筹备", "登记", "候选人", "投票", "交接"},
 		Schema:   schema, UI: ui,
 	}

@@ -46,6 +46,8 @@ type Form struct {
 	Staff    []Staffer `json:"staff,omitempty"`
 	Proxies  []Proxy   `json:"proxies,omitempty"`
 
+	Incidents
+
 	Next   calendar.Date `json:"next,omitzero"`    // of another ballot
 	Barred []string      `json:"barred,omitempty"` // whose election is void
 
@@ -115,6 +117,7 @@ type Station struct {
 	Place  string `json:"place"`
 	Mobile int64  `json:"mobile,omitempty"` // voters announced for a mobile box; 0: it is none
 	Why    string `json:"why,omitempty"`    // there is a mobile box
+	Added  bool   `json:"-"`                // after the announcement: see Incidents.With
 }
 
 // Staffer is somebody who works at the election.
@@ -137,6 +140,7 @@ type Proxy struct {
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Drop()
+	f.Stations = f.With(f.Stations)
 	return f, err
 }
 
@@ -284,6 +288,9 @@ type Facts struct {
 	Writers         int               `json:"writers,omitempty"`
 	Mobile          int               `json:"mobile,omitempty"` // boxes
 	Partial         bool              `json:"partial,omitempty"`
+
+	// Decided is the decision about polling stations that the answer with these facts makes.
+	Decided *Decided `json:"decided,omitempty"`
 
 	// Residence is how many months residents without local hukou must have lived in the community; 0: no minimum.
 	Residence int64 `json:"residence,omitempty"`

@@ -47,6 +47,8 @@ type counted struct {
 	Open   []rules.Contest       `json:"open"`
 	Women  []string              `json:"women"`
 	Barred []string              `json:"barred"`
+
+	Incidents []string `json:"incidents"`
 }
 
 // lastCount is the latest count among some events; nil: there is none.

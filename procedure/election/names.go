@@ -42,6 +42,9 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 
 // Names returns the part of an election's or by-election's notice that names people: see procedure.Writer.
 func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error) {
+	if IsIncident(n.What) {
+		return f.Polling().Names(n, before), nil
+	}
 	switch n.What {
 	case PaperAudit:
 		return Audit.LastOpinion(before), nil
@@ -233,6 +236,7 @@ func Result(before []procedure.Event) (string, error) {
 			lines = append(lines, o.Office.Label()+"得票："+strings.Join(votes, "、"))
 		}
 	}
+	lines = append(lines, r.Incidents...)
 	if len(r.Void) > 0 {
 		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
 	}

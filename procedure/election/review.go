@@ -12,6 +12,9 @@ import (
 // Review validates the form of a running election or by-election at a stage: by itself, and against the voters' roll, the event log and
 // the plan.
 func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	if IsIncident(who.Stage) {
+		return f.Polling().CheckIncident(ctx, r, who, now)
+	}
 	h, err := f.history(ctx, r, who.Case)
 	if err != nil {
 		return procedure.Check{}, err

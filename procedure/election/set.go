@@ -170,6 +170,9 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
+	if IsIncident(stage) {
+		return f.Decided.Notices(answer), nil
+	}
 	hung := f.Unlocked(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {
 		hung = append(hung, f.Unlocked(Registered, answer)...)

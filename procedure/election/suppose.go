@@ -12,7 +12,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) { retur
 // Suppose returns the happy-path results of the stages that an election shares with a by-election: the nominees are entered once.
 func Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
-		return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name || s.Stage == Renomination.Name}, nil
+		return procedure.Supposed{Unknown: s.Stage == NewDay.Name || s.Stage == Arrange.Name || s.Stage == Renomination.Name || s.Stage == PollRuling.Name}, nil
 	}
 	var f Facts
 	if err := json.Unmarshal(s.Facts, &f); err != nil {

@@ -93,6 +93,7 @@ func (e *electionRun) street() *Actor {
 
 // step lets residents object to the roll, and the street move the election day.
 func (e *electionRun) step() {
+	e.poll.stepBoxes()
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
 		e.objectToRoll()
 	}
@@ -116,7 +117,7 @@ func (e *electionRun) answer(t *Turn) {
 	if fill != nil {
 		fill(t)
 	}
-	if t.Skip {
+	if e.poll.decideBoxes(t) || t.Skip {
 		return
 	}
 	corrects := e.stage(t.Task.Stage).Corrects

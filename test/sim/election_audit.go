@@ -76,6 +76,7 @@ func (a *electionAudit) woman(name string) bool { return a.run.community.women[p
 
 func (a *electionAudit) check() {
 	c := a.run.Case
+	a.run.poll.checkBoxes()
 	for ; a.seen < len(c.Events); a.seen++ {
 		e := c.Events[a.seen].Event
 		a.periods.read(e)

@@ -20,13 +20,15 @@ type pollBallot struct {
 	Day      calendar.Date
 	Voters   int
 	Contests []pollContest
-	Sheets   []struct {
-		Station string
-		Mobile  int
-		Agreed  bool
-	}
-	Result *struct{ Doubts []struct{ Station string } }
-	Closes time.Time
+	Sheets   []pollStation
+	Result   *struct{ Doubts []struct{ Station string } }
+	Closes   time.Time
+}
+
+type pollStation struct {
+	Station string
+	Mobile  int
+	Agreed  bool
 }
 
 type pollContest struct {
@@ -65,6 +67,8 @@ type paperPoll struct {
 	entered   map[int]map[string]pollSheet // what two people have agreed on
 	begun     map[int]bool                 // ballots of which a sheet has been typed
 	writtenIn map[string]bool
+	log       boxLog
+	opened    string // the amendment that is being answered as soon as it is opened
 
 	tied       bool                   // the ballot is among people with equal votes
 	ineligible func(name string) bool // voters know that somebody cannot be elected
@@ -72,7 +76,8 @@ type paperPoll struct {
 }
 
 func newPaperPoll(c *Case, community *electionCommunity) *paperPoll {
-	return &paperPoll{Case: c, community: community, scenario: drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object"),
+	return &paperPoll{Case: c, community: community, scenario: drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object",
+		stageAddStation, stageSuspend, stageVoidBox, stageRepoll, stageRevokeBox), log: boxLog{inForce: map[int]map[string][]string{}},
 		apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
 		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, writtenIn: map[string]bool{}}
 }
@@ -91,14 +96,15 @@ func (p *paperPoll) enterSheets(*Turn) {
 		return
 	}
 	p.awaitClose(b)
-	if p.boxes[b.N] == nil {
+	p.checkBoxes()
+	if len(p.boxes[b.N]) != len(b.Sheets) { // a station is added only before any sheet is entered
 		p.boxes[b.N], p.entered[b.N] = p.cast(b), map[string]pollSheet{}
 	}
 	for i, s := range b.Sheets {
-		if s.Agreed {
+		counted := p.boxes[b.N][i]
+		if s.Agreed || !p.awaitStation(b, s.Station, counted) {
 			continue
 		}
-		counted := p.boxes[b.N][i]
 		if p.W.Upset(10) && p.enter(b.N, s.Station, p.miswritten(b, counted)) == nil {
 			continue
 		}
@@ -344,12 +350,12 @@ type pollTally struct {
 	votes            map[string]map[string]int
 }
 
-// tally adds up what was entered. A mobile box with more ballots than announced voters does not count.
+// tally adds up what was entered. A mobile box with more ballots than announced voters does not count, nor does a void box.
 func (p *paperPoll) tally(b pollBallot) pollTally {
 	t := pollTally{votes: map[string]map[string]int{}}
 	for _, station := range b.Sheets {
 		s := p.entered[b.N][station.Station]
-		if station.Mobile > 0 && s.Returned > station.Mobile {
+		if station.Mobile > 0 && s.Returned > station.Mobile || p.isVoid(b.N, station.Station) {
 			continue
 		}
 		t.issued, t.returned = t.issued+s.Issued, t.returned+s.Returned

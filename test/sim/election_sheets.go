@@ -77,6 +77,7 @@ func (p *paperPoll) judgeSheets(t *Turn) {
 	if b.Result == nil {
 		return
 	}
+	b.Sheets = slices.DeleteFunc(b.Sheets, func(s pollStation) bool { return p.isVoid(b.N, s.Station) })
 	reasoned := false
 	for _, o := range t.Offers {
 		reasoned = reasoned || o.Answer == procedure.Agree && o.Needs.Opinion
@@ -101,7 +102,7 @@ func (p *paperPoll) judgeSheets(t *Turn) {
 		}
 		after := p.ballots()[b.N-1]
 		for _, s := range after.Sheets {
-			if r.OK() && after.Result == nil && s.Agreed == (s.Station == chosen) {
+			if r.OK() && after.Result == nil && !p.isVoid(b.N, s.Station) && s.Agreed == (s.Station == chosen) {
 				p.Failf("count.recount", "%s is counted again; agreed at %s: %t", chosen, s.Station, s.Agreed)
 			}
 		}

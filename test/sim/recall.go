@@ -76,7 +76,7 @@ func driveRecall(c *Case) Driver {
 	}
 	r.poll = newPaperPoll(c, r.community)
 	r.poll.recused = func(a *Actor) bool { return r.community.isOneOf(c.W, a.User, r.accused) }
-	return Driver{Reviews: map[string]string{"check": ""}, Answer: r.answer, Check: r.check}
+	return Driver{Reviews: map[string]string{"check": ""}, Step: r.poll.stepBoxes, Answer: r.answer, Check: r.check}
 }
 
 func (r *recallRun) form() (f recallForm) {
@@ -86,6 +86,7 @@ func (r *recallRun) form() (f recallForm) {
 
 func (r *recallRun) answer(t *Turn) {
 	w, m := r.W, r.community
+	r.poll.decideBoxes(t)
 	switch t.Task.Stage {
 	case "check":
 		if w.Chance(8) {
@@ -116,6 +117,7 @@ func (r *recallRun) answer(t *Turn) {
 
 func (r *recallRun) check() {
 	m := r.community
+	r.poll.checkBoxes()
 	for ; r.seen < len(r.Events); r.seen++ {
 		e := r.Events[r.seen].Event
 		m.checkRecusal(r.Case, e, r.accused)

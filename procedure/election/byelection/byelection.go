@@ -46,7 +46,8 @@ func stages() []procedure.Stage {
 	final.Writes = []string{"people", "voters", "roll_note"}
 	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, final,
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
-		election.Count, election.Witnessing, election.Arrange, election.MoveNext, election.NewDay, election.Review, election.Bar} {
+		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
+		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay, election.Review, election.Bar} {
 		if s.Name == election.Review.Name { // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].Last = nil, true

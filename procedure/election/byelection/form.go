@@ -26,6 +26,7 @@ func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Partial, f.Sitting = true, f.Stay
 	f.Drop()
+	f.Stations = f.With(f.Stations)
 	return f, err
 }
 

@@ -201,6 +201,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if facts, err = form.Replan(ctx, i, who, now, facts); err != nil {
 		return procedure.Filing{}, "", err
 	}
+	if facts.Decided, err = form.Polling().Decide(ctx, i, who, now, facts.Heading()); err != nil {
+		return procedure.Filing{}, "", err
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

@@ -35,6 +35,8 @@ type Form struct {
 	Hours    string             `json:"hours,omitempty"`
 	Stations []election.Station `json:"stations,omitempty"`
 	Next     calendar.Date      `json:"next,omitzero"` // of another vote, when the first was void
+
+	election.Incidents
 }
 
 // Person is a member who is to be recalled.
@@ -44,7 +46,11 @@ type Person struct {
 }
 
 // Parse decodes a form strictly.
-func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
+func Parse(raw []byte) (Form, error) {
+	f, err := procedure.Decode[Form](raw)
+	f.Stations = f.With(f.Stations)
+	return f, err
+}
 
 func (f Form) names() []string {
 	names := make([]string, len(f.People))
@@ -113,6 +119,8 @@ type Facts struct {
 	Next      calendar.Date      `json:"next,omitzero"`
 	// Unconfirmed is the base of the petition where the community has rolls here and none has that size; 0 otherwise.
 	Unconfirmed int64 `json:"unconfirmed,omitempty"`
+	// Decided is the decision about polling stations that the answer with these facts makes.
+	Decided *election.Decided `json:"decided,omitempty"`
 }
 
 // Facts returns what the workflow decides on.

@@ -38,6 +38,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
+	if election.IsIncident(who.Stage) {
+		return form.polling().CheckIncident(ctx, i, who, now)
+	}
 	var against Context
 	if against.Context, err = committee.Judge(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
@@ -198,6 +201,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	if len(rolls) > 0 && rolls[form.By].Voters != form.All {
 		facts.Unconfirmed = form.All
 	}
+	if facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{Title: facts.Title, Community: h.Community, Street: h.Office}); err != nil {
+		return procedure.Filing{}, "", err
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }
@@ -211,6 +217,8 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	}
 	street := on.Signed != "" && on.Signed == f.Street
 	switch {
+	case election.IsIncident(stage):
+		return f.Decided.Notices(answer), nil
 	case stage == Call.Name && answer == procedure.Submit && !f.Day.IsZero():
 		return []procedure.Posted{f.Paper(PaperVote, "", f.Chief || calendar.DateOf(on.Now).After(f.CallBy))}, nil
 	case stage == Witnesses.Name && answer == procedure.Agree:
@@ -228,6 +236,9 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	f, err := Parse(raw)
 	if err != nil {
 		return "", err
+	}
+	if election.IsIncident(n.What) {
+		return f.polling().Names(n, before), nil
 	}
 	switch n.What {
 	case PaperVote:

@@ -4,6 +4,7 @@ package recall
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -92,7 +93,7 @@ func Procedure() procedure.Procedure {
 		Pauses: procedure.StreetOffice, Start: "登记罢免要求",
 		Sealed: Count.Name, SealedWhy: "居民已经投票，罢免要求不能撤回。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
-		Stages:   []procedure.Stage{Check, Defence, Call, Count, Witnesses, Again, Change},
+		Stages:   slices.Concat([]procedure.Stage{Check, Defence, Call, Count}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),
 		Segments: []string{"提出", "投票", "结果"}, Schema: schema, UI: ui,
 	}
 }

@@ -4,12 +4,13 @@ import (
 	"encoding/json"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 )
 
 // Suppose implements procedure.Supposer.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Call.Name && s.Stage != ByStreet().Name {
-		return procedure.Supposed{Unknown: s.Stage == Again.Name}, nil
+		return procedure.Supposed{Unknown: s.Stage == Again.Name || s.Stage == election.PollRuling.Name}, nil
 	}
 	var f Facts
 	err := json.Unmarshal(s.Facts, &f)

@@ -5885,8 +5885,16 @@ export interface components {
              * @description voters announced for a mobile box
              */
             mobile?: number;
+            /** @description why it issues no ballot papers now */
+            no_handouts?: string;
+            /** @description why its count sheet cannot be entered now */
+            no_sheet?: string;
+            /** @description the decision in force, in Chinese */
+            note?: string;
             /** Format: int64 */
             returned?: number;
+            /** @enum {string} */
+            state?: "suspended" | "void" | "repolled";
             station: string;
         };
         CountedView: {
@@ -10207,6 +10215,8 @@ export interface components {
             done: boolean;
         };
         TableVoter: {
+            /** @description the station whose repeated poll has discarded his ballot paper: only there can he collect another */
+            again?: string;
             /** @description who votes for him, by the list that was published */
             agent?: string;
             /** @description for whom he votes, by the same list */

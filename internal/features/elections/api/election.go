@@ -26,6 +26,8 @@ type Counting interface {
 	// CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
 	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
+	// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
+	Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error)
 	// ChangeBallot runs f while a ballot is locked, and saves what f changed of it.
 	ChangeBallot(ctx context.Context, number string, n int, f func(*count.Ballot) error) error
 }
@@ -236,6 +238,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			return nil, err
 		}
 		view.Repeated = repeated(view.Readings)
+		addBoxes(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling, view.Recount = ballot.Closes, ballot.Closed(s.Clock.Now()) != nil, recountView(ballot)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
@@ -317,6 +320,7 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 
 func countedView(r count.Result) *CountedView {
 	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Doubts: r.Doubts, Signed: r.Signed, At: r.At}
+	v.Text += strings.Join(r.Incidents, "")
 	if len(r.Unlisted) > 0 {
 		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
 	}

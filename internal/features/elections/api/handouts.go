@@ -27,6 +27,7 @@ type TableVoter struct {
 	Agent   string              `json:"agent,omitempty" doc:"who votes for him, by the list that was published"`
 	For     []string            `json:"for,omitempty" doc:"for whom he votes, by the same list"`
 	Handout *electorate.Handout `json:"handout,omitempty"`
+	Again   string              `json:"again,omitempty" doc:"the station whose repeated poll has discarded his ballot paper: only there can he collect another"`
 }
 
 // maxAtTable is how many voters a search at a table lists: whoever sees more types another letter.
@@ -116,9 +117,13 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+	discarded, err := s.Counting.Discarded(ctx, in.Number, in.Ballot, numbers)
+	if err != nil {
+		return nil, err
+	}
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
-		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home}
+		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
 		list[i].Agent, list[i].For = proxiesOf(v, f.of.Proxies, roll)
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h

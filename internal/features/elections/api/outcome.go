@@ -103,6 +103,10 @@ func (a announced) has(b count.Ballot) bool {
 // outcome says what a ballot has come to.
 func (a announced) outcome(b count.Ballot) BallotOutcome {
 	switch {
+	case len(b.Suspended()) > 0:
+		return BallotOutcome{outcomeCounting, "投票中止，等待处理"}
+	case b.Result == nil && b.LastDay() != b.Day:
+		return BallotOutcome{outcomeCounting, "有投票站在" + b.LastDay().Long() + "再投票"}
 	case b.Result == nil:
 		return BallotOutcome{outcomeCounting, "投票计票中"}
 	case !a.has(b):

@@ -55,6 +55,7 @@ type CountSheetView struct {
 	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
 	Mismatch    string             `json:"mismatch,omitempty" doc:"how that number differs from the ballots issued, once two people agree on the sheet"`
 	LeftOut     string             `json:"left_out,omitempty" doc:"why its ballots are in no total"`
+	BoxView
 }
 
 // EnteredBy is who entered a sheet.

@@ -149,7 +149,7 @@ func (f CommitteeFigures) cells() []any {
 	return []any{f.People, f.Women, f.Party, f.PartyOpen, f.Both, f.Elsewhere, f.HukouOpen}
 }
 
-// turnoutCells has a row for every polling station whose sheet is agreed on, and one for all of them. Where nobody has noted who collected a
+// turnoutCells has a row for every polling station whose sheet is agreed on or left out, and one for all of them. Where nobody has noted who collected a
 // ballot paper, that cell is empty.
 func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance) [][]any {
 	about := []any{c.Title, c.Number, b.Day.String()}
@@ -160,9 +160,16 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 		return came
 	}
 	var rows [][]any
-	for _, s := range sheets {
+	for _, station := range b.Stations {
+		s := count.SheetAt(sheets, station.Name)
+		row := append(slices.Clone(about), s.Station, "", "", "", noted(papers.Stations[s.Station]), b.Kind.Title())
 		if s.Agreed() {
-			rows = append(rows, append(slices.Clone(about), s.Station, "", s.First.Count.Issued, s.First.Count.Returned, noted(papers.Stations[s.Station]), b.Kind.Title()))
+			row[len(about)+2], row[len(about)+3] = s.First.Count.Issued, s.First.Count.Returned
+		}
+		if why := b.LeftOut(s); why != "" {
+			rows = append(rows, append(row, "", "", "", "", why))
+		} else if s.Agreed() {
+			rows = append(rows, row)
 		}
 	}
 	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()

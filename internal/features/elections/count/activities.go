@@ -49,17 +49,23 @@ type Judged struct {
 	Doubtful int `json:"doubtful,omitempty"`
 	// Unlisted is how many of the elected are not on the voters' roll.
 	Unlisted int `json:"unlisted,omitempty"`
+	// Voided is what the void boxes have done to the result; empty: there are none.
+	Voided procedure.VoidEffect `json:"voided,omitempty"`
 }
 
 // ForWitness returns the text that the witness is asked to confirm.
 func (j Judged) ForWitness() string {
+	text := j.Text()
+	if j.Voided != "" {
+		text += "；有票箱作废，" + j.Voided.Text()
+	}
 	switch {
 	case j.Excess > 0 && j.State != rules.ElectionVoid:
-		return j.Text() + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
+		return text + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
 	case j.Doubtful > 0:
-		return j.Text() + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
+		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
 	}
-	return j.Text()
+	return text
 }
 
 // OpenBallot prepares a ballot, so that its sheets can be entered.
@@ -190,6 +196,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	}
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
+	r.Incidents, j.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 

@@ -44,6 +44,11 @@ func (p *polling) EnterCount(context.Context, string, int, string, Entry) (Sheet
 	panic("sheets are entered by the test")
 }
 
+func (p *polling) AddIncident(_ context.Context, _ string, n int, i electing.Incident, stations []electing.Station) error {
+	p.ballots[n-1].Decide(i, stations)
+	return nil
+}
+
 func (p *polling) SettleBallot(_ context.Context, _ string, n int, r *Result) error {
 	p.ballots[n-1].Result = r
 	return nil

@@ -1,6 +1,7 @@
 package count
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -67,7 +68,7 @@ func (b Ballot) Box(station string) procedure.BallotBox {
 func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []procedure.BallotBox {
 	boxes := make([]procedure.BallotBox, len(b.Stations))
 	for i, station := range b.Stations {
-		sheet := sheetAt(sheets, station.Name)
+		sheet := SheetAt(sheets, station.Name)
 		boxes[i] = b.Box(station.Name)
 		if boxes[i].Entered, boxes[i].Issued = sheet.First != nil, int64(handed[station.Name]); sheet.Agreed() {
 			boxes[i].Issued = sheet.First.Count.Issued
@@ -76,7 +77,8 @@ func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []procedure.BallotB
 	return boxes
 }
 
-func sheetAt(sheets []Sheet, station string) Sheet {
+// SheetAt returns the sheet of a station; it has no entries if nobody has made one.
+func SheetAt(sheets []Sheet, station string) Sheet {
 	if i := slices.IndexFunc(sheets, func(s Sheet) bool { return s.Station == station }); i >= 0 {
 		return sheets[i]
 	}
@@ -92,6 +94,8 @@ func (b Ballot) inState(state procedure.BoxState) (names []string) {
 	}
 	return names
 }
+
+func (b Ballot) isVoid(station string) bool { return b.Box(station).State == procedure.BoxVoid }
 
 // Suspended returns the stations that await a ruling.
 func (b Ballot) Suspended() []string { return b.inState(procedure.BoxSuspended) }
@@ -142,11 +146,12 @@ func (b Ballot) Issues(station string, today calendar.Date) error {
 	if err := b.unsealed(station); err != nil {
 		return err
 	}
-	switch day := b.Box(station).Day; {
-	case today.Before(day):
+	own := b.Box(station).Day
+	switch day := cmp.Or(own, b.Day); {
+	case today.Before(own):
 		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s定于%s投票，现在不能领票。", station, day.Long())
-	case day.IsZero() && today.After(b.Day) && b.LastDay().After(b.Day):
-		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, b.Day.Long())
+	case today.After(day) && b.LastDay().After(day):
+		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, day.Long())
 	}
 	return nil
 }
@@ -169,12 +174,9 @@ func (b Ballot) Counts(station string, now time.Time) error {
 	if err := b.unsealed(station); err != nil {
 		return err
 	}
-	if box := b.Box(station); !box.Day.IsZero() && now.Before(closing(box)) {
+	box := b.Box(station)
+	if closes, known := electing.ClosingTime(box.Hours, box.Day); known && now.Before(closes) {
 		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间是%s %s，投票结束以后才能录入计票单。", station, box.Day.Long(), box.Hours)
 	}
 	return nil
-}
-
-func closing(box procedure.BallotBox) time.Time {
-	return box.Day.Start()
 }

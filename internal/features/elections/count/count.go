@@ -84,9 +84,11 @@ type Result struct {
 	Women  []string        `json:"women,omitempty"`
 	Barred []string        `json:"barred,omitempty"`
 	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
-	Unlisted []string  `json:"unlisted,omitempty"`
-	Signed   []string  `json:"signed"` // who entered the sheets
-	At       time.Time `json:"at"`
+	Unlisted []string `json:"unlisted,omitempty"`
+	// Incidents say in Chinese which boxes were voided or polled again, and what voiding did to the result.
+	Incidents []string  `json:"incidents,omitempty"`
+	Signed    []string  `json:"signed"` // who entered the sheets
+	At        time.Time `json:"at"`
 }
 
 // Held is the voting progress of a case: its last ballot with the sheets, and the last result, which may be that of
@@ -103,8 +105,10 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
+	void := h.Ballot.takingPart(false)
+	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.inState(procedure.BoxVoid))
 	for _, s := range h.Sheets {
-		if !s.Agreed() {
+		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue
 		}
 		if stations++; h.Ballot.LeftOut(s) == "" {
@@ -232,6 +236,9 @@ func (b Ballot) HandsOut(station string, sheets []Sheet) error {
 	if err := b.has(station); err != nil {
 		return err
 	}
+	if err := b.unsealed(station); err != nil {
+		return err
+	}
 	if b.Result != nil || slices.ContainsFunc(sheets, func(s Sheet) bool { return s.Station == station && s.Agreed() }) {
 		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已经结束，计票单已经核对，领票登记不能再改。", station)
 	}
@@ -274,6 +281,9 @@ func (b Ballot) Ready(sheets []Sheet) error {
 	for _, station := range b.Stations {
 		i := slices.IndexFunc(sheets, func(s Sheet) bool { return s.Station == station.Name })
 		switch {
+		case b.isVoid(station.Name):
+		case b.unsealed(station.Name) != nil:
+			return b.unsealed(station.Name)
 		case i < 0 || sheets[i].First == nil:
 			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s还没有录入计票单。", station.Name)
 		case sheets[i].Second == nil:
@@ -318,6 +328,8 @@ type Store interface {
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
 	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
+	// AddIncident has a decision about stations take effect. stations are those of the form. It is idempotent.
+	AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error
 	// ReopenSheets sets aside the sheets of one round of a ballot that has no result. It is idempotent.
 	ReopenSheets(ctx context.Context, number string, n, round int) error
 }

@@ -58,6 +58,9 @@ func (b Ballot) questioned(s Sheet) (q electing.Questioned, ok bool) {
 
 // LeftOut returns why the ballots of a station are in no total, or "" if they count.
 func (b Ballot) LeftOut(s Sheet) string {
+	if b.isVoid(s.Station) {
+		return strings.TrimSuffix(b.BoxNote(s.Station), "。")
+	}
 	if mobile := b.mobile(s.Station); mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, mobile)) > 0 {
 		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %d 人，这个票箱不计票", mobile)
 	}

@@ -24,6 +24,7 @@ func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electin
 		b.Election.Voters = list.Voters
 	default:
 		b = last.Next(kind)
+		b.Stations = stations // one may have been added since
 	}
 	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
 		b.Election = b.Election.Refill(list)

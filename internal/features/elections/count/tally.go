@@ -59,7 +59,7 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.First.Count.SignedIn > 0 })
 	for _, s := range sheets {
-		if b.has(s.Station) != nil {
+		if b.has(s.Station) != nil || b.isVoid(s.Station) {
 			continue
 		}
 		if q, ok := b.questioned(s); ok {
@@ -85,6 +85,7 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 		// The sex of a candidate was entered at the nomination.
 		r.Women = known.all(slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)))
 	}
+	r.Sheet = r.Sheet.Plus(b.takingPart(signs))
 	if len(r.Sheet.Offices) == 0 { // every box is void
 		for _, c := range b.Contests() {
 			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})

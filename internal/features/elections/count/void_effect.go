@@ -40,7 +40,7 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) proce
 		}
 		for _, station := range void {
 			e := Entry{Count: rules.CountSheet{Issued: b.Latest(station).Issued[station]}}
-			if s := sheetAt(sheets, station); s.Agreed() {
+			if s := SheetAt(sheets, station); s.Agreed() {
 				e = *s.First
 			} else if e.Count.Issued == 0 {
 				e.Count.Issued, unseen = max(unseen, 0), 0
@@ -58,7 +58,7 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) proce
 	if most, err := try(true, "", ""); without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
 		return procedure.VoidTooFew
 	}
-	if !slices.ContainsFunc(void, func(station string) bool { return !sheetAt(sheets, station).Agreed() }) {
+	if !slices.ContainsFunc(void, func(station string) bool { return !SheetAt(sheets, station).Agreed() }) {
 		if r, err := try(false, "", ""); err == nil && outcome(r) != outcome(without.Result) {
 			return procedure.VoidChanges
 		}

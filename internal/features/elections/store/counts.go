@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -157,7 +158,7 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 		if b.Result != nil {
 			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
 		}
-		if err := b.Closed(e.At); err != nil {
+		if err := cmp.Or(b.Counts(station, e.At), b.Closed(e.At)); err != nil {
 			return err
 		}
 		if err := b.Check(station, e.Count); err != nil {

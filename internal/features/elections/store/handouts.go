@@ -129,6 +129,9 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 			h = first
 			return nil
 		}
+		if err := admit(tx, number, h); err != nil {
+			return err
+		}
 		row := handoutRow{CaseNumber: number, Ballot: h.Ballot, No: h.No, Turn: last.Turn + 1, Version: roll.Version, Residents: voter.Residents,
 			Station: h.Station, ByUser: h.By, ByName: h.Name, At: db.Micros(h.At)}
 		if err := tx.Create(&row).Error; err != nil {

@@ -20,6 +20,7 @@ func TestPostgres(t *testing.T) {
 
 var suite = map[string]func(*testing.T, bundle){
 	"Counts":              testCounts,
+	"Incidents":           testIncidents,
 	"Names":               testNames,
 	"Terms":               testTerms,
 	"Electorate":          testElectorate,

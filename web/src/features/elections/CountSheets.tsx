@@ -38,13 +38,14 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
             <div className="row">
               <strong>{s.station}</strong>
               <Standing of={s} />
-              {may && !s.agreed && <Enter of={s} onClick={() => setStation(s.station)} />}
+              {may && !s.agreed && !s.no_sheet && <Enter of={s} onClick={() => setStation(s.station)} />}
             </div>
-            {s.differences && s.differences.length > 0 && <Differences of={s} />}
+            {s.note && <p className="muted">{s.note}</p>}
+            {!s.no_sheet && s.differences && s.differences.length > 0 && <Differences of={s} />}
           </li>
         ))}
       </ul>
-      {may && open && !open.agreed && (
+      {may && open && !open.agreed && !open.no_sheet && (
         <SheetForm
           key={open.station}
           number={number}
@@ -59,6 +60,12 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
 
 function Standing({ of: s }: { of: CountSheetView }) {
   const names = s.entered.map((e) => e.name).join("、");
+  if (s.state === "void" || s.state === "suspended") {
+    return <span className="tag tag-red">{s.state === "void" ? "票箱作废，不用录入" : "投票中止"}</span>;
+  }
+  if (s.no_sheet) {
+    return <span className="tag tag-yellow">投票结束以后录入</span>;
+  }
   if (s.agreed) {
     return <span className="tag tag-accent">{names}已核对一致</span>;
   }

@@ -13,6 +13,7 @@ import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
 import { seatedOf, votedOn } from "./days";
+import { Incidents } from "./Incidents";
 import { BallotQuorum, OutcomeTag } from "./Outcome";
 import { StationTotals } from "./StationTotals";
 import { VotingDay } from "./VotingDay";
@@ -86,6 +87,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
       {[...board.ballots].reverse().map((b) => (
         <Ballot key={b.n} board={board} ballot={b} />
       ))}
+      <Incidents board={board} />
       <div className="election-columns">
         <Days board={board} />
         <section className="panel panel-pad stack" aria-labelledby="stand-title">

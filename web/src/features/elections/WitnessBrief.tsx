@@ -40,7 +40,7 @@ function RecountChoice({ number, ballot }: { number: string; ballot: ElectionBal
     <fieldset className="stack">
       <legend>重新清点哪些投票站</legend>
       <Checkbox.Group
-        options={ballot.sheets.map((s) => s.station)}
+        options={ballot.sheets.filter((s) => s.state !== "void").map((s) => s.station)}
         value={choose.isPending ? choose.variables : stored}
         onChange={(stations) => choose.mutate(stations)}
       />

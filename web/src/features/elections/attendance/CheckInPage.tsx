@@ -7,6 +7,7 @@ import { EmptyState, Loaded } from "../../../components/Loaded";
 import { clockTime } from "../../../lib/dates";
 import { useElection } from "../api";
 import { useHandOut, useTableVoters } from "./api";
+import { tableAt } from "./station";
 import "./attendance.css";
 
 /** The check-in page of a polling station, made for phones: find the voter and record the ballot paper with one tap. */
@@ -18,13 +19,22 @@ export function Component() {
       <Loaded query={board} rows={6}>
         {(b) => {
           const held = b.ballots.find((o) => o.n === Number(ballot));
+          const current = b.ballots.find((o) => !o.result && o.came && o !== held);
           return held?.came && b.may.enter && !held.result ? (
-            <Table board={b} ballot={held} />
+            <Table key={held.n} board={b} ballot={held} />
           ) : (
             <EmptyState
               title="现在不能登记领票"
               hint="投票日当天，由选举委员会、监票人和街道按选民名单登记；计票以后不能再改。"
-              action={<Link to={`/elections/${encodeURIComponent(number)}`}>回到选举</Link>}
+              action={
+                current && b.may.enter ? (
+                  <Link to={`/elections/${encodeURIComponent(number)}/ballots/${current.n}/voters`}>
+                    登记{current.title}的领票
+                  </Link>
+                ) : (
+                  <Link to={`/elections/${encodeURIComponent(number)}`}>回到选举</Link>
+                )
+              }
             />
           );
         }}
@@ -36,9 +46,8 @@ export function Component() {
 function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot }) {
   const { number, title } = board.case;
   const [search, setSearch] = useSearchParams();
-  const open = ballot.sheets.filter((s) => !s.agreed).map((s) => s.station);
-  const chosen = search.get("station") ?? "";
-  const station = open.includes(chosen) ? chosen : open.length === 1 ? open[0] : undefined;
+  const { choices, station, closed } = tableAt(ballot.sheets, search.get("station"));
+  const note = ballot.sheets.find((s) => s.station === station)?.note;
   const [text, setText] = useState("");
   const [asked, setAsked] = useState("");
   const field = useRef<InputRef>(null);
@@ -71,23 +80,28 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
           <Link to={`/elections/${encodeURIComponent(number)}`}>{title}</Link>
         </p>
         <h1>登记领票</h1>
+        <p className="muted">
+          第 {ballot.n} 次投票（{ballot.title}）{station && ` · ${station}`}
+          {ballot.n > 1 && "。上一次领过票的选民，这一次重新领票。"}
+        </p>
       </div>
-      {open.length > 1 && (
+      {choices.length > 1 && (
         <Segmented
           block
-          vertical={open.length > 3}
+          vertical={choices.length > 3 || choices.some((name) => name.length > 6)}
           aria-label="投票站"
-          options={open}
+          options={choices}
           value={station ?? ""}
           onChange={(s) => setSearch({ station: s }, { replace: true })}
         />
       )}
-      {!station ? (
-        <p className="muted">
-          {open.length > 1 ? "先选您所在的投票站。" : "各投票站的计票单都已核对，领票登记已经结束。"}
-        </p>
+      {closed ? (
+        <Alert type="warning" showIcon title={closed} />
+      ) : !station ? (
+        <p className="muted">先选您所在的投票站。</p>
       ) : (
         <>
+          {note && <Alert type="info" showIcon title={note} />}
           <Input
             ref={field}
             autoFocus
@@ -172,6 +186,7 @@ function Row({ of: v, busy, onGive, onTakeBack }: RowProps) {
         </div>
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}
+        {v.again && !h && <div>原来在{v.again}领票，可以在该站重新领票</div>}
         {h && (
           <div>
             {clockTime(h.at)} 在{h.station}领票，{h.name}登记

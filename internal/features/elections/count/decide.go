@@ -1,0 +1,41 @@
+package count
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// Deciding is the input of DecideStations.
+type Deciding struct {
+	Number   string            `json:"number"`
+	N        int               `json:"n"`
+	Decision electing.Decision `json:"decision"`
+	Figures  map[string]int64  `json:"figures,omitempty"`
+	AsOf     procedure.AsOf    `json:"as_of"` // its command identifies the decision
+}
+
+// DecideStations has a decision about polling stations take effect in a ballot whose result is not announced.
+func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
+	ctx = d.AsOf.Context(ctx)
+	_, stations, err := c.elect(ctx, d.Number, d.Figures)
+	if err != nil {
+		return err
+	}
+	return c.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: c.Now()}, stations)
+}
+
+// Decide adds an incident and drops a result that was counted without it. stations are those of the form. It returns false if the ballot
+// has the incident already.
+func (b *Ballot) Decide(i electing.Incident, stations []electing.Station) bool {
+	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
+		return false
+	}
+	b.Incidents, b.Result = append(b.Incidents, i), nil
+	if i.Measure == electing.AddStation {
+		b.Stations = stations
+	}
+	return true
+}

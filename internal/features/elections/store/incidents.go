@@ -1,0 +1,95 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/store/db"
+)
+
+// discardedBy begins handoutRow.BackBy where a repeated poll, not a person, has cancelled the handout. The index of its incident follows.
+const discardedBy = "repoll#"
+
+func discardMark(b count.Ballot, id string) string {
+	return discardedBy + strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
+}
+
+// AddIncident implements count.Store. A repeated poll sets the sheets of its stations aside and cancels their handouts; revoking it
+// restores the handouts.
+func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
+	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
+		before := *b
+		if !b.Decide(i, stations) {
+			return nil
+		}
+		if _, err := readRoll(tx.Clauses(clause.Locking{Strength: "UPDATE"}), number); err != nil { // waits for handouts in progress
+			return err
+		}
+		for _, station := range i.Stations {
+			var err error
+			papers := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND station = ?", number, n, station)
+			switch revoked := before.Latest(station); {
+			case i.Measure == electing.Repoll:
+				err = papers.Where("back_at = 0").Updates(map[string]any{"back_by": discardMark(*b, i.ID), "back_at": db.Micros(i.At)}).Error
+			case i.Measure == electing.Revoke && revoked.Measure == electing.Repoll:
+				err = papers.Where("back_by = ?", discardMark(*b, revoked.ID)).Updates(map[string]any{"back_by": "", "back_at": 0}).Error
+			}
+			if err != nil {
+				return fmt.Errorf("change the handouts of a station that polls again: %w", err)
+			}
+		}
+		if i.Measure == electing.Repoll {
+			return nextRound(tx, number, b, i.Stations)
+		}
+		return nil
+	})
+}
+
+// admit refuses a handout that the decisions about the ballot's stations rule out. The caller has locked the roll.
+func admit(tx *gorm.DB, number string, h electorate.Handout) error {
+	var row ballotRow
+	if err := tx.Where("case_number = ? AND n = ?", number, h.Ballot).Limit(1).Find(&row).Error; err != nil {
+		return fmt.Errorf("read the ballot: %w", err)
+	}
+	if row.N == 0 {
+		return nil
+	}
+	b, err := row.ballot()
+	if err != nil || len(b.Incidents) == 0 {
+		return err
+	}
+	if err := b.Issues(h.Station, calendar.DateOf(h.At)); err != nil {
+		return err
+	}
+	discarded, err := discardedAt(tx, number, h.Ballot, []string{h.No})
+	if err != nil {
+		return err
+	}
+	return b.Admits(h.Station, discarded[h.No])
+}
+
+// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
+func (r *Reader) Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error) {
+	return discardedAt(r.db.Read(ctx), number, ballot, voters)
+}
+
+func discardedAt(tx *gorm.DB, number string, ballot int, voters []string) (map[string]string, error) {
+	var rows []handoutRow
+	if err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the discarded ballot papers: %w", err)
+	}
+	stations := map[string]string{}
+	for _, row := range rows {
+		stations[row.No] = row.Station
+	}
+	return stations, nil
+}

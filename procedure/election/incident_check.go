@@ -1,0 +1,341 @@
+package election
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Codes of findings about a decision on polling stations.
+const (
+	codeBox    = "election.box"
+	codeBoxDay = "election.box_day"
+	codeEffect = "election.void_effect"
+)
+
+// Polling is what a decision about polling stations needs of a form: that of an election, a by-election or a recall.
+type Polling struct {
+	Incidents
+	Mode     rules.ElectionMode
+	Voters   int64
+	Hours    string
+	Stations []Station // with the added ones
+}
+
+// Polling returns the part of the form that is about polling stations.
+func (f Form) Polling() Polling {
+	return Polling{Incidents: f.Incidents, Mode: f.Mode, Voters: f.Voters, Hours: f.Hours, Stations: f.Stations}
+}
+
+// incident judges one decision against the last ballot.
+type incident struct {
+	Polling
+	procedure.Findings
+	stage procedure.Stage
+	pack  rules.Pack
+	now   time.Time
+	poll  procedure.StationPoll
+	// submitted tells that a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
+	submitted bool
+
+	decision electing.Decision
+	boxes    []procedure.BallotBox // that it concerns
+	effect   procedure.VoidEffect
+	former   []Station // added before this answer
+}
+
+// CheckIncident validates an answer to one of IncidentStages.
+func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	k, err := p.judge(ctx, r, who, now)
+	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
+	for _, field := range decisionFields { // of an earlier decision
+		if !slices.Contains(k.stage.Asks, field) {
+			check.Derived[field] = nil
+		}
+	}
+	if held := k.named(procedure.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
+		check.Proposed = map[string]any{"boxes": held}
+	}
+	return check, err
+}
+
+func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incident, err error) {
+	k = &incident{Polling: p, stage: incidentAt(who.Stage), now: now}
+	if k.decision.Measure = electing.Measure(who.Stage); who.Stage == PollRuling.Name {
+		k.decision.Measure = p.Outcome
+	}
+	if k.pack, err = who.Load(PackID); err != nil {
+		return k, err
+	}
+	if k.poll, err = r.LastPoll(ctx, who.Case); err != nil {
+		return k, err
+	}
+	events, err := r.Events(ctx, who.Case, 0, 0)
+	if err != nil {
+		return k, err
+	}
+	if k.submitted = countSubmitted(events); who.Stage == AddStation.Name {
+		return k, k.add(ctx, r, who.Case)
+	}
+	if who.Stage == PollRuling.Name && !slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
+		k.Block("form.required", "outcome", "请选择恢复投票、票箱作废还是重新投票")
+		return k, nil
+	}
+	if !k.choose() {
+		return k, nil
+	}
+	switch k.decision.Measure {
+	case electing.Suspend:
+		k.suspend()
+	case electing.Resume:
+		k.resume()
+	case electing.Repoll:
+		k.repoll()
+	case electing.Revoke:
+		k.revoke()
+	case electing.VoidBox:
+		err = k.void(ctx, r, who.Case)
+	}
+	return k, err
+}
+
+// countSubmitted reports whether a count was submitted after the last result.
+func countSubmitted(events []procedure.Event) bool {
+	for _, e := range slices.Backward(events) {
+		var left procedure.Left
+		switch {
+		case e.Type == procedure.BallotCounted:
+			return false
+		case e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == Count.Name && left.Answer == procedure.Submit:
+			return true
+		}
+	}
+	return false
+}
+
+func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }
+
+// named returns the stations of the ballot that are in one of some states.
+func (k *incident) named(states ...procedure.BoxState) (names []string) {
+	for _, b := range k.poll.Boxes {
+		if slices.Contains(states, b.State) {
+			names = append(names, b.Name)
+		}
+	}
+	return names
+}
+
+// choose finds the boxes that the form names, among those in a state that allows the measure.
+func (k *incident) choose() bool {
+	fit, need := k.named(procedure.BoxOpen, procedure.BoxRepolled, procedure.BoxSuspended), "票箱已经作废"
+	switch {
+	case k.stage.Name == PollRuling.Name:
+		fit, need = k.named(procedure.BoxSuspended), "投票没有中止"
+	case k.decision.Measure == electing.Suspend:
+		fit, need = k.named(procedure.BoxOpen, procedure.BoxRepolled), "投票已经中止，或者票箱已经作废"
+	case k.decision.Measure == electing.Repoll:
+		fit = append(fit, k.named(procedure.BoxVoid)...)
+	case k.decision.Measure == electing.Revoke:
+		fit, need = k.named(procedure.BoxVoid, procedure.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
+	}
+	names := k.Boxes
+	if k.EveryBox && slices.Contains(k.stage.Asks, "every_box") {
+		names = fit
+	}
+	choice := "现在可以选：" + strings.Join(fit, "、")
+	if len(fit) == 0 {
+		choice = "现在没有可以选的投票站，请点「" + k.stage.Options[len(k.stage.Options)-1].Label + "」"
+	}
+	if len(names) == 0 {
+		k.Block("form.required", "boxes", "请选择投票站。%s", choice)
+	}
+	for _, name := range names {
+		i := slices.IndexFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return identity.SameName(b.Name, name) })
+		switch {
+		case i < 0:
+			k.Block(codeBox, "boxes", "本次投票没有“%.30s”这个投票站。%s", name, choice)
+		case !slices.Contains(fit, k.poll.Boxes[i].Name):
+			k.Block(codeBox, "boxes", "%s%s。%s", name, need, choice)
+		case !slices.Contains(k.decision.Stations, k.poll.Boxes[i].Name):
+			k.boxes, k.decision.Stations = append(k.boxes, k.poll.Boxes[i]), append(k.decision.Stations, k.poll.Boxes[i].Name)
+		}
+	}
+	return len(k.Findings) == 0
+}
+
+func (k *incident) suspend() {
+	if strings.TrimSpace(k.Seal) == "" {
+		k.Block("form.required", "seal", "请写明封存情况：谁在场、已经发出多少选票、票箱存放在哪里")
+	}
+}
+
+func (k *incident) resume() {
+	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
+		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
+		return
+	}
+	k.schedule()
+}
+
+func (k *incident) repoll() {
+	k.schedule()
+	k.decision.Open = k.PollOpen
+	for _, b := range k.boxes {
+		switch {
+		case k.PollOpen:
+		case b.State == procedure.BoxSuspended:
+			k.Warn(codeBox, "poll_open", "%s的投票中止过。还有选民没有来得及投票的，请勾选「还没有领过票的选民也可以参加」", b.Name)
+		case b.Issued == 0 && b.State != procedure.BoxRepolled:
+			k.Warn(codeBox, "poll_open", "%s没有领票登记，系统不知道谁在该站投过票。重新投票时要用「登记领票」的，请勾选「还没有领过票的选民也可以参加」", b.Name)
+		}
+		if b.Entered {
+			k.Warn(codeBox, "boxes", "%s已经录入的计票单不再使用，录入记录保留；公告里写明这个决定是在计票以后作出的", b.Name)
+		}
+	}
+}
+
+// schedule checks the day and hours of a repeated or resumed poll. Where the ruling itself comes too late, the period runs from it.
+func (k *incident) schedule() {
+	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
+	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
+	due := k.poll.Day.AddDays(days)
+	last := due
+	if !k.today().Before(due) {
+		last = k.today().AddDays(days)
+	}
+	switch {
+	case k.PollDay.IsZero():
+		k.Block("form.required", "poll_day", "请选择投票的日期，最迟%s（%s）", last.Long(), cite)
+	case k.PollDay.Before(k.today()):
+		k.Block(codeBoxDay, "poll_day", "投票的日期不能早于今天")
+	case k.PollDay.After(last):
+		k.Block(codeBoxDay, "poll_day", "最迟%s投票：期限是 %d 日（%s，可以在规则包里改）", last.Long(), days, cite)
+	case k.PollDay.After(due):
+		k.Warn(codeBoxDay, "poll_day", "已经超过投票日后 %d 日（%s），请在理由里写明原因", days, cite)
+	}
+	closes, readable := electing.ClosingTime(k.PollHours, later(k.PollDay, k.today()))
+	switch {
+	case !readable:
+		k.Block("form.required", "poll_hours", "请写明投票从几点到几点，如：8:00 至 17:00")
+	case !closes.After(k.now):
+		k.Block(codeBoxDay, "poll_hours", "这个投票时间已经过去，请另定")
+	}
+}
+
+func (k *incident) revoke() {
+	for _, b := range k.boxes {
+		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()
+		if b.State == procedure.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
+			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」", b.Name, VoidBox.Title, Repoll.Title)
+		}
+	}
+}
+
+func (k *incident) void(ctx context.Context, r Records, number string) (err error) {
+	if len(k.boxes)+len(k.named(procedure.BoxVoid)) == len(k.poll.Boxes) {
+		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
+		return nil
+	}
+	takePart := k.pack.Values()[VoidTurnoutFigure] == 1
+	var unknown []int
+	room := k.poll.Voters
+	for _, b := range k.poll.Boxes {
+		room -= b.Issued
+	}
+	for i, b := range k.boxes {
+		if b.Issued == 0 {
+			unknown = append(unknown, i)
+		}
+	}
+	switch {
+	case len(unknown) > 1 && (takePart || k.BoxVoters != 0):
+		k.Block(codeBox, "box_voters", "有 %d 个票箱没有领票登记和计票单，请一个一个作废，分别填写人数", len(unknown))
+	case len(unknown) == 0 && k.BoxVoters != 0:
+		k.Warn(codeBox, "box_voters", "系统里有领票登记或者计票单，按记录计算，这里填写的人数不采用")
+	case k.BoxVoters < 0 || k.BoxVoters > max(room, 0):
+		k.Block(codeBox, "box_voters", "名单上 %d 人，除去在其他投票站领票的，这个票箱至多 %d 人", k.poll.Voters, max(room, 0))
+	case len(unknown) == 1 && k.BoxVoters == 0:
+		k.Warn(codeBox, "box_voters", "%s没有领票登记和计票单。请照发票登记册填写人数；不填的，不计入任何人，也无法排除作废会改变结果", k.boxes[unknown[0]].Name)
+	case len(unknown) == 1:
+		k.boxes[unknown[0]].Issued = k.BoxVoters
+	}
+	k.decision.TakePart, k.decision.Issued = takePart, map[string]int64{}
+	for _, b := range k.boxes {
+		k.decision.Issued[b.Name] = b.Issued
+	}
+	k.effect, err = r.IfVoided(ctx, number, k.boxes, takePart)
+	k.Warn(codeEffect, "boxes", "%s。这一点写在公告里", k.effect.Text())
+	k.Warn("election.void_turnout", "boxes", "%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
+		electing.VoidVoters(k.voidVoters(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
+	return err
+}
+
+// voidVoters is how many have voted in the boxes; 0 if that is not known of one.
+func (k *incident) voidVoters() (sum int64) {
+	for _, b := range k.boxes {
+		if b.Issued == 0 {
+			return 0
+		}
+		sum += b.Issued
+	}
+	return sum
+}
+
+// add checks a change of the added stations. One that was added by mistake can be removed until it is used.
+func (k *incident) add(ctx context.Context, r Records, number string) error {
+	filed, err := r.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return err
+	}
+	var before Incidents
+	if err := json.Unmarshal(filed.Form, &before); err != nil {
+		return fmt.Errorf("the form of %s: %w", number, err)
+	}
+	if k.former = before.Added; slices.Equal(k.Added, k.former) {
+		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
+	}
+	voting := k.poll.Ballot > 0 && !k.poll.Counted
+	if voting && len(without(k.Added, k.former)) > 0 &&
+		(k.submitted || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered })) {
+		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
+	}
+	for _, s := range without(k.former, k.Added) {
+		if voting && slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool {
+			return b.Name == s.Name && (k.submitted || b.Used() || b.Latest != "")
+		}) {
+			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」", s.Name, VoidBox.Title)
+		}
+	}
+	taken := stationNames(slices.DeleteFunc(slices.Clone(k.Stations), func(s Station) bool { return s.Added }))
+	for i, s := range k.Added {
+		switch {
+		case slices.Contains(k.former, s) && !slices.Contains(k.Added[:i], s):
+		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" || len([]rune(s.Name)) > maxStationName:
+			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
+		case hasName(taken, s.Name) || hasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
+			k.Block("election.station", "added", "已经有“%.30s”这个投票站，请换一个名称", s.Name)
+		case s.Mobile < 0 || s.Mobile > k.Voters:
+			k.Block("election.station", "added", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.Voters)
+		}
+	}
+	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
+		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", lawCommittee)
+	}
+	return nil
+}
+
+// maxStationName is the longest name under which sheets and handouts are accepted.
+const maxStationName = 30
+
+func without(list, others []Station) []Station {
+	return slices.DeleteFunc(slices.Clone(list), func(s Station) bool { return slices.Contains(others, s) })
+}

@@ -1,0 +1,139 @@
+package election
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// IncidentReads is the read access needed to word a decision about polling stations.
+type IncidentReads interface {
+	Records
+	procedure.Units
+}
+
+// Heading is what the notices of a case are headed and signed with.
+type Heading struct {
+	Title     string // of the case
+	Community string // by name
+	Street    string // the name of its office
+}
+
+// Heading returns what the notices of an election or a by-election are headed and signed with.
+func (f Facts) Heading() Heading {
+	return Heading{Title: f.Title, Community: f.Name, Street: f.issuer("street")}
+}
+
+// Decide returns the decision that an answer makes, or nil if its stage is none of IncidentStages or the form names no station yet.
+func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.Filer, now time.Time, h Heading) (*Decided, error) {
+	if !IsIncident(who.Stage) {
+		return nil, nil
+	}
+	k, err := p.judge(ctx, r, who, now)
+	if err != nil || len(k.boxes) == 0 && who.Stage != AddStation.Name {
+		return nil, err
+	}
+	decider := k.stage
+	if who.Stage == PollRuling.Name {
+		decider = VoidBox
+	}
+	signed := h.Street
+	switch decider.Decider(k.pack.Values()) {
+	case organisers:
+		signed = h.Community + "居民选举委员会"
+	case districtOffice:
+		names, err := r.UnitNames(ctx, who.District)
+		if err != nil {
+			return nil, err
+		}
+		signed = names[0] + "人民政府"
+	}
+	subject, text := k.wording()
+	return &Decided{Decision: k.decision,
+		Notice: procedure.Posted{What: who.Stage, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: signed, Text: text}}, nil
+}
+
+// wording returns the subject and the text of the decision's notice.
+func (k *incident) wording() (subject, text string) {
+	d := k.decision
+	which := fmt.Sprintf("第 %d 次投票中，%s", k.poll.Ballot, strings.Join(d.Stations, "、"))
+	when := d.Day.Long() + " " + d.Hours
+	switch d.Measure {
+	case electing.AddStation:
+		return k.additions()
+	case electing.Suspend:
+		return "中止投票公告", which + "自" + k.now.In(k.today().Start().Location()).Format("1月2日 15:04") +
+			"起中止投票，票箱已经封存。已经投入的选票是否有效、何时继续投票，待作出处理决定后另行公告；在此以前不公布结果。"
+	case electing.Resume:
+		if d.Day.IsZero() {
+			return "恢复投票公告", which + "解除封存，按原定的时间继续投票和计票。已经投入的选票有效。"
+		}
+		return "恢复投票公告", which + "解除封存，于" + when + "继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
+	case electing.VoidBox:
+		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.VoidVoters(k.voidVoters(), d.TakePart) + "。" + k.afterCount() + k.effect.Text() + "。"
+	case electing.Repoll:
+		who := "只有原来在该站领过票的选民参加，其他选民不再投票。"
+		if d.Open {
+			who = "原来在该站领过票的选民和还没有领过票的选民参加，在其他投票站领过票的不再投票。"
+		}
+		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.afterCount() + "全部票箱计完以后，一并公布结果。"
+	}
+	for _, b := range k.boxes {
+		what := "票箱作废"
+		if b.State == procedure.BoxRepolled {
+			what = "重新投票"
+		}
+		text += fmt.Sprintf("%s作出的%s%s的决定，予以撤销。", b.Decided.Long(), b.Name, what)
+	}
+	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.afterCount()
+}
+
+// afterCount tells the public that the figures were known when the decision was made.
+func (k *incident) afterCount() string {
+	if k.submitted || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered }) {
+		return "作出决定时，已经有计票单录入。"
+	}
+	return ""
+}
+
+func (k *incident) additions() (subject, text string) {
+	subject = "投票站变动公告"
+	if removed := without(k.former, k.Added); len(removed) > 0 {
+		text = "撤销原来增设的" + strings.Join(stationNames(removed), "、") + "。"
+	}
+	if added := without(k.Added, k.former); len(added) > 0 {
+		if text == "" {
+			subject = "增设投票站公告"
+		}
+		for _, s := range added {
+			if text += "增设" + s.Name; s.Mobile > 0 {
+				text += fmt.Sprintf("（流动票箱，%d 人）", s.Mobile)
+			}
+			text += "。"
+		}
+	}
+	return subject, text + "每位选民只能在一处领票。"
+}
+
+// Names returns what the recorder adds to the notice of a decision: the reason, and where people vote. See procedure.Writer.
+func (p Polling) Names(n procedure.Posted, before []procedure.Event) string {
+	lines := []string{"理由：" + incidentAt(n.What).LastOpinion(before)}
+	switch {
+	case n.What == AddStation.Name:
+		lines = append(lines, Places(p.Hours, p.Stations))
+	case n.What == SuspendPoll.Name:
+		lines = append(lines, "封存情况："+p.Seal)
+	case n.What == Repoll.Name, n.What == PollRuling.Name && p.Outcome != electing.VoidBox:
+		for _, s := range p.Stations {
+			if hasName(p.Boxes, s.Name) && !p.EveryBox {
+				lines = append(lines, s.Name+"："+s.Place)
+			}
+		}
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,77 @@
+import { Alert, App, Button } from "antd";
+import { Link, useNavigate } from "react-router";
+import { errorMessage } from "../../api/errors";
+import type { ActionOffer, CaseDetail, ElectionBoard } from "../../api/types";
+import { useCase } from "../../components/useCase";
+import { ActionButton } from "../act/ActionButton";
+import { openTaskOf } from "../act/actions";
+import { useAct } from "../act/useAct";
+
+const amendments = ["add_station", "suspend_poll", "void_box", "repoll", "revoke_box"];
+
+/** The actions for what goes wrong at polling stations. Those of other deciders say whose they are. */
+export function Incidents({ board }: { board: ElectionBoard }) {
+  const detail = useCase(board.case.number).data;
+  const voting = board.ballots.some((b) => !b.result);
+  const offers = detail?.actions.filter((a) => a.action === "amend" && amendments.includes(a.stage ?? "")) ?? [];
+  const shown = offers.filter((o) => voting || o.allowed || (detail && openTaskOf(detail, o.stage)));
+  if (!detail || shown.length === 0) {
+    return null;
+  }
+  const ruling = detail.tasks.find((t) => t.id === openTaskOf(detail, "poll_ruling"));
+  return (
+    <section className="panel panel-pad stack" aria-labelledby="incidents-title">
+      <h2 id="incidents-title">投票站有情况</h2>
+      {ruling && (
+        <Alert
+          type="warning"
+          showIcon
+          title={`${ruling.subject}。等${ruling.holder.unit_name}作出处理决定。`}
+          action={
+            ruling.my && (
+              <Link to={taskLink(detail, ruling.id)}>
+                <Button type="primary">作出决定</Button>
+              </Link>
+            )
+          }
+        />
+      )}
+      <div className="row">
+        {shown.map((o) => (
+          <Amend key={o.stage} detail={detail} offer={o} />
+        ))}
+      </div>
+      <p className="muted">
+        每项决定都须写明理由，随即公告。没有查到这些情形的规定：由谁决定、作废票箱的选民是否算参加投票、几日内重新投票，都是本平台设定的，本区可以在规则包里改。
+      </p>
+    </section>
+  );
+}
+
+function taskLink(detail: CaseDetail, task: string): string {
+  return `/cases/${encodeURIComponent(detail.case.number)}?act=${encodeURIComponent(task)}`;
+}
+
+/** Opens an amendment and leads to its form on the case page. */
+function Amend({ detail, offer }: { detail: CaseDetail; offer: ActionOffer }) {
+  const { message } = App.useApp();
+  const navigate = useNavigate();
+  const act = useAct(detail.case.number);
+  const open = detail.tasks.find((t) => t.id === openTaskOf(detail, offer.stage) && t.my);
+  if (open) {
+    return (
+      <Link to={taskLink(detail, open.id)}>
+        <Button>继续办理：{offer.label}</Button>
+      </Link>
+    );
+  }
+  const start = () =>
+    act.mutate(
+      { offer, input: {} },
+      {
+        onSuccess: () => void navigate(`/cases/${encodeURIComponent(detail.case.number)}?amend=${offer.stage}`),
+        onError: (error) => void message.warning(errorMessage(error), 6),
+      },
+    );
+  return <ActionButton offer={offer} loading={act.isPending} onClick={start} />;
+}

@@ -1,0 +1,95 @@
+package workflows
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+)
+
+// boxState is what a case knows of the polling stations of the ballot in progress. Until somebody decides about a station, none of this
+// adds a command or an event to the history.
+type boxState struct {
+	decided func() *election.Decided // by the facts in force
+	// ballot is the one in progress, with only its number, its incidents and the stations that they name. Zero: there is none.
+	ballot  count.Ballot
+	made    int // decisions in the case
+	pending int // those that the ballot does not have yet
+}
+
+// watchBoxes registers the consequences of the amendments for polling stations.
+func (c Case) watchBoxes(decided func() *election.Decided) *boxState {
+	boxes := &boxState{decided: decided}
+	for _, stage := range election.IncidentStages() {
+		if stage.Amends != nil {
+			c.OnAmendment(stage, boxes.apply)
+		}
+	}
+	return boxes
+}
+
+// apply publishes the decision that an answer has brought, and has it take effect in the ballot in progress.
+func (b *boxState) apply(c Case) {
+	d := b.decided()
+	if d == nil {
+		return
+	}
+	b.made++
+	b.pending++
+	defer func() { b.pending-- }()
+	c.Post(d.Notice)
+	if b.ballot.N == 0 {
+		return
+	}
+	b.ballot.Incidents = append(b.ballot.Incidents, electing.Incident{Decision: d.Decision})
+	for _, name := range d.Stations {
+		if station := (electing.Station{Name: name}); !slices.Contains(b.ballot.Stations, station) {
+			b.ballot.Stations = append(b.ballot.Stations, station)
+		}
+	}
+	c.writeActivity("执行对投票站的决定", tally.DecideStations, nil,
+		count.Deciding{Number: c.filing.Case, N: b.ballot.N, Decision: d.Decision, Figures: c.filing.Figures, AsOf: c.asOf})
+}
+
+// begin notes that a ballot is in progress, and returns the function that ends it.
+func (b *boxState) begin(n int, day calendar.Date) (end func()) {
+	b.ballot = count.Ballot{N: n, Day: day}
+	return func() { b.ballot = count.Ballot{} }
+}
+
+// changedSince returns a condition that holds once somebody has decided about a station from now on.
+func (b *boxState) changedSince() func() bool {
+	before := b.made
+	return func() bool { return b.made != before }
+}
+
+// awaitBoxes waits until no station is suspended and the last day of voting has come. It returns that day.
+func (c paperVote) awaitBoxes() calendar.Date {
+	b := c.boxes
+	for !c.over() {
+		c.park(nil, "投票站的决定", func() bool { return b.pending == 0 })
+		switch last := b.ballot.LastDay(); {
+		case len(b.ballot.Suspended()) > 0:
+			c.ruleOnSuspension()
+		case last.After(b.ballot.Day) && c.day().Before(last):
+			c.untilOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(), election.Repoll.Basis, b.changedSince())
+		default:
+			return last
+		}
+	}
+	return b.ballot.Day
+}
+
+// ruleOnSuspension reports the suspended stations to whoever decides about boxes.
+func (c paperVote) ruleOnSuspension() {
+	stage, _ := c.def.Stage(election.PollRuling.Name)
+	stage.Seat = election.VoidBox.Decider(c.filing.Figures)
+	about := strings.Join(c.boxes.ballot.Suspended(), "、") + "已经中止投票，原因和封存情况见公告"
+	if c.Decide(stage, About(about), Until(c.boxes.changedSince())) == procedure.Submit {
+		c.boxes.apply(c.Case)
+	}
+}

@@ -68,6 +68,8 @@ func TestElection_NobodyIsShownAsElectedBeforeTheWitnessConfirms(t *testing.T) {
 		require.NotContains(t, result.Text, "当选")
 		require.Equal(t, "待监票人确认", e.row().Outcome.Label)
 		require.Equal(t, 1, e.totals().Total.Waiting)
+		e.to("2026-11-23")
+		require.Equal(t, []string{"running"}, e.states("vote"))
 
 		e.do(e.witness, "witness", "agree", nil)
 		result = e.board().Ballots[0].Result

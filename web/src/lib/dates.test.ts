@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseDay } from "./dates";
+import { dueToday, parseDay } from "./dates";
 
 it("reads a day as people type it", () => {
   for (const text of ["2027-01-05", "2027-1-5", "2027/1/05", "20270105", "2027年1月5日（周二）", "２０２７．１．５"]) {
@@ -8,4 +8,11 @@ it("reads a day as people type it", () => {
   for (const text of ["2027-02-30", "2027.1.32", "1月5日", "明天", ""]) {
     expect(parseDay(text), text).toBeUndefined();
   }
+});
+
+it("says that work is due today only when it has the whole day", () => {
+  const end = "2026-11-23T00:00:00+08:00";
+  expect(dueToday("2026-11-22", end, "2026-11-22")).toBe(true);
+  expect(dueToday("2026-11-22", end, "2026-11-21")).toBe(false);
+  expect(dueToday("2026-11-22", "2026-11-22T17:00:00+08:00", "2026-11-22")).toBe(false);
 });

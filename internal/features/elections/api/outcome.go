@@ -60,6 +60,8 @@ const unconfirmedLabel = "待监票人确认"
 type announced struct {
 	// ballots are those whose results the witness has confirmed, in order.
 	ballots []count.Ballot
+	// underWay tells that a further ballot has begun.
+	underWay bool
 }
 
 // announcedOf reads the confirmed ballots of a case. A result is stored before the witness sees it, and enters the event log afterwards.
@@ -85,13 +87,11 @@ func (s *Service) announcedOf(ctx context.Context, kind procedure.Procedure, num
 			return a, fmt.Errorf("event %d of %s: %w", e.Seq, number, err)
 		}
 	}
-	if last == 0 {
-		return a, nil
-	}
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	if witnessing && len(ballots) == last { // the ballot that was announced is counted again
 		last--
 	}
+	a.underWay = len(ballots) > last
 	a.ballots = slices.DeleteFunc(ballots, func(b count.Ballot) bool { return b.Result == nil || b.N > last })
 	return a, err
 }
@@ -154,6 +154,7 @@ func (a announced) main() (b count.Ballot, further []count.Ballot, ok bool) {
 const (
 	dayFailed  = "failed"
 	daySkipped = "skipped"
+	dayRunning = "running"
 	dayHeld    = "held"
 )
 
@@ -174,7 +175,9 @@ func (a announced) mark(line []cases.DayMark, today calendar.Date) {
 	switch {
 	case valid:
 		vote.State = "done"
-	case voted && !first.Day.Before(vote.Day):
+	case a.underWay && vote.Day.Before(today): // a station may vote on a later day; a late count has an overdue task
+		vote.State = dayRunning
+	case voted && !a.underWay && !first.Day.Before(vote.Day):
 		vote.State = dayFailed
 	default: // nobody has voted yet, or another election day is set
 		vote.State = pending(vote.Day, today)

@@ -116,7 +116,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
-var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayHeld: " 等投票结果"}
+var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayRunning: " 进行中", dayHeld: " 等投票结果"}
 
 // summary is the row's outcome in one cell.
 func (r ElectionRow) summary() string {

@@ -134,6 +134,13 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       }}
       onSubmit={(e) => {
         e.preventDefault();
+        // Text that a widget has not taken into the form yet would be lost.
+        const pending = e.currentTarget.querySelector<HTMLElement>("[data-pending]");
+        if (pending) {
+          pending.focus();
+          message.warning(pending.dataset.pending);
+          return;
+        }
         void submit();
       }}
     >

@@ -44,7 +44,7 @@ export function QuorumLine({ of: q, counted, stations }: { of: Quorum; counted: 
 
 /** The turnout of a ballot, with the number by which it is measured. */
 export function BallotQuorum({ of: b }: { of: ElectionBallot }) {
-  const counted = b.result ? b.sheets.length : b.sheets.filter((s) => s.agreed).length;
+  const counted = b.result ? b.sheets.length : b.sheets.filter((s) => s.agreed || s.left_out).length;
   return (
     <p>
       <QuorumLine of={b.quorum} counted={counted} stations={b.sheets.length} />{" "}

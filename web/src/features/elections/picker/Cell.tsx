@@ -15,7 +15,9 @@ interface Props {
 /** The control for one property of a row. */
 export function Cell({ id, label, schema, names, value, onChange }: Props) {
   const common = { id, "aria-label": label };
-  const options = names?.map((n) => ({ value: n, label: n })) ?? schema.oneOf?.map((o) => ({ value: textOf(o.const), label: o.title }));
+  const options =
+    (names ?? schema.enum?.map(textOf))?.map((n) => ({ value: n, label: n })) ??
+    schema.oneOf?.map((o) => ({ value: textOf(o.const), label: o.title }));
   if (schema.type === "array") {
     return (
       <Select

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
 import { mostTerms, rollSearch, useChoices } from "./api";
 import { Cell } from "./Cell";
+import { NameList } from "./NameList";
 import { PersonInput } from "./PersonInput";
 import { choicesOf, fitted, type Row, samePerson, slotsOf, textOf, withPerson } from "./rows";
 import { describe, type Person } from "./terms";
@@ -56,6 +57,10 @@ export function PeopleTable(props: Props) {
   };
   const cell = (row: Row, i: number, key: string) => {
     const [widget, sources] = widgets[`${name}.${key}`]?.split(":") ?? [];
+    const set = (value: unknown) => replace(i, { ...row, [key]: value });
+    if (widget === "roll") {
+      return <NameList id={`${id}_${i}_${key}`} schema={item.properties?.[key] ?? {}} value={row[key]} onChange={set} roll={roll} />;
+    }
     const choices = widget === "among" && sources ? choicesOf(sources, form, recorded) : undefined;
     return (
       <Cell
@@ -64,7 +69,7 @@ export function PeopleTable(props: Props) {
         schema={item.properties?.[key] ?? {}}
         names={choices?.filter((c) => !samePerson(c.values ?? { name: c.name }, row)).map((c) => c.name)}
         value={row[key]}
-        onChange={(value) => replace(i, { ...row, [key]: value })}
+        onChange={set}
       />
     );
   };

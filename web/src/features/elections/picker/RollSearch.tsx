@@ -50,12 +50,12 @@ function interpret(text: string, pairs: boolean, found: RollFound[] | undefined)
       return { text: key, hint: `一次最多查 ${mostTerms} 人，请先加入前面的`, offers: [] };
     }
     if (terms.length > 1 || !f) {
-      const people = terms.map((t): Person => meant(byTerm.get(t), false) ?? { name: t });
+      const people = terms.map((t): Person => meant(byTerm.get(t)) ?? { name: t });
       return people.every((p) => isName(p.name))
         ? { text: key, offers: [{ key, people, sure: true }] }
         : { text: key, hint: found ? `选民名单上找不到“${key}”` : `“${key}”不是姓名`, offers: [] };
     }
-    const one = meant(f, entries.length === 1);
+    const one = meant(f);
     const listed = entries.length === 1 || f.exact.length === 0 ? [...f.exact, ...f.similar] : f.exact;
     const offers: Offer[] = listed.map((p) => ({ key: p.no, people: [p], sure: p === one }));
     if (f.exact.length === 0 && isName(term)) {
@@ -155,9 +155,10 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
           id={id}
           aria-label={`加入${title}`}
           aria-describedby={`${id}__how`}
+          data-pending={text.trim() ? `${title}里还有没有加入的人：请加入，或者从输入框里删去。` : undefined}
           value={text}
           autoSize={{ minRows: 1, maxRows: 6 }}
-          placeholder={number ? "姓名、编号、小组或房号" : "姓名"}
+          placeholder={pair ? `${pair[0]}的姓名${number ? "或编号" : ""}` : number ? "姓名、编号、小组或房号" : "姓名"}
           onChange={(e) => setText(e.target.value)}
         />
         <Button type={count > 0 ? "primary" : "default"} onClick={() => void add()}>

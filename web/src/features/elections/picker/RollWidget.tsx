@@ -1,13 +1,13 @@
-import { Tag } from "antd";
 import { useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
 import { useSearchable } from "./api";
 import { Cell } from "./Cell";
+import { NameList } from "./NameList";
 import { PeopleTable } from "./PeopleTable";
 import { PersonInput } from "./PersonInput";
 import { RollSearch } from "./RollSearch";
-import { fitted, type Row, samePerson, slotsOf, textOf, withPerson } from "./rows";
-import { listedName, type Person } from "./terms";
+import { fitted, type Row, samePerson, slotsOf, withPerson } from "./rows";
+import type { Person } from "./terms";
 import "./picker.css";
 
 type Props = FormWidgetProps & { roll?: string };
@@ -18,39 +18,11 @@ export default function RollWidget(props: FormWidgetProps) {
   if (searchable === undefined) {
     return <p className="muted">正在打开…</p>;
   }
-  const List = props.schema.items?.properties ? Rows : Names;
+  const List = props.schema.items?.properties ? Rows : NameList;
   return (
     <div className="picker form-wide">
       <List {...props} roll={searchable ? props.number : undefined} />
     </div>
-  );
-}
-
-function Names({ id, schema, value, onChange, roll }: Props) {
-  const names = Array.isArray(value) ? value.map(textOf) : [];
-  return (
-    <>
-      <RollSearch
-        id={id}
-        title={schema.title ?? ""}
-        number={roll}
-        has={(p) => names.includes(listedName(p))}
-        onAdd={(rows) => onChange([...new Set([...names, ...rows.flat().map(listedName)])])}
-      />
-      <ul className="picker-names" aria-labelledby={`${id}-label`}>
-        {[...new Set(names)].map((name) => (
-          <li key={name}>
-            <Tag>
-              {name}{" "}
-              <button type="button" aria-label={`移除 ${name}`} onClick={() => onChange(names.filter((n) => n !== name))}>
-                ×
-              </button>
-            </Tag>
-          </li>
-        ))}
-        {names.length > 0 && <li className="muted num">共 {names.length} 人</li>}
-      </ul>
-    </>
   );
 }
 
@@ -90,9 +62,9 @@ function Rows(props: Props) {
       >
         <div className="picker-details">
           {shared.map((key) => (
-            <div key={key} data-title={`这一批的${titleOf(key)}`}>
+            <div key={key} data-title={`${titleOf(key)}（这一批）`}>
               <Cell
-                label={`这一批的${titleOf(key)}`}
+                label={`${titleOf(key)}（这一批）`}
                 schema={item.properties?.[key] ?? {}}
                 value={batch[key]}
                 onChange={(v) => setBatch({ ...batch, [key]: v })}
@@ -100,8 +72,8 @@ function Rows(props: Props) {
             </div>
           ))}
           {second && (
-            <div data-title={`这一批的${titleOf(second.name)}`}>
-              <PersonInput label={`这一批的${titleOf(second.name)}`} number={roll} value={partner} onChange={setPartner} />
+            <div data-title={`${titleOf(second.name)}（这一批）`}>
+              <PersonInput label={`${titleOf(second.name)}（这一批）`} number={roll} value={partner} onChange={setPartner} />
             </div>
           )}
         </div>

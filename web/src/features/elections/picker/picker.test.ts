@@ -16,10 +16,10 @@ it("reads two names on a line as a pair, and a list as single people", () => {
 
 const wang: RollPick = { no: "00001", name: "王芳", group: "1组", sex: "female", kind: "resident", namesake: true };
 
-it("never guesses between namesakes, nor from part of a pasted name", () => {
-  expect(meant({ term: "王芳", exact: [wang, { ...wang, no: "00002" }], similar: [] }, true)).toBeUndefined();
-  expect(meant({ term: "芳", exact: [], similar: [wang] }, false)).toBeUndefined();
-  expect(meant({ term: "芳", exact: [], similar: [wang] }, true)).toBe(wang);
+it("never guesses between namesakes, nor from part of a name", () => {
+  expect(meant({ term: "王芳", exact: [wang, { ...wang, no: "00002" }], similar: [] })).toBeUndefined();
+  expect(meant({ term: "芳", exact: [], similar: [wang] })).toBeUndefined();
+  expect(meant({ term: "1", exact: [wang], similar: [] })).toBe(wang);
   expect(listedName(wang)).toBe("王芳（00001）");
 });
 

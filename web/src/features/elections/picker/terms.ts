@@ -23,10 +23,9 @@ export function entriesOf(text: string, pairs: boolean): string[][] {
 /** Whether a term can be a name: numbers and homes cannot. */
 export const isName = (term: string) => /^\p{L}/u.test(term);
 
-/** The voter whom a term means without doubt. A part of a name counts only when it is searched for by itself. */
-export function meant(found: RollFound | undefined, alone: boolean): RollPick | undefined {
-  const matches = found?.exact.length || !alone ? found?.exact : found?.similar;
-  return matches?.length === 1 ? matches[0] : undefined;
+/** The voter whom a term means without doubt. A similar name never counts: 王芳 is not 王芳芳. */
+export function meant(found: RollFound | undefined): RollPick | undefined {
+  return found?.exact.length === 1 ? found.exact[0] : undefined;
 }
 
 export const withNumber = (name: string, no: string) => `${name}（${no.padStart(5, "0")}）`;

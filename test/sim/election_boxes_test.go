@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -37,7 +38,7 @@ func (e *scriptedElection) decided(by *Actor, stage string, fields Object) {
 	require.True(e.t, r.OK(), "%s: %s", stage, r)
 }
 
-// told returns what the street is told before it voids a box, and the notice that it is shown.
+// told returns what the street is told before it voids a box.
 func (e *scriptedElection) told(fields Object) string {
 	e.t.Helper()
 	e.amend(e.street, stageVoidBox)
@@ -76,9 +77,12 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.Contains(t, e.told(Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
 		require.Contains(t, e.told(Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
 		e.refused(e.decide(e.street, stageVoidBox, Object{"boxes": []string{"三站"}, "box_voters": 401}), "election.box", "至多 400 人")
-		e.decided(e.street, stageVoidBox, Object{"boxes": []string{"三站"}, "box_voters": 300})
+		void := Object{"boxes": []string{"三站"}, "box_voters": 300}
+		preview := e.street.Post("/tasks/"+e.open(stageVoidBox).ID+"/notices", Object{"answer": "submit", "opinion": "票箱被人抢走", "form": void}).Must()
+		e.decided(e.street, stageVoidBox, void)
 		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已经有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
 			require.Contains(t, e.lastNotice("票箱作废公告"), word)
+			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
 		}
 		e.submit("count", nil)
 		require.Contains(t, e.open("witness").Subject, "足以改变结果")
@@ -99,7 +103,30 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.Contains(t, e.lastNotice("选举结果"), "收回 800 张")
 		require.NotContains(t, e.lastNotice("选举结果"), "作废")
 		require.Len(t, e.seated(), 5)
+
+		require.Empty(t, e.brokenBoxRules(func(*procedure.Event) {}))
+		require.Equal(t, []string{"box.decider"}, e.brokenBoxRules(func(ev *procedure.Event) { ev.Actor.Unit = scriptedCommunity }))
+		require.Equal(t, []string{"box.notice"}, e.brokenBoxRules(func(ev *procedure.Event) {
+			if ev.Type == procedure.NoticePosted {
+				ev.Note = ""
+			}
+		}))
 	})
+}
+
+// brokenBoxRules returns the invariants of checkBoxes that the record breaks once a fault is planted in its events.
+func (e *scriptedElection) brokenBoxRules(plant func(*procedure.Event)) (rules []string) {
+	c, before := *e.Case, len(e.W.violations)
+	c.Events = slices.Clone(c.Events)
+	for i := range c.Events {
+		plant(&c.Events[i].Event)
+	}
+	newPaperPoll(&c, &electionCommunity{code: scriptedCommunity}).checkBoxes()
+	for _, v := range e.W.violations[before:] {
+		rules = append(rules, v.Rule)
+	}
+	e.W.violations = e.W.violations[:before]
+	return rules
 }
 
 func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {

@@ -103,7 +103,7 @@ func (s *Service) pollingDay(ctx context.Context, kase record.Case) (calendar.Da
 		return calendar.Date{}, err
 	}
 	if last, voted := held[kase.Number]; voted {
-		if last.Ballot.Result != nil {
+		if last.Ballot.Result != nil || len(last.Ballot.Suspended()) > 0 { // the notice of a suspension stays on top
 			return calendar.Date{}, nil
 		}
 		return last.Ballot.Day, nil

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
@@ -133,6 +134,10 @@ type absent struct{}
 
 func (absent) FailedVotes(context.Context, string) ([]procedure.FailedVote, error) {
 	return nil, errMissingFeature()
+}
+
+func (absent) TermEnds(context.Context, string) (calendar.Date, error) {
+	return calendar.Date{}, errMissingFeature()
 }
 
 func (absent) VotersOn(context.Context, string) (int64, error) {

@@ -1,6 +1,9 @@
 package procedure
 
-import "encoding/json"
+import (
+	"context"
+	"encoding/json"
+)
 
 // Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits for their outcomes.
 
@@ -73,4 +76,10 @@ type Joining struct {
 // EndsWith returns the outcome of a case whose parent has ended early.
 func (n FamilyNews) EndsWith() Outcome {
 	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
+}
+
+// Inheritor is an Intake whose cases take over fields from an earlier case that the application names.
+type Inheritor interface {
+	// Inherit completes an application that Check has passed. The result is what is stored.
+	Inherit(ctx context.Context, form []byte) ([]byte, error)
 }

@@ -74,6 +74,8 @@ type Procedure struct {
 	Start string `json:"start,omitempty"`
 	// Sealed names the stage after whose answer, or noted silence, the case can no longer be withdrawn; empty: it can until the end.
 	Sealed string `json:"sealed,omitempty"`
+	// SealedToo names a later stage that does the same, for cases that skip Sealed.
+	SealedToo string `json:"-"`
 	// Bound: it cannot be withdrawn once filed, because somebody else has asked for it.
 	Bound bool `json:"bound,omitempty"`
 	// SealedWhy is the message for whoever tries to withdraw it then.

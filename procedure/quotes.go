@@ -26,7 +26,8 @@ func Quotes(pack string) []Quote {
 	case "local.xw.election":
 		return []Quote{{"plan_programme", "选举日前约 60 日"}, {"leaders", "15 日内推选"}, {"leaders", "选举日后 15 日内办结"},
 			{"second_ballot", "最迟在选举日后 10 日"}, {"vacancy", "3 个月内补选"}, {"resignation", "6 个月内审议"},
-			{"recall_vote", "罢免要求后 3 个月内"}, {"change_notice", "5 日内公布并备案"}}
+			{"complaint_decision", "收到后 30 日内作出"}, {"complaint_appeal", "15 日内向上一级"}, {"void_repeat", "认定无效后 30 日内重新选举"},
+			{"postponement_reply", "区政府 10 个工作日内"}, {"recall_vote", "罢免要求后 3 个月内"}, {"change_notice", "5 日内公布并备案"}}
 	case "local.xw.party":
 		return []Quote{{"display", "公示 5 个工作日"}}
 	case "purchase":

@@ -109,8 +109,8 @@ type Cases interface {
 	Running(ctx context.Context, district string, kind Kind) ([]Filed, error)
 	// Concerning returns the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
 	Concerning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
-	// Mentioning returns the cases of some kinds that a unit or the one above it has filed with the unit's code in the application, ended
-	// ones too, the oldest first. The unit need not have had a task in them.
+	// Mentioning returns the cases of some kinds that a unit, the one above it or a 区政府办 has filed with the unit's code in the application,
+	// ended ones too, the oldest first. The unit need not have had a task in them.
 	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
 }
@@ -150,6 +150,8 @@ type Electorates interface {
 	BallotBoxes
 	// VotersOn returns the number of voters on a case's newest roll; 0 if none was imported.
 	VotersOn(ctx context.Context, number string) (int64, error)
+	// TermEnds returns the last day of the term of a community's committee, with any postponement; zero if nobody knows it.
+	TermEnds(ctx context.Context, community string) (calendar.Date, error)
 	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
 	// StruckOff returns the lines with such names that only earlier versions of the roll have.

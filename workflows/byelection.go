@@ -26,13 +26,10 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
-	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if byelection.Enrols(filing.Figures) && c.since("by-election roll") {
-		c.register()
-		c.stand()
+	if matter.Repeat != nil {
+		c.resume()
 	} else {
-		c.nominate()
-		c.finalList()
+		c.prepareByElection()
 	}
 	members, follows := c.hold().Sitting, ""
 	if c.since("vacancies after a by-election") { // a member may have won a higher office, or left meanwhile
@@ -42,6 +39,18 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		}
 	}
 	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
+}
+
+// prepareByElection takes a by-election from its scheme to the list of candidates.
+func (c electionCase) prepareByElection() {
+	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
+	if byelection.Enrols(c.filing.Figures) && c.since("by-election roll") {
+		c.register()
+		c.stand()
+	} else {
+		c.nominate()
+		c.finalList()
+	}
 }
 
 // members counts the committee by the record. For one that was not elected here, the case's own number stands.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/procedure/election/recall"
 	"gongzhi/procedure/party"
@@ -25,23 +26,26 @@ type Func func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
 // Catalog maps each procedure to its workflow. The kind is the workflow's type name in Temporal.
 func Catalog() map[procedure.Kind]Func {
 	return map[procedure.Kind]Func{
-		admission.Kind:     Admission,
-		refusal.Kind:       Refusal,
-		revision.Kind:      Revision,
-		consent.Kind:       Consent,
-		convention.Kind:    Convention,
-		election.Kind:      Election,
-		party.Kind:         Party,
-		programme.Kind:     ElectionProgramme,
-		recall.Kind:        Recall,
-		departure.Kind:     Departure,
-		byelection.Kind:    ByElection,
-		purchase.Kind:      Purchase,
-		purchase.Inquiry:   PurchaseInquiry,
-		purchase.Challenge: PurchaseChallenge,
-		purchase.Complaint: PurchaseComplaint,
-		grant.Kind:         Grant,
-		grant.Project:      GrantProject,
+		admission.Kind:        Admission,
+		refusal.Kind:          Refusal,
+		revision.Kind:         Revision,
+		consent.Kind:          Consent,
+		convention.Kind:       Convention,
+		election.Kind:         Election,
+		party.Kind:            Party,
+		programme.Kind:        ElectionProgramme,
+		recall.Kind:           Recall,
+		departure.Kind:        Departure,
+		byelection.Kind:       ByElection,
+		electing.Complaint:    ElectionComplaint,
+		electing.Annulment:    ElectionAnnulment,
+		electing.Postponement: ElectionPostponement,
+		purchase.Kind:         Purchase,
+		purchase.Inquiry:      PurchaseInquiry,
+		purchase.Challenge:    PurchaseChallenge,
+		purchase.Complaint:    PurchaseComplaint,
+		grant.Kind:            Grant,
+		grant.Project:         GrantProject,
 	}
 }
 

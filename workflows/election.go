@@ -31,12 +31,16 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
-	c.post("", procedure.NoAnswer)
-	c.CopyTo("请按选举日做好准备", election.Outgoing, "")
-	c.prepare()
-	c.register()
-	c.Forbid() // from here on nobody takes the election back
-	c.stand()
+	if matter.Repeat != nil {
+		c.resume()
+	} else {
+		c.post("", procedure.NoAnswer)
+		c.CopyTo("请按选举日做好准备", election.Outgoing, "")
+		c.prepare()
+		c.register()
+		c.Forbid() // from here on nobody takes the election back
+		c.stand()
+	}
 	elected := c.hold()
 	c.handOver()
 	return c.Close(procedure.Completed, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", matter.Chairs+matter.Vices+matter.Members, elected.Sitting))
@@ -90,6 +94,7 @@ func newElectionCase(k Case, matter *election.Facts) electionCase {
 		c.poll.unlisted = j.Unlisted
 		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
+	c.endWhenVoid()
 	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
 	c.OnAmendment(election.MoveNext, func(k Case) { c.on(k).post(election.MoveNext.Name, procedure.Submit) })
 	return c
@@ -239,7 +244,12 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 	for kind := count.First; !c.over(); n++ {
 		t := c.cast(n, kind, day)
 		for !c.over() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
-			if c.review() != procedure.Object {
+			answer := c.review()
+			if answer == election.Recount {
+				t = c.recount(n, kind)
+				continue
+			}
+			if answer != procedure.Object {
 				return t, n
 			}
 			if c.Decide(election.Bar) == procedure.Submit {

@@ -20,10 +20,11 @@ var familyActivities *activities.Family
 
 // family is what a case knows of those it has opened.
 type family struct {
-	children []*procedure.Child           // in the order in which they were opened
-	early    map[string]procedure.Outcome // of those that ended before their numbers came back
-	before   *procedure.Outcome           // of the case that goes before this one; without a state when nobody is left to tell
-	news     workflow.ReceiveChannel      // of other cases; nil: none is expected
+	children []*procedure.Child                   // in the order in which they were opened
+	early    map[string]procedure.Outcome         // of those that ended before their numbers came back
+	before   *procedure.Outcome                   // of the case that goes before this one; without a state when nobody is left to tell
+	demands  map[procedure.Answer]func(by string) // what a case about this one can demand, with the consequence
+	news     workflow.ReceiveChannel              // of other cases; nil: none is expected
 }
 
 // Subcase describes a child case to open (子办件).
@@ -171,6 +172,8 @@ func (c Case) takeNews() {
 		case c.over():
 		case n.Joins != nil:
 			c.joined(*n.Joins)
+		case c.demands[n.Outcome.Asks] != nil:
+			c.demands[n.Outcome.Asks](n.Case)
 		case parent != nil && parent.After == n.Case:
 			c.before = &n.Outcome
 		case parent == nil || parent.Case != n.Case:
@@ -205,6 +208,23 @@ func (c Case) Join(holds bool) {
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
 	_ = workflow.SignalExternalWorkflow(c.ctx, procedure.WorkflowID(c.filing.Parent.Case), "", procedure.FamilySignal, news).Get(c.ctx, nil)
+}
+
+// Demand asks the case that this one is about to act now, where Ask waits for the end of this one. It is ignored if that case has ended.
+func (c Case) Demand(answer procedure.Answer) {
+	if !c.over() && c.filing.Parent != nil {
+		news := procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}}
+		_ = workflow.SignalExternalWorkflow(c.ctx, procedure.WorkflowID(c.filing.Parent.Case), "", procedure.FamilySignal, news).Get(c.ctx, nil)
+	}
+}
+
+// OnDemand registers the consequence of a Demand. It gets the number of the demanding case, and must not block.
+func (c Case) OnDemand(answer procedure.Answer, follow func(by string)) {
+	if c.demands == nil {
+		c.demands = map[procedure.Answer]func(string){}
+	}
+	c.demands[answer] = follow
+	c.receiveFamily()
 }
 
 func (c Case) childEnded(n procedure.FamilyNews) {

@@ -25,6 +25,8 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
 	})
 
+	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Paper(party.PaperMoved)) })
+
 	if filing.Initiator.Unit != matter.Community { // the street has opened it
 		c.Decide(party.Request)
 	}

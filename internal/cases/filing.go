@@ -78,6 +78,13 @@ func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseIn
 
 // StoreFiling stores a validated application.
 func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+	if heir, inherits := s.Intakes[in.Kind].(procedure.Inheritor); inherits {
+		form, err := heir.Inherit(ctx, in.Form)
+		if err != nil {
+			return nil, err
+		}
+		in.Form = form
+	}
 	now := s.Clock.Now()
 	filing, title, err := intake.File(ctx, in.Form, who, now)
 	if err != nil {

@@ -111,6 +111,10 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		return map[string]bool{"corrected": recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "CountBallot":
 		return p.count(args[0].(count.Opening)), nil
+	case "MoveElections":
+		if o := recorded(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
+			return []string{o.Subject}, nil
+		}
 	case "OpenCase":
 		return p.open(args[0].(procedure.Opening).Parent.Key), nil
 	}

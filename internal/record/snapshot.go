@@ -19,7 +19,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	var halted []string
 	for _, t := range d.Tasks {
 		stage, _ := of.Stage(t.Stage)
-		if of.Sealed != "" && t.Stage == of.Sealed && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
+		if of.Sealed != "" && (t.Stage == of.Sealed || t.Stage == of.SealedToo) && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
 			snapshot.Sealed = true
 		}
 		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() } // the answer takes effect after its added signers

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure/election/departure"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/procedure/election/recall"
+	"gongzhi/procedure/election/ruling"
 	"gongzhi/procedure/party"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
@@ -48,6 +49,9 @@ var entries = []entry{
 	{recall.Procedure, recall.Intake, Elections},
 	{departure.Procedure, departure.Intake, Elections},
 	{byelection.Procedure, byelection.Intake, Elections},
+	{ruling.Complaints, ruling.ComplaintIntake, Elections},
+	{ruling.Annulments, ruling.AnnulmentIntake, Elections},
+	{ruling.Postponements, ruling.PostponementIntake, Elections},
 	{purchase.Procedure, purchase.Intake, Purchases},
 	{remedy.Inquiries, remedy.InquiryIntake, Purchases},
 	{remedy.Challenges, remedy.ChallengeIntake, Purchases},

@@ -12,6 +12,8 @@ const (
 
 // rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
 var rewrites = map[string][]exception{
+	"annul_district": {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
+
 	"request":      {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
 	"runoff":       {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
 	"method":       {{"election", "meetings", "a list to which each meeting adds its own row"}},
@@ -46,6 +48,8 @@ var names = []exception{
 	{"election", "organisers reserves representatives supervisors", "free text: residents without accounts"},
 	{"by-election", "sitting.name", "a member of the sitting committee"},
 	{"recall", "people.name", "a member of the sitting committee"},
+	{"election-complaint election-void", "winners", "somebody whom the election has elected"},
+	{"election-complaint", "by accused", "free text; the accused are compared with the accounts, for recusal"},
 	{"departure", "name", "a member of the sitting committee"},
 	{"party", "people", "free text: the platform keeps no list of Party members"},
 	{"party", "votes.name again.name more.name", "a candidate, or a write-in: compared with those on the list"},

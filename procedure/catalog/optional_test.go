@@ -22,12 +22,12 @@ var optional = []reflect.Type{
 	reflect.TypeFor[procedure.DayPlanner](), reflect.TypeFor[procedure.FieldLocker](), reflect.TypeFor[procedure.Lister](),
 	reflect.TypeFor[procedure.OutcomeWriter](), reflect.TypeFor[procedure.PartyNamer](), reflect.TypeFor[procedure.Publisher](),
 	reflect.TypeFor[procedure.Recaller](), reflect.TypeFor[procedure.RecordPlanner](), reflect.TypeFor[procedure.SubjectNamer](),
-	reflect.TypeFor[procedure.Supposer](), reflect.TypeFor[procedure.Writer](),
+	reflect.TypeFor[procedure.Inheritor](), reflect.TypeFor[procedure.Supposer](), reflect.TypeFor[procedure.Writer](),
 
 	reflect.TypeFor[electing.Convener](), reflect.TypeFor[electing.Elector](), reflect.TypeFor[electing.Enroller](),
 	reflect.TypeFor[electing.Leaver](), reflect.TypeFor[electing.Numbered](), reflect.TypeFor[electing.Profiler](),
 	reflect.TypeFor[electing.Renewer](), reflect.TypeFor[electing.Reporter](), reflect.TypeFor[electing.RollChecker](),
-	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
+	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Postponer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
 
 	reflect.TypeFor[purchasing.Contractor](), reflect.TypeFor[purchasing.Correspondent](), reflect.TypeFor[purchasing.Hearer](),
 	reflect.TypeFor[purchasing.Purchaser](), reflect.TypeFor[purchasing.SettlementGuard](), reflect.TypeFor[purchasing.Settler](),

@@ -141,6 +141,7 @@ var (
 		Basis:    procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward, Then: []string{"handover"}},
 			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
+			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
 	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
 		Excludes: communityRecuses,
@@ -170,7 +171,7 @@ func Procedure() procedure.Procedure {
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Start:  "部署一个社区的选举",
+		Start: "部署一个社区的选举", SealedToo: Count.Name, Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
 		Sealed: Roll.Name, SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,

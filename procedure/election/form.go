@@ -19,6 +19,9 @@ type Form struct {
 	Day       calendar.Date `json:"day"`  // 选举日
 	Chooser   Chooser       `json:"chooser"`
 
+	// Repeats is the number of the ruling that has declared the last election void: see Repeat.
+	Repeats string `json:"repeats,omitempty"`
+
 	Organisers []string `json:"organisers,omitempty"` // 选举委员会, in the order of their votes
 	Reserves   []string `json:"reserves,omitempty"`   // who had the next most: they step in for members who are nominated
 
@@ -274,6 +277,9 @@ type Facts struct {
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
 	Timed bool `json:"timed,omitempty"`
 
+	// Repeat is set at the filing of a repeated election.
+	Repeat *Repeat `json:"repeat,omitempty"`
+
 	// What notices there are.
 	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the roll, as corrected
 	Republished     []string          `json:"republished,omitempty"`      // notices about the roll that the final list corrects
@@ -301,10 +307,14 @@ type Facts struct {
 
 // title is the name of the case.
 func (f Form) title(community string) string {
-	if f.Partial {
-		return community + "居民委员会补选"
+	again := ""
+	if f.Repeats != "" {
+		again = "（重新选举）"
 	}
-	return fmt.Sprintf("%s第 %d 届居民委员会换届选举", community, f.Term)
+	if f.Partial {
+		return community + "居民委员会补选" + again
+	}
+	return fmt.Sprintf("%s第 %d 届居民委员会换届选举%s", community, f.Term, again)
 }
 
 // stepping are the members of the election committee who were nominated: they leave it, and the next in order step in (art. 15).

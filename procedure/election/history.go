@@ -16,6 +16,7 @@ import (
 type history struct {
 	figures  map[string]int64 // with which the case was filed
 	progress progress
+	repeat   *Repeat // nil: it repeats no void election
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll Form
@@ -111,7 +112,11 @@ func (f Form) history(ctx context.Context, r Records, number string) (history, e
 	if err != nil {
 		return history{}, err
 	}
-	return f.fold(cal, events)
+	h, err := f.fold(cal, events)
+	if err == nil {
+		err = h.inherit(ctx, r, f)
+	}
+	return h, err
 }
 
 // fold builds the history from events. Of the form it takes only whether it is that of a by-election.
@@ -155,7 +160,7 @@ func (h *history) started(e procedure.Event) error {
 	if !h.progress.draft.Partial {
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(e.At)
 	}
-	return nil
+	return h.resumed(started.Filing, calendar.DateOf(e.At))
 }
 
 // answered returns the form that an answer brought, or the one before it.

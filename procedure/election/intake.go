@@ -52,6 +52,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" {
 		return form.Review(ctx, i, who, now)
 	}
+	if form.Repeats != "" {
+		return form.CheckRepeatFiling(ctx, i, who, now)
+	}
 	pack, cal, err := procedure.Law(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err

@@ -89,7 +89,7 @@ func (k *checker) tryDay(h history, stage string, day calendar.Date) (p progress
 	plan, err := p.plan(day, k.today)
 	for _, r := range p.draft.rows(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
-		if !planned || r.limit == "" || r.usual || !k.form.has(r.key, h.figures) || !later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
+		if !planned || h.taken(r.key) || r.limit == "" || r.usual || !k.form.has(r.key, h.figures) || !later(s.Day, k.today).After(s.Latest) || s.Chosen && !s.Day.After(s.Latest) {
 			continue
 		}
 		when := "最早是" + later(s.Day, k.today).Long()

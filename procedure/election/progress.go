@@ -117,7 +117,7 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		}
 	}
 	omitted := func(s Step) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
-		return !f.has(s.Key, h.figures) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
+		return !f.has(s.Key, h.figures) || h.taken(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		at := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Key == found.Field })

@@ -43,6 +43,9 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		k.independent(h)
 	}
 	k.newElection(h, who.Stage)
+	if err := k.withinTerm(ctx, r, who); err != nil {
+		return procedure.Check{}, err
+	}
 	switch {
 	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
 		err = k.anotherDay(h, who.Stage)
@@ -66,7 +69,7 @@ func (k *checker) ahead(h history, stage string) error {
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // nothing mends a step that was taken earlier
 		s, _ := plan.Step(found.Field)
-		return s.Chosen && found.Code != codePassed
+		return s.Chosen && found.Code != codePassed || h.taken(found.Field)
 	})
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
@@ -85,6 +88,9 @@ func (k *checker) windowOpen(h history) {
 
 // Replan updates the facts of a running case from its events, as they will be once the stage is answered now.
 func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
+	if who.Case == "" && f.Repeats != "" {
+		return f.planRepeat(ctx, r, who, calendar.DateOf(now), facts)
+	}
 	if who.Case == "" || f.Day.IsZero() {
 		return facts, nil
 	}

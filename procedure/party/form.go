@@ -103,6 +103,8 @@ type checker struct {
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date, h History) []procedure.Finding {
 	k := checker{form: f, figures: figures, history: h}
 	switch stage {
+	case MoveDay.Name:
+		k.moved(today)
 	case "", Request.Name:
 		if f.Term < 1 || f.Term > 99 {
 			k.Block("form.required", "term", "请填写本届是第几届")

@@ -201,6 +201,8 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		return "", err
 	}
 	switch n.What {
+	case PaperMoved:
+		return "新的日期：" + f.Day.Long() + "\n理由：" + MoveDay.LastOpinion(before), nil
 	case PaperCandidates:
 		return strings.Join(strokes.Sorted(f.People), "、") + "\n按姓氏笔画排列。", nil
 	case PaperResult:

@@ -12,13 +12,18 @@ func (f Facts) Paper(what string) procedure.Posted {
 	if what == PaperCandidates {
 		p.Title, p.Text = f.Title+"：候选人预备人选公示", "候选人预备人选如下。有意见的，请在公示期内向街道党工委反映。"
 	}
+	if what == PaperMoved {
+		p.Title, p.Text = f.Title+"：党员大会改期", "经街道党工委同意，党员大会改期举行。"
+	}
 	return p
 }
 
 // Announce implements procedure.Announcer.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
-	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree {
+	if err := json.Unmarshal(facts, &f); err == nil && stage == MoveDay.Name && answer == procedure.Submit {
+		return []procedure.Posted{f.Paper(PaperMoved)}, nil
+	} else if err != nil || answer != procedure.Agree {
 		return nil, err
 	}
 	switch stage {

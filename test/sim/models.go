@@ -12,6 +12,7 @@ func Models() []Model {
 		byElectionModel(),
 		recallModel(),
 		departureModel(),
+		rulingModel(),
 		partyModel(),
 		programmeModel(),
 		purchaseModel(),

@@ -169,7 +169,7 @@ var ports = map[string]string{
 }
 
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
-var related = map[string][]string{"election": {"election_day.go", "election_boxes.go", "paper_vote.go", "election_roll.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
+var related = map[string][]string{"election": {"election_day.go", "election_boxes.go", "paper_vote.go", "election_roll.go", "election_repeat.go", "election_ruling.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
 
 func join(lists ...[]string) []string {
 	var all []string

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/features/elections/api"
+	"gongzhi/internal/features/elections/complaints"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	electionstore "gongzhi/internal/features/elections/store"
@@ -43,7 +44,8 @@ func New(d Deps) module.Module {
 			return secret.People(scope), err
 		},
 	}).Module()
-	m.Activities = []any{countActivities(d, s), &electorate.Activities{Store: s}}
+	m.Activities = []any{countActivities(d, s), &electorate.Activities{Store: s}, postponementActivities(d)}
+	m.Documents = append(m.Documents, complaints.Answers())
 	m.Reads.Electorates = Reads{s.Reader}
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
 	return m

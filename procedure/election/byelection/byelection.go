@@ -69,7 +69,7 @@ func Procedure() procedure.Procedure {
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 
-		Pauses: procedure.StreetOffice, Start: "发起补选",
+		Pauses: procedure.StreetOffice, Start: "发起补选", Early: []string{"day"}, Ends: map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
 		Stages: stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, Schema: schema, UI: ui,

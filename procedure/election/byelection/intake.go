@@ -62,6 +62,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if form.Enrolled, err = i.enrols(ctx, who.Case, against.Figures); err != nil {
 		return procedure.Check{}, err
 	}
+	if form.Repeats != "" && who.Case == "" {
+		return form.CheckRepeatFiling(ctx, i, who, now)
+	}
 	form.Deceased = against.Committee.Deceased
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {

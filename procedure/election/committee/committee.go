@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -116,9 +117,13 @@ func Of(ctx context.Context, cases procedure.Cases, community string) (Committee
 	if err != nil {
 		return Committee{}, err
 	}
+	rulings, err := election.RulingsIn(ctx, cases, community)
+	if err != nil {
+		return Committee{}, err
+	}
 	var changes []change
 	for _, f := range filed {
-		more, err := changesOf(ctx, cases, f)
+		more, err := changesOf(ctx, cases, f, rulings.About(f.Number))
 		if err != nil {
 			return Committee{}, err
 		}
@@ -145,7 +150,7 @@ type form struct {
 	People  []election.Person  `json:"people"`
 }
 
-func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([]change, error) {
+func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, rulings electing.Rulings) ([]change, error) {
 	var asked form
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
@@ -183,10 +188,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed) ([
 			}
 		}
 	}
-	if last.to == nil || !final {
-		return nil, nil
-	}
-	return []change{last}, nil
+	return ruled(f, last, final, rulings), nil
 }
 
 // Counted is a ballot's result as the event log stores it.

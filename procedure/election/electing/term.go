@@ -55,6 +55,7 @@ type Term struct {
 	Elected   calendar.Date  // when people voted last; zero: never here
 	Ends      calendar.Date  // zero: nobody knows
 	Entry     TermEntry
+	Postponed Ruling        // the approval that Ends follows; zero: none
 	Rules     TermRules     // of its district
 	Told      calendar.Date // when the street was reminded last; zero: never
 }
@@ -66,13 +67,21 @@ type TermEntry struct {
 	By   string        // name
 }
 
-// Reckon sets Ends: the day entered since the last election, otherwise the election day plus the length of a term.
+// Reckon sets Ends: the day that was approved or entered last since the last election, otherwise the election day plus the length of a term.
 func (t *Term) Reckon(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
 	}
 	if t.Ends = t.Entry.Ends; t.Ends.IsZero() && !t.Elected.IsZero() {
 		t.Ends = t.Elected.AddMonths(12 * r.Years)
+	}
+	approved := calendar.DateOf(t.Postponed.At)
+	if t.Postponed.Until.IsZero() || t.Elected.After(approved) || !t.Entry.Ends.IsZero() && t.Entry.On.After(approved) {
+		t.Postponed = Ruling{}
+		return
+	}
+	if t.Ends, t.Entry = t.Postponed.Until, (TermEntry{}); t.Told.Before(approved) { // the new end is announced once too
+		t.Told = calendar.Date{}
 	}
 }
 

@@ -122,11 +122,16 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
 	out := record.Page[ElectionRow]{Items: make([]ElectionRow, 0, len(rows))}
 	for i, l := range lines[from:to] {
-		l.row.Case = rows[i]
+		l.row.Case, l.row.Rulings = rows[i], rulingsOn(rulings, l.of, l.unit)
 		if h, voted := held[l.of.Number]; voted {
 			l.describe(&l.row, h)
+			l.row.markRuled(l.row.Rulings)
 		}
 		out.Items = append(out.Items, l.row)
 	}

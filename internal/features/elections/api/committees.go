@@ -83,7 +83,11 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 	if err != nil {
 		return all, err
 	}
-	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return held[c.Number].Result == nil })
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return all, err
+	}
+	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return held[c.Number].Result == nil || rulings.About(c.Number).Void() })
 	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
 	type sitting struct {
 		of       record.Case
@@ -105,6 +109,11 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 				for _, name := range o.Elected {
 					gone = append(gone, leaving{p.unit, name, r.At})
 				}
+			}
+		}
+		for _, ruling := range rulings.About(c.Number) {
+			for _, name := range ruling.Unseated {
+				gone = append(gone, leaving{p.unit, name, ruling.At})
 			}
 		}
 		if len(r.Result.Seated) == 0 {

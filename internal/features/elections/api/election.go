@@ -44,6 +44,8 @@ type ElectionRow struct {
 	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
 	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"of the last ballot"`
 	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"of the last ballot"`
+
+	Rulings []electing.Ruling `json:"rulings,omitempty" doc:"complaints, annulments and postponements that concern it"`
 }
 
 // ElectionPart is a part of an election as one cell of the board.
@@ -213,7 +215,11 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if b.ElectionRow, b.Findings = p.row, p.findings; b.Findings == nil {
 		b.Findings = []procedure.Finding{}
 	}
-	b.Case = cases[0]
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	b.Case, b.Rulings = cases[0], rulingsOn(rulings, kase, p.unit)
 	if b.Contests, err = s.candidates(ctx, kase); err != nil {
 		return nil, err
 	}
@@ -246,8 +252,10 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			}
 		}
 		view.Result.markVoided(ballots)
+		view.markRuled(b.Rulings)
 		b.Ballots = append(b.Ballots, view)
 		p.describe(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
+		b.markRuled(b.Rulings)
 		b.May.Enter = enters && ballot.Result == nil
 	}
 	return rest.Answer(b), nil

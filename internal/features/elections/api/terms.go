@@ -15,6 +15,7 @@ import (
 // Terms stores the end dates of committees' terms (届满).
 type Terms interface {
 	Terms(ctx context.Context) ([]electing.Term, error)
+	Rulings(ctx context.Context) (electing.Rulings, error)
 	TermRules(ctx context.Context, district string) (electing.TermRules, error)
 	EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error
 }
@@ -33,6 +34,7 @@ type TermView struct {
 	Ends      string `json:"ends,omitempty" doc:"the last day; empty: nobody knows"`
 	Elected   string `json:"elected,omitempty" doc:"when people voted here last"`
 	EnteredBy string `json:"entered_by,omitempty" doc:"who entered the day; empty: it is reckoned from the last election"`
+	Postponed string `json:"postponed,omitempty" doc:"the case in which the day was approved"`
 	Case      string `json:"case,omitempty" doc:"the election that is under way"`
 	Soon      bool   `json:"soon,omitempty" doc:"it ends soon, or has ended, and nobody elects yet"`
 	May       bool   `json:"may,omitempty" doc:"the session may enter the day"`
@@ -90,7 +92,7 @@ func (s *Service) listTerms(ctx context.Context, in *termsInput) (*rest.Reply[Te
 		if !seen || in.Unit != "" && !access.BelowAny(t.Path, []string{units[in.Unit].Path}) {
 			continue
 		}
-		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Soon: t.Listed(t.Rules, today), May: access.BelowAny(t.Path, enters)}
+		v := TermView{Community: t.Community, Name: t.Name, Street: units[t.Street].Name, Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.BelowAny(t.Path, enters)}
 		if !t.Ends.IsZero() {
 			v.Ends = t.Ends.String()
 		}

@@ -31,15 +31,15 @@ type StreetTotal struct {
 	Share     string `json:"share" doc:"rounded down to two places"`
 }
 
-func (t *StreetTotal) add(a announced) {
+func (t *StreetTotal) add(a announced, rulings electing.Rulings) {
 	t.Elections++
 	first, _, voted := a.main()
 	switch {
 	case !voted:
 		t.Waiting++
-	case a.outcome(first).State == outcomeFailed:
+	case a.outcome(first).ruled(rulings).State == outcomeFailed:
 		t.Failed++
-	case a.outcome(a.ballots[len(a.ballots)-1]).State == outcomeDecided:
+	case a.outcome(a.ballots[len(a.ballots)-1]).ruled(rulings).State == outcomeDecided:
 		t.Decided++
 	default:
 		t.Open++
@@ -80,14 +80,18 @@ func (s *Service) totals(ctx context.Context, cases []record.Case, planned []pla
 			latest[planned[i].unit] = i
 		}
 	}
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return all, err
+	}
 	streets := map[string]StreetTotal{}
 	for community, i := range latest {
 		street := units[community].Parent
 		t := streets[street]
 		t.Street = units[street].Name
-		t.add(planned[i].announced)
+		t.add(planned[i].announced, rulings.About(cases[i].Number))
 		streets[street] = t
-		all.Total.add(planned[i].announced)
+		all.Total.add(planned[i].announced, rulings.About(cases[i].Number))
 	}
 	for _, t := range streets {
 		all.Streets = append(all.Streets, t)

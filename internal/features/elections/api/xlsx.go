@@ -39,6 +39,10 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 	if err != nil {
 		return nil, err
 	}
+	rulings, err := s.Terms.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var longest ElectionRow // its steps are the first columns
 	for i, c := range cases {
 		if row := planned[i].row; c.State.Open() && len(row.Line) > len(longest.Line) {
@@ -56,6 +60,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 		if c.State.Open() {
 			if p.row.Case.Case = c; len(ballots) > 0 {
 				p.describe(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
+				p.row.markRuled(rulings.About(c.Number))
 			}
 			days.Rows, outcomes = append(days.Rows, dayCells(p.row, &steps, &days.Heads)), append(outcomes, p.row.summary())
 		}
@@ -70,13 +75,14 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 					return nil, err
 				}
 			}
-			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b), sheets, papers)...)
+			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b).ruled(rulings.About(c.Number)), sheets, papers)...)
 			for _, g := range papers.Groups {
 				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
 			}
 			if b.Result != nil {
 				view := electionBallot(b, p.announced, nil, "", false)
 				view.Result.markVoided(ballots)
+				view.markRuled(rulings.About(c.Number))
 				votes.Rows = append(votes.Rows, countCells(c, view)...)
 			}
 		}

@@ -42,3 +42,27 @@ func (c *Activities) ElectorateChanges(ctx context.Context, number string, publi
 	newest := versions[0]
 	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || newest.Version > 1 && newest.At.After(published)}, nil
 }
+
+// CopyElectorate gives a repeated election the settled roll of the void one. The voters keep their numbers.
+func (c *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
+	versions, err := c.Store.ElectorateVersions(ctx, to)
+	if err != nil {
+		return err
+	}
+	if len(versions) == 0 {
+		var voters []Elector
+		for page, err := range Pages(ctx, c.Store, from) {
+			if err != nil {
+				return err
+			}
+			voters = append(voters, page...)
+		}
+		if len(voters) == 0 { // the roll is kept on paper
+			return nil
+		}
+		if _, err := c.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at}); err != nil {
+			return err
+		}
+	}
+	return c.SettleElectorate(ctx, to)
+}

@@ -82,7 +82,11 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	for _, row := range rows {
 		kept[row.Community] = row
 	}
-	elections, err := r.renewals(ctx)
+	rulings, err := r.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	elections, err := r.renewals(ctx, rulings)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +113,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 				return nil, err
 			}
 		}
-		t.Rules = rules[u.District]
+		t.Rules, t.Postponed = rules[u.District], rulings.In(u.Code).Postponed()
 		t.Reckon(t.Rules)
 		terms = append(terms, t)
 	}
@@ -129,8 +133,8 @@ func (r termRow) into(t *electing.Term) (err error) {
 }
 
 // renewals says of each community when its committee was elected last, and which election is under way. An election that was broken off
-// began no term.
-func (r *Reader) renewals(ctx context.Context) (map[string]electing.Term, error) {
+// or declared void began no term.
+func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
 	kind, renewer := r.renewer()
 	var rows []struct {
 		Number, Form string
@@ -154,7 +158,7 @@ func (r *Reader) renewals(ctx context.Context) (map[string]electing.Term, error)
 		t := all[community]
 		if row.Open {
 			t.Case = row.Number
-		} else if row.Ballot != "" {
+		} else if row.Ballot != "" && !rulings.About(row.Number).Void() {
 			b, err := db.Decode[count.Ballot](row.Ballot)
 			if err != nil {
 				return nil, err

@@ -15,6 +15,7 @@ import { Days } from "./Days";
 import { seatedOf, votedOn } from "./days";
 import { Incidents } from "./Incidents";
 import { BallotQuorum, OutcomeTag } from "./Outcome";
+import { Rulings } from "./Rulings";
 import { StationTotals } from "./StationTotals";
 import { VotingDay } from "./VotingDay";
 import "./elections.css";
@@ -70,6 +71,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
           )}
         </div>
       </div>
+      <Rulings board={board} />
       {findings.length > 0 && (
         <Alert
           type="warning"

@@ -3,6 +3,9 @@ import { shortDay } from "../../lib/dates";
 
 /** Describes the source of a term's end date. */
 export function sourceOf(t: Term, years: number): string {
+  if (t.postponed) {
+    return `经批准延期（${t.postponed}）`;
+  }
   if (t.entered_by) {
     return `${t.entered_by}填写`;
   }

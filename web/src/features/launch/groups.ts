@@ -9,7 +9,7 @@ const builtIn: [string, string[]][] = [
   ["准入和清单", ["admission", "refusal", "revision"]],
   ["居民表决", ["consent", "convention"]],
   ["购买服务", ["purchase", "grant", "grant-project", "purchase-inquiry", "purchase-challenge", "purchase-complaint"]],
-  ["换届和任免", ["election-programme", "election", "party", "by-election", "departure", "recall"]],
+  ["换届和任免", ["election-programme", "election", "party", "by-election", "departure", "recall", "election-complaint", "election-void", "election-postponement"]],
 ];
 
 /** Sorts procedures into their groups and keeps those in which every word of a search occurs. Empty groups are left out. */

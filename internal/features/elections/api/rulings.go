@@ -1,0 +1,59 @@
+package api
+
+import (
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// rulingsOn returns the rulings that the pages of an election show: those about it, and the postponements that were asked for or
+// approved while it ran.
+func rulingsOn(all electing.Rulings, c record.Case, community string) electing.Rulings {
+	shown := all.About(c.Number)
+	for _, r := range all.In(community) {
+		if r.Kind == electing.Postponement && c.State.Open() && (r.Pending || r.At.After(c.StartedAt)) {
+			shown = append(shown, r)
+		}
+	}
+	return shown
+}
+
+// markRuled takes those out of a result who have lost their seats to a ruling. The votes stay.
+func (b *ElectionBallot) markRuled(rulings electing.Rulings) {
+	v := b.Result
+	if v == nil {
+		return
+	}
+	b.Outcome = b.Outcome.ruled(rulings)
+	v.Seated = slices.DeleteFunc(v.Seated, func(s SeatView) bool { return rulings.Unseats(s.Name) })
+	for _, o := range v.Offices {
+		for i, p := range o.Votes {
+			o.Votes[i].Elected = p.Elected && !rulings.Unseats(p.Name)
+		}
+	}
+	for _, r := range rulings {
+		if r.Scope != "" {
+			v.Text += procedure.FullStop(r.Text)
+		}
+	}
+}
+
+// markRuled does the same for the outcome on the board.
+func (r *ElectionRow) markRuled(rulings electing.Rulings) {
+	if r.Outcome != nil {
+		r.Outcome = new(r.Outcome.ruled(rulings))
+	}
+}
+
+// ruled is the outcome of a ballot after the rulings on its election.
+func (o BallotOutcome) ruled(rulings electing.Rulings) BallotOutcome {
+	switch {
+	case rulings.Void():
+		return BallotOutcome{outcomeFailed, "选举无效"}
+	case o.State == outcomeDecided && slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
+		o.Label = "部分当选无效，缺额另行补选"
+	}
+	return o
+}

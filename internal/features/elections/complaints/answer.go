@@ -1,0 +1,82 @@
+// Package complaints defines the written answer to a complaint against the result of an election.
+package complaints
+
+import (
+	"context"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/document"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+//go:embed answer.txt
+var answerTemplate string
+
+// Answer holds the placeholders of the written answer.
+type Answer struct {
+	To       string    `doc:"申诉人,required" help:"申诉人的姓名"`
+	Election string    `doc:"选举" help:"被申诉的选举的名称"`
+	What     string    `doc:"事项" help:"申诉，或者复核申请"`
+	Received time.Time `doc:"收到日期" help:"收到书面申诉的日期"`
+	Decision string    `doc:"处理决定,required" help:"处理结果，以及向上一级申请复核的期限"`
+	Reasons  string    `doc:"事实和理由,required" help:"作出决定时填写的意见"`
+	Signed   string    `doc:"答复机关" help:"作出决定的街道办事处或者区政府"`
+}
+
+// Answers returns the kind of document. It names the complainant, so only those who may read that name get it.
+func Answers() document.Kind {
+	return document.Define(document.Spec[Answer]{
+		Key: "election.complaint_answer", Title: "申诉答复书", Procedures: []procedure.Kind{electing.Complaint}, Template: answerTemplate,
+		Sample: Answer{To: "示例-申诉人", Election: "示例社区第 7 届居民委员会换届选举", What: "申诉", Received: time.Date(2026, 11, 23, 0, 0, 0, 0, calendar.Zone),
+			Decision: "经调查，申诉不成立，维持选举结果。", Reasons: "计票当众进行，有监票人签字的计票单为证。", Signed: "示例街道办事处"},
+		MayRead: func(_ context.Context, c document.Case) error {
+			if slices.Contains(c.Hidden, "by") {
+				return procedure.Errorf(procedure.Forbidden, "document.private", "答复书上有申诉人的姓名，只有登记和处理申诉的岗位能看。")
+			}
+			return nil
+		},
+		List: list,
+	})
+}
+
+func list(_ context.Context, c document.Case) ([]document.Document[Answer], error) {
+	var form struct {
+		By, Round string
+		Received  calendar.Date
+	}
+	if err := json.Unmarshal(c.Form, &form); err != nil {
+		return nil, fmt.Errorf("the form of %s: %w", c.Number, err)
+	}
+	a := Answer{To: form.By, What: "申诉", Received: form.Received.Start()}
+	if form.Round == "appeal" {
+		a.What = "复核申请"
+	}
+	for _, e := range c.Events {
+		var data struct{ Task, What, Title, Text, Signed string }
+		if e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &data) != nil {
+			continue
+		}
+		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
+		switch {
+		case data.What == electing.PaperDecided:
+			a.Election, _, _ = strings.Cut(data.Title, "：")
+			_, a.Decision, _ = strings.Cut(data.Text, "。") // the first sentence says when it was received
+			a.Signed = data.Signed
+			return []document.Document[Answer]{{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }}}, nil
+		case e.Note != "" && (data.What == electing.PaperAnnulled || slices.ContainsFunc(c.Tasks, decides)):
+			a.Reasons = strings.TrimPrefix(e.Note, "理由：")
+		}
+	}
+	if !c.State.Open() { // it was withdrawn
+		return nil, nil
+	}
+	return []document.Document[Answer]{{WaitsFor: "作出处理决定以后"}}, nil
+}

@@ -1,0 +1,47 @@
+// Package postponement moves the running elections of communities whose 换届 was postponed.
+package postponement
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// Activities holds the Temporal activity of a postponement. Recorded histories depend on the method name.
+type Activities struct {
+	// Filed returns a case with its current application.
+	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
+	// Postponer returns the intake of postponements.
+	Postponer func() electing.Postponer
+	// Amend makes an amendment in somebody's name, and returns why it was refused. It is idempotent by key.
+	Amend func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (refused string, err error)
+}
+
+// MoveElections gives each running election its new day, in the name of whoever asked for the postponement. It returns a sentence for
+// each that could not be moved. It is idempotent.
+func (a *Activities) MoveElections(ctx context.Context, number string, by procedure.Actor) (refused []string, err error) {
+	filed, err := a.Filed(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if filed == nil {
+		return nil, fmt.Errorf("there is no case %s", number)
+	}
+	moves, err := a.Postponer().Moves(ctx, number, filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range moves {
+		why, err := a.Amend(ctx, number+"."+m.Case, by, m)
+		if err != nil {
+			return nil, fmt.Errorf("move %s: %w", m.Case, err)
+		}
+		if why != "" {
+			refused = append(refused, m.Case+" 没有改成："+strings.TrimSuffix(why, "。"))
+		}
+	}
+	return refused, nil
+}

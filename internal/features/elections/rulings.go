@@ -1,0 +1,38 @@
+package elections
+
+import (
+	"context"
+	"encoding/json"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/features/elections/postponement"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// postponementActivities returns the activity that moves running elections.
+func postponementActivities(d Deps) *postponement.Activities {
+	return &postponement.Activities{
+		Filed:     d.Filed.Filed,
+		Postponer: func() electing.Postponer { return d.Cases.Intakes[electing.Postponement].(electing.Postponer) },
+		Amend: func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (string, error) {
+			form, err := json.Marshal(map[string]calendar.Date{"day": m.Day})
+			if err != nil {
+				return "", err
+			}
+			return d.Cases.Amend(ctx, cases.Amendment{Key: key, By: by, Case: m.Case, Stage: m.Stage, Form: form, Reason: m.Reason})
+		},
+	}
+}
+
+// TermEnds implements procedure.Electorates.
+func (r Reads) TermEnds(ctx context.Context, community string) (calendar.Date, error) {
+	terms, err := r.Terms(ctx)
+	for _, t := range terms {
+		if t.Community == community {
+			return t.Ends, nil
+		}
+	}
+	return calendar.Date{}, err
+}

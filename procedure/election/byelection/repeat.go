@@ -1,0 +1,87 @@
+package byelection
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+var (
+	_ procedure.AnswerGuard  = intake{}
+	_ procedure.Inheritor    = intake{}
+	_ procedure.SubjectNamer = intake{}
+)
+
+// NameSubject implements procedure.SubjectNamer.
+func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
+	return election.Contested(ctx, i, number, stage)
+}
+
+// RefusedAnswers implements procedure.AnswerGuard.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	return election.GuardReview(ctx, i, number, stage)
+}
+
+// Inherit completes the application of a by-election for the seats that a ruling has opened.
+func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
+	f, err := Parse(raw)
+	if err != nil || f.Repeats == "" {
+		return raw, err
+	}
+	g, err := f.Repeating(ctx, i)
+	if err != nil || g == nil {
+		return raw, err
+	}
+	var old Form
+	if err := json.Unmarshal(g.Void.Form, &old); err != nil {
+		return nil, err
+	}
+	seats := map[rules.Office]int64{}
+	f.Stay, f.Since = old.Stay, calendar.DateOf(g.At)
+	for _, m := range g.Void.Winners {
+		if committee.Named(g.Unseated, m.Name) {
+			seats[m.Office]++
+		} else {
+			f.Stay = append(slices.DeleteFunc(f.Stay, func(o election.Member) bool { return o.Name == m.Name }), m)
+		}
+	}
+	f.Chairs, f.Vices, f.Members, f.Size = seats[rules.Chair], seats[rules.ViceChair], seats[rules.Member], old.Size
+	if g.Scope == electing.Whole {
+		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
+	}
+	now, err := committee.Of(ctx, i, f.Community)
+	if err != nil {
+		return nil, err
+	}
+	if now.Known() {
+		f.Stay, f.Size = now.Members, now.Size()
+	}
+	f.Sitting = f.Stay
+	if err := f.TakeOver(ctx, i, *g); err != nil {
+		return nil, err
+	}
+	return marshal(f)
+}
+
+// marshal leaves out the fields that only the form of a whole election has.
+func marshal(f Form) ([]byte, error) {
+	raw, err := json.Marshal(f)
+	var fields map[string]json.RawMessage
+	if err == nil {
+		err = json.Unmarshal(raw, &fields)
+	}
+	if err != nil {
+		return nil, err
+	}
+	delete(fields, "term")
+	delete(fields, "chooser")
+	return json.Marshal(fields)
+}

@@ -1,0 +1,43 @@
+package committee
+
+import (
+	"maps"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+)
+
+// ruled returns the change that a case has made, followed by those of the rulings on it. A ruling that voids a part confirms the rest,
+// so the result then counts even before it is filed.
+func ruled(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
+	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
+	if result.to == nil || !final && len(rulings) == 0 || rulings.Void() && (!final || f.Kind != election.Kind) {
+		return nil
+	}
+	var before Committee
+	changes := []change{{result.at, func(c *Committee) {
+		before = c.clone()
+		result.to(c)
+	}}}
+	for _, r := range rulings {
+		at := r.At
+		if at.Before(result.at) { // the ballot was counted again since
+			at = result.at
+		}
+		changes = append(changes, change{at, func(c *Committee) {
+			if r.Scope == electing.Whole { // the outgoing committee stays until the repeated election
+				*c = before
+				return
+			}
+			c.leave(r.Unseated...)
+		}})
+	}
+	return changes
+}
+
+func (c Committee) clone() Committee {
+	c.Members, c.Vetted, c.Deceased, c.Elected = slices.Clone(c.Members), slices.Clone(c.Vetted), slices.Clone(c.Deceased), maps.Clone(c.Elected)
+	return c
+}

@@ -1,0 +1,188 @@
+package electing
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// The procedures that rule on an election. Each is a case of its own, so it can follow an election that has closed.
+const (
+	Complaint    procedure.Kind = "election-complaint"    // 选举结果申诉
+	Annulment    procedure.Kind = "election-void"         // 认定选举无效
+	Postponement procedure.Kind = "election-postponement" // 换届延期
+)
+
+// RulingKinds returns those procedures.
+func RulingKinds() []procedure.Kind { return []procedure.Kind{Complaint, Annulment, Postponement} }
+
+// The notices with which a ruling takes effect (procedure.Posted.What).
+const (
+	PaperDecided   = "complaint_decided"
+	PaperAnnulled  = "annulled"
+	PaperPostponed = "postponed"
+)
+
+// RecountStage begins the names of the stages in which a complaint waits for a recount.
+const RecountStage = "recount"
+
+// Scope is how much of an election is void.
+type Scope string
+
+// The scopes.
+const (
+	Whole   Scope = "whole"
+	Offices Scope = "offices" // the election of some offices
+	Winners Scope = "winners" // 当选无效
+)
+
+// Step is where a repeated election begins.
+type Step string
+
+// The steps, in the order of an election.
+const (
+	FromCommittee  Step = "committee"
+	FromCandidates Step = "candidates"
+	FromVote       Step = "vote"
+)
+
+// Ruling is the state of a complaint, an annulment or a postponement. It has no private field.
+type Ruling struct {
+	Case     string        `json:"case"`
+	Text     string        `json:"text" doc:"where it stands, as a sentence"`
+	Pending  bool          `json:"pending,omitempty" doc:"nothing is decided yet"`
+	Scope    Scope         `json:"scope,omitempty" enum:"whole,offices,winners" doc:"what was declared void"`
+	Unseated []string      `json:"unseated,omitempty" doc:"winners who have lost their seats"`
+	Until    calendar.Date `json:"-"` // the approved end of the term
+
+	Kind        procedure.Kind `json:"-"`
+	Communities []string       `json:"-"`
+	Election    string         `json:"-"` // empty for a postponement
+	From        Step           `json:"-"`
+	At          time.Time      `json:"-"` // of the decision; zero: there is none
+	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
+}
+
+// ReadRuling derives a ruling from its case.
+func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
+	var form struct {
+		Community, Election  string
+		Communities, Winners []string
+		Scope                Scope
+		From                 Step
+		Until                calendar.Date
+	}
+	if err := json.Unmarshal(f.Form, &form); err != nil {
+		return Ruling{}, fmt.Errorf("the form of %s: %w", f.Number, err)
+	}
+	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities}
+	if form.Community != "" {
+		r.Communities = []string{form.Community}
+	}
+	for _, e := range events {
+		var data struct{ What, Stage string }
+		if e.Type != procedure.NoticePosted && e.Type != procedure.StageEntered && e.Type != procedure.StageLeft {
+			continue
+		}
+		if err := json.Unmarshal(e.Data, &data); err != nil {
+			return r, fmt.Errorf("event %d of %s: %w", e.Seq, f.Number, err)
+		}
+		switch {
+		case data.What == PaperAnnulled:
+			r.At, r.Scope, r.Unseated, r.From = e.At, form.Scope, form.Winners, form.From
+		case data.What == PaperPostponed:
+			r.At, r.Until = e.At, form.Until
+		case data.What == PaperDecided:
+			r.At = e.At
+		case e.Type == procedure.StageEntered && strings.HasPrefix(data.Stage, RecountStage) && f.State.Open():
+			r.Recount = e.At
+		case e.Type == procedure.StageLeft:
+			r.Recount = time.Time{}
+		}
+	}
+	r.Pending = r.At.IsZero() && f.State.Open()
+	r.Text = r.sentence()
+	return r, nil
+}
+
+// sentence is empty for a case that has ended without a decision.
+func (r Ruling) sentence() string {
+	on := calendar.DateOf(r.At).Long()
+	switch {
+	case r.Scope == Whole:
+		return "这次选举已于" + on + "认定无效，不产生当选人，须重新选举。"
+	case r.Scope != "":
+		return strings.Join(r.Unseated, "、") + "的当选已于" + on + "认定无效，缺额重新选举；其他人的当选有效。"
+	case !r.Until.IsZero():
+		return "换届经批准延期，现任居民委员会的任期延长到" + r.Until.Long() + "。"
+	case !r.At.IsZero():
+		return "对选举结果的申诉已于" + on + "作出处理决定。"
+	case !r.Pending:
+		return ""
+	case !r.Recount.IsZero():
+		return "申诉的处理机关要求重新清点选票。"
+	case r.Kind == Complaint:
+		return "有人对选举结果提出申诉，还没有处理决定；处理期间结果仍然有效。"
+	case r.Kind == Annulment:
+		return "正在认定这次选举是否有效；认定以前结果仍然有效。"
+	}
+	return "已请示延期换届，还没有批复；批复以前按原定日期进行。"
+}
+
+// Rulings are rulings, the oldest first.
+type Rulings []Ruling
+
+func (rs Rulings) where(keep func(Ruling) bool) Rulings {
+	return slices.DeleteFunc(slices.Clone(rs), func(r Ruling) bool { return r.Text == "" || !keep(r) })
+}
+
+// About returns the complaints and annulments about an election.
+func (rs Rulings) About(election string) Rulings {
+	return rs.where(func(r Ruling) bool { return r.Election == election })
+}
+
+// In returns those that concern a community.
+func (rs Rulings) In(community string) Rulings {
+	return rs.where(func(r Ruling) bool { return slices.Contains(r.Communities, community) })
+}
+
+// Void reports whether one of them has declared the whole election void.
+func (rs Rulings) Void() bool {
+	return slices.ContainsFunc(rs, func(r Ruling) bool { return r.Scope == Whole })
+}
+
+// Unseats reports whether one of them has taken a winner's seat.
+func (rs Rulings) Unseats(name string) bool {
+	return rs.Void() || slices.ContainsFunc(rs, func(r Ruling) bool {
+		return slices.ContainsFunc(r.Unseated, func(n string) bool { return identity.SameName(n, name) })
+	})
+}
+
+// Postponed returns the postponement that was approved last, or the zero value.
+func (rs Rulings) Postponed() (last Ruling) {
+	for _, r := range rs {
+		if !r.Until.IsZero() && !r.At.Before(last.At) {
+			last = r
+		}
+	}
+	return last
+}
+
+// Postponer is an Intake whose cases move the days of running elections.
+type Postponer interface {
+	// Moves returns the amendments that are still to be made, from the application.
+	Moves(ctx context.Context, number string, form []byte) ([]Move, error)
+}
+
+// Move is the amendment that gives a running election a later day.
+type Move struct {
+	Case, Stage, Reason string
+	Day                 calendar.Date
+}

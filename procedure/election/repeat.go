@@ -1,0 +1,218 @@
+package election
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// A repeated election (重新选举) is a new case that follows a ruling. It takes over what the void election did before the faulty step.
+
+// RepeatFigure is the period within which a void election is held again.
+const RepeatFigure = "void_repeat"
+
+// Repeat is what a repeated election takes over, without names.
+type Repeat struct {
+	Of      string                   `json:"of"` // number of the void election
+	From    electing.Step            `json:"from"`
+	Day     calendar.Date            `json:"day"`               // of the new vote, at the filing
+	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // days of the steps that stand
+	RollFor calendar.Date            `json:"roll_for,omitzero"` // the election day for which the roll was published; zero: no roll stands
+}
+
+// Repeating is a ruling with the election that it has declared void.
+type Repeating struct {
+	electing.Ruling
+	Void Held
+}
+
+// Repeating finds the ruling that the form names; nil: it has declared no election of the community void.
+func (f Form) Repeating(ctx context.Context, r Records) (*Repeating, error) {
+	rulings, err := RulingsIn(ctx, r, f.Community)
+	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
+	if err != nil || i < 0 {
+		return nil, err
+	}
+	void, err := readHeld(ctx, r, rulings[i].Election)
+	return &Repeating{rulings[i], void}, err
+}
+
+// Partial reports whether a by-election follows the ruling: some members stay.
+func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
+
+// repeat says which steps of the void election stand for a form.
+func (g Repeating) repeat(f Form) Repeat {
+	old := g.Void.history.progress.draft
+	r := Repeat{Of: g.Void.Number, From: g.From, Day: f.Day, Taken: map[string]calendar.Date{}}
+	if enrols := !f.Partial || f.Enrolled; enrols && old.RollFor.IsZero() { // no roll was published
+		r.From = electing.FromCommittee
+	} else if enrols && r.From != electing.FromCommittee {
+		r.RollFor = old.RollFor
+	}
+	for _, step := range rows(false) {
+		if day, taken := old.Chosen[step.key]; taken && r.stands(step.key) {
+			r.Taken[step.key] = day
+		}
+	}
+	if again, renewed := old.Chosen[RollAgain]; renewed && r.stands(rollStep) {
+		r.Taken[rollStep] = again
+	}
+	return r
+}
+
+// stands reports whether a step of the plan is not taken again.
+func (r *Repeat) stands(step string) bool {
+	if r == nil {
+		return false
+	}
+	first := map[electing.Step]string{electing.FromCommittee: MeetingNotice.Name, electing.FromCandidates: nominations.from, electing.FromVote: Final.Name}[r.From]
+	all := rows(false)
+	at := func(key string) int { return slices.IndexFunc(all, func(o row) bool { return o.key == key }) }
+	return at(step) >= 0 && at(step) < at(first)
+}
+
+// resume starts the progress of a repeated election that is filed on a day.
+func (p *progress) resume(r Repeat, on calendar.Date) error {
+	for _, step := range p.draft.rows(false) {
+		if day, taken := r.Taken[step.key]; taken {
+			p.draft.Chosen[step.key] = day
+		}
+	}
+	p.draft.RollFor = r.RollFor
+	p.draft.Renewed = !r.RollFor.IsZero() && r.Day.After(r.RollFor.AddDays(int(p.pack.Values()["postponement"])))
+	if r.From != electing.FromCandidates {
+		return nil
+	}
+	return p.announce(on, r.Day, nominations)
+}
+
+// resumed reads from the filing whether the case repeats an election.
+func (h *history) resumed(filing procedure.Filing, on calendar.Date) error {
+	var facts Facts
+	if len(filing.Facts) == 0 {
+		return nil
+	}
+	if err := json.Unmarshal(filing.Facts, &facts); err != nil || facts.Repeat == nil {
+		return err
+	}
+	h.repeat = facts.Repeat
+	return h.progress.resume(*h.repeat, on)
+}
+
+// taken reports whether the void election has taken a step for this one. Objections to a roll that is published again are heard again.
+func (h history) taken(step string) bool {
+	return h.repeat.stands(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
+}
+
+// inherit adds the roll and the vetted nominees that a repeated election has taken over.
+func (h *history) inherit(ctx context.Context, r Records, f Form) error {
+	if !h.repeat.stands(rollStep) {
+		return nil
+	}
+	void, err := readHeld(ctx, r, h.repeat.Of)
+	if err != nil {
+		return err
+	}
+	if h.roll.Community == "" {
+		h.roll, h.heard = void.Asked, true
+		if h.roll.Voters, err = void.voters(ctx, r); err != nil {
+			return err
+		}
+	}
+	if !h.repeat.stands(Vetting.Name) {
+		return nil
+	}
+	earlier := slices.DeleteFunc(f.eligible(void, void.history.vetted), func(p Person) bool { return indexOf(h.vetted, p) >= 0 })
+	if h.vetted = append(h.vetted, earlier...); h.standing == nil {
+		h.standing = f.eligible(void, void.Asked.People)
+	}
+	return nil
+}
+
+func (h Held) voters(ctx context.Context, r Records) (int64, error) {
+	imported, err := r.VotersOn(ctx, h.Number)
+	return cmp.Or(imported, h.Asked.Voters), err
+}
+
+// eligible returns those of a void election's people who can stand for the seats of the form.
+func (f Form) eligible(void Held, people []Person) []Person {
+	gone := slices.Concat(void.history.withdrawn, void.Asked.Barred)
+	for _, m := range f.Sitting {
+		gone = append(gone, m.Name)
+	}
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
+		return p.among(gone) || !slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == p.Office })
+	})
+}
+
+// TakeOver fills the form with the roll, the candidates and the polling arrangements of the void election. Its seats must be set.
+func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
+	old := g.Void.Asked
+	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.Stations, old.Staff
+	if f.Voters, err = g.Void.voters(ctx, r); err != nil {
+		return err
+	}
+	for _, p := range f.eligible(g.Void, old.People) {
+		if g.Scope != electing.Winners || !p.among(g.Unseated) {
+			p.Name, p.Typed = p.written(), ""
+			f.People = append(f.People, p)
+		}
+	}
+	return nil
+}
+
+// Inherit completes the application of a repeated election.
+func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
+	f, err := Parse(raw)
+	if err != nil || f.Repeats == "" {
+		return raw, err
+	}
+	g, err := f.Repeating(ctx, i)
+	if err != nil || g == nil {
+		return raw, err
+	}
+	old := g.Void.Asked
+	if f.Term, f.Chooser = old.Term, old.Chooser; g.From != electing.FromCommittee {
+		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
+		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
+		if err := f.TakeOver(ctx, i, *g); err != nil {
+			return nil, err
+		}
+	}
+	return json.Marshal(f)
+}
+
+// RepeatPaper returns the first notice of a repeated election.
+func (f Facts) RepeatPaper() procedure.Posted {
+	n, r := f.Paper(PaperDay, ""), f.Repeat
+	var seats []string
+	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
+		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))
+	}
+	n.Text, n.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举", f.Name, f.Day.Long()), nil
+	if len(seats) > 0 {
+		n.Text += strings.Join(seats, "、")
+	}
+	switch r.From {
+	case electing.FromCommittee:
+		n.Text += "。居民选举委员会重新推选，选民重新登记。"
+	case electing.FromCandidates:
+		n.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。", f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
+	default:
+		n.Text += "。候选人从原来审查合格的人中确定，另行公布。"
+	}
+	if _, renewed := f.Days[RollAgain]; renewed {
+		n.Text += "选民名单重新核实以后公布。"
+	} else if !r.RollFor.IsZero() {
+		n.Text += "原来公布的选民名单继续有效。"
+	}
+	return n
+}

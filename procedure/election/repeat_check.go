@@ -1,0 +1,147 @@
+package election
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// begun returns the history of a repeated election that is filed today.
+func (f Form) begun(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (history, error) {
+	h := history{figures: pack.Values(), repeat: new(g.repeat(f)),
+		progress: progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: f.Partial, Enrolled: f.Enrolled, Chosen: map[string]calendar.Date{}}}}
+	err := h.progress.resume(*h.repeat, today)
+	return h, err
+}
+
+// CheckRepeatFiling is CheckRepeat for whoever files the case: that is the community's street.
+func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
+	Records
+	procedure.Units
+}, who procedure.Filer, now time.Time) (check procedure.Check, err error) {
+	own, err := r.CommunitiesOf(ctx, who.Actor.Unit)
+	if err != nil || !slices.Contains(own, f.Community) {
+		check.Findings = []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "community", Message: "重新选举由社区所在的街道发起"}}
+		return check, err
+	}
+	check.Findings, err = f.CheckRepeat(ctx, r, who, now)
+	return check, err
+}
+
+// CheckRepeat validates the filing of a repeated election: its ruling, and a day that keeps every legal period.
+func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
+	pack, cal, err := procedure.Law(ctx, r, who, PackID)
+	if err != nil {
+		return nil, err
+	}
+	k := checker{form: f, figures: pack.Values(), sources: pack.Local, today: calendar.DateOf(now)}
+	g, err := f.Repeating(ctx, r)
+	switch {
+	case err != nil:
+		return nil, err
+	case g == nil || g.Partial() != f.Partial:
+		k.Block("election.repeats", "repeats", "这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
+		return k.Findings, nil
+	case !f.Day.After(k.today):
+		k.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
+		return k.Findings, nil
+	}
+	if err := k.repeatedOnce(ctx, r, *g); err != nil {
+		return nil, err
+	}
+	k.form.Chooser, k.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
+	try := func(day calendar.Date) (progress, []string, error) {
+		other := k.form
+		other.Day = day
+		h, err := other.begun(*g, cal, pack, k.today)
+		if err != nil {
+			return progress{}, nil, err
+		}
+		return k.tryDay(h, "", day)
+	}
+	err = k.repeatDay(*g, try)
+	return k.Findings, err
+}
+
+// repeatedOnce refuses a second repetition, and one beside another election of the same kind.
+func (k *checker) repeatedOnce(ctx context.Context, r Records, g Repeating) error {
+	kind := Kind
+	if g.Partial() {
+		kind = "by-election"
+	}
+	others, err := r.Mentioning(ctx, k.form.Community, kind)
+	for _, o := range others {
+		var other Form
+		switch {
+		case json.Unmarshal(o.Form, &other) != nil || other.Community != k.form.Community || o.Number == g.Void.Number:
+		case other.Repeats == g.Case && (o.State.Open() || o.State == procedure.Completed):
+			k.Block("election.repeated", "day", "重新选举已经发起：%s", o.Number)
+		case o.State.Open():
+			k.Block("election.running", "day", "这个社区的选举 %s 还没有办结：请等它办结，或者先撤销它", o.Number)
+		}
+	}
+	return err
+}
+
+// repeatDay refuses a day that is too soon, and one after the period while a lawful day is left within it.
+func (k *checker) repeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
+	p, tooSoon, err := try(k.form.Day)
+	if err != nil {
+		return err
+	}
+	figure := RepeatFigure
+	if local := k.figures["new_election"]; local > 0 && local <= k.figures[figure] {
+		figure = "new_election"
+	}
+	last, from := calendar.DateOf(g.At).AddDays(int(k.figures[figure])), k.today
+	if len(tooSoon) > 0 && !k.form.Day.After(last) {
+		from = k.form.Day
+	}
+	var first calendar.Date // the next lawful day
+	for n := 1; n <= maxSearchDays && first.IsZero() && (len(tooSoon) > 0 || k.form.Day.After(last)); n++ {
+		if _, why, err := try(from.AddDays(n)); err != nil {
+			return err
+		} else if len(why) == 0 {
+			first = from.AddDays(n)
+		}
+	}
+	switch {
+	case len(tooSoon) > 0:
+		k.Block(codeLate, "day", "%s。选举日可以定在%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
+	case k.form.Day.After(last):
+		report := k.Block
+		if first.After(last) {
+			report = k.Warn
+		}
+		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）", k.figures[figure], last.Long(), k.sources.Cite(figure))
+	}
+	if p.draft.Renewed {
+		k.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）", k.figures["postponement"], k.sources.Cite("postponement"))
+	}
+	return nil
+}
+
+// planRepeat gives the facts of a filing what it takes over, and the days that follow from it.
+func (f Form) planRepeat(ctx context.Context, r Records, who procedure.Filer, today calendar.Date, facts Facts) (Facts, error) {
+	g, err := f.Repeating(ctx, r)
+	if err != nil || g == nil {
+		return facts, err
+	}
+	pack, cal, err := procedure.Law(ctx, r, who, PackID)
+	if err != nil {
+		return facts, err
+	}
+	h, err := f.begun(*g, cal, pack, today)
+	if err != nil {
+		return facts, err
+	}
+	plan, err := h.progress.plan(f.Day, today)
+	facts.Days, facts.Repeat = daysOf(plan), h.repeat
+	return facts, err
+}

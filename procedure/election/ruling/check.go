@@ -1,0 +1,290 @@
+package ruling
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// checker collects the findings on a complaint or an annulment.
+type checker struct {
+	Form
+	procedure.Findings
+	reads committee.Reads
+	who   procedure.Filer
+	pack  rules.Pack
+	cal   *calendar.Calendar
+	now   time.Time
+	today calendar.Date
+
+	proposed, derived map[string]any
+	plan              []procedure.PlanStep
+}
+
+func blank(text string) bool { return strings.TrimSpace(text) == "" }
+
+// governs reports whether the filer's street or district is above a community.
+func governs(ctx context.Context, units procedure.Units, who procedure.Filer, community string) (bool, error) {
+	own, err := units.CommunitiesOf(ctx, who.Actor.Unit)
+	if who.Actor.Role == procedure.GovernmentOffice {
+		own, err = units.UnitsAt(ctx, who.District, procedure.Community)
+	}
+	return slices.Contains(own, community), err
+}
+
+func (k *checker) filing(ctx context.Context, complains bool) error {
+	if blank(k.Points) {
+		k.Block("form.required", "points", "请写明事实和理由")
+	}
+	if k.Community == "" {
+		k.Block("form.required", "community", "请选择社区")
+		return nil
+	}
+	if own, err := governs(ctx, k.reads, k.who, k.Community); err != nil || !own {
+		k.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
+		return err
+	}
+	held, rulings, err := k.election(ctx)
+	if err != nil || held == nil {
+		return err
+	}
+	if rulings.Void() && k.Round != Appeal {
+		k.Block("ruling.void", "election", "这次选举已经认定无效。对重新选举有异议的，请填写重新选举的办件编号")
+	}
+	if !complains {
+		return nil
+	}
+	if k.Received.IsZero() || k.Received.After(k.today) || k.Received.Before(held.Announced) {
+		k.Block("ruling.received", "received", "请填写哪天收到：不早于公布结果的%s，不晚于今天", held.Announced.Long())
+		return nil
+	}
+	if err := k.timetable(ctx); err != nil {
+		return err
+	}
+	if k.Round == Appeal {
+		return k.appeal(ctx, rulings)
+	}
+	if blank(k.By) {
+		k.Block("form.required", "by", "请填写申诉人的姓名")
+	}
+	if slices.ContainsFunc(k.Accused, blank) {
+		k.Block("election.name", "accused", "被申诉的人没有写姓名")
+	}
+	if k.AgainstStreet && k.who.Actor.Role != procedure.GovernmentOffice {
+		k.Fine("ruling.district", "against_street", "申诉涉及街道，登记以后由区政府办处理")
+	}
+	return nil
+}
+
+func (k *checker) timetable(ctx context.Context) error {
+	t := procedure.Timetable{Seats: k.reads, Calendar: k.cal, Who: k.who, Figures: k.pack.Values(), Sources: k.pack.Local, Communities: []string{k.Community}}
+	level := Facts{District: k.AgainstStreet || k.who.Actor.Role == procedure.GovernmentOffice}.Level()
+	_, err := t.Stage(ctx, level.Decide, k.Received.Start())
+	k.plan = t.Plan
+	return err
+}
+
+// election finds the election that the form names, and proposes the community's latest one with a result. nil: it is refused.
+func (k *checker) election(ctx context.Context) (*election.Held, electing.Rulings, error) {
+	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, f := range slices.Backward(filed) {
+		if k.Election != "" && f.Number != k.Election {
+			continue
+		}
+		held, err := election.ReadHeld(ctx, k.reads, f)
+		switch {
+		case err != nil:
+			return nil, nil, err
+		case k.Election == "" && held.Announced.IsZero():
+			continue
+		case k.Election == "":
+			k.proposed["election"] = f.Number
+			k.Block("form.required", "election", "请填写选举的办件编号：最近一次是 %s", f.Number)
+			return nil, nil, nil
+		case held.Announced.IsZero():
+			k.Block("ruling.no_result", "election", "这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
+			return nil, nil, nil
+		}
+		rulings, err := election.RulingsOn(ctx, k.reads, f.Number)
+		return &held, rulings, err
+	}
+	k.Block("ruling.election", "election", "这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
+	return nil, nil, nil
+}
+
+// appeal checks a request for review: it goes one level up, once, and in time.
+func (k *checker) appeal(ctx context.Context, rulings electing.Rulings) error {
+	if k.who.Actor.Role != procedure.GovernmentOffice {
+		k.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
+		return nil
+	}
+	var decided []string
+	for _, r := range rulings {
+		if r.Kind != electing.Complaint {
+			continue
+		}
+		_, f, err := complaint(ctx, k.reads, r.Case)
+		switch {
+		case err != nil:
+			return err
+		case f.Round == Appeal && f.Appeals == k.Appeals:
+			k.Block("ruling.appealed", "appeals", "这件申诉已经申请过复核：%s", r.Case)
+			return nil
+		case f.Round != Appeal && !r.Pending:
+			decided = append(decided, r.Case)
+		}
+	}
+	if !slices.Contains(decided, k.Appeals) {
+		if len(decided) == 1 && k.Appeals == "" {
+			k.proposed["appeals"] = decided[0]
+		}
+		k.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s", cmp.Or(strings.Join(decided, "、"), "没有"))
+		return nil
+	}
+	at := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == k.Appeals })].At
+	days := k.pack.Values()[AppealFigure]
+	last, err := k.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
+	switch {
+	case err != nil:
+	case k.Received.Before(calendar.DateOf(at)):
+		k.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天", calendar.DateOf(at).Long())
+	case k.Received.After(last.Day):
+		k.Block("ruling.appeal_late", "received", "复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉", last.Day.Long(), days, k.pack.Local.Cite(AppealFigure))
+	}
+	return err
+}
+
+// annulment checks what is declared void, and derives who loses a seat and where the repeated election begins.
+func (k *checker) annulment(ctx context.Context) error {
+	held, rulings, err := k.election(ctx)
+	if err != nil || held == nil {
+		return err
+	}
+	if rulings.Void() {
+		k.Block("ruling.void", "scope", "这次选举已经认定无效，不必再认定。请点「不认定无效」")
+		return nil
+	}
+	if err := k.superseded(ctx); err != nil {
+		return err
+	}
+	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
+	if err := k.propose(ctx, seated); err != nil {
+		return err
+	}
+	switch {
+	case blank(k.Reason):
+		k.Block("form.required", "reason", "请写明理由，它随公告公布")
+	case k.Phone != "" && strings.Contains(k.Reason, k.Phone):
+		k.Block("ruling.private", "reason", "理由随公告公布，请删去申诉人的电话")
+	case k.By != "" && strings.Contains(k.Reason, k.By):
+		k.Warn("ruling.private", "reason", "理由随公告公布，请不要写出是谁申诉的")
+	}
+	if k.Scope != electing.Whole && k.Scope != electing.Offices && k.Scope != electing.Winners {
+		k.Block("form.required", "scope", "请选择哪些无效")
+		return nil
+	}
+	_, known := grounds[k.Ground]
+	switch from := k.from(); {
+	case k.Scope != electing.Winners && !known:
+		k.Block("form.required", "ground", "请选择属于哪种情形")
+	case !slices.Contains([]electing.Step{electing.FromCommittee, electing.FromCandidates, electing.FromVote}, from):
+		k.Block("form.required", "from", "请选择从哪一步重新开始")
+	case from == electing.FromCommittee && k.Scope != electing.Whole:
+		k.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
+	case k.Scope != electing.Whole && !held.Final:
+		k.Block("ruling.unfinished", "scope", "这次选举还要再次投票。只有部分无效的，请等再次投票的结果公布以后再认定")
+	}
+	k.derived = map[string]any{"winners": k.unseated(seated), "from": k.from()}
+	return nil
+}
+
+// superseded refuses to annul an election after the community has begun to elect its next committee.
+func (k *checker) superseded(ctx context.Context) error {
+	filed, err := committee.CasesOf(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
+	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == k.Election })
+	for _, f := range filed[at+1:] {
+		if f.Kind == election.Kind && (f.State.Open() || f.State == procedure.Completed) {
+			k.Block("ruling.superseded", "scope", "这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
+		}
+	}
+	return err
+}
+
+// propose fills in what the case has said already: the reason of the decision, and the winners among the accused.
+func (k *checker) propose(ctx context.Context, seated []election.Member) error {
+	if k.Reason == "" {
+		events, err := k.reads.Events(ctx, k.who.Case, 0, 0)
+		if err != nil {
+			return err
+		}
+		k.proposed["reason"] = cmp.Or(Street.Recount.LastOpinion(events), District.Recount.LastOpinion(events),
+			Street.Decide.LastOpinion(events), District.Decide.LastOpinion(events), k.Points)
+	}
+	accused := names(seated, func(m election.Member) bool { return committee.Named(k.Accused, m.Name) })
+	if k.Scope == electing.Winners && len(k.Winners) == 0 && len(accused) > 0 {
+		k.proposed["winners"] = accused
+	}
+	return nil
+}
+
+func names(members []election.Member, keep func(election.Member) bool) []string {
+	all := []string{}
+	for _, m := range members {
+		if keep(m) {
+			all = append(all, m.Name)
+		}
+	}
+	return all
+}
+
+// unseated returns the winners who lose their seats, as the result spells them.
+func (k *checker) unseated(seated []election.Member) []string {
+	everybody := names(seated, func(election.Member) bool { return true })
+	switch k.Scope {
+	case electing.Offices:
+		if len(k.Offices) == 0 {
+			k.Block("form.required", "offices", "请选择哪些职务的选举无效")
+		}
+		for _, o := range k.Offices {
+			if !slices.ContainsFunc(seated, func(m election.Member) bool { return m.Office == o }) {
+				k.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效", cmp.Or(o.Label(), "这个职务"))
+			}
+		}
+		lose := names(seated, func(m election.Member) bool { return slices.Contains(k.Offices, m.Office) })
+		if len(lose) > 0 && len(lose) == len(everybody) {
+			k.Block("ruling.scope", "scope", "全部职务的选举都无效的，请选择整个选举无效")
+		}
+		return lose
+	case electing.Winners:
+		if len(k.Winners) == 0 || slices.ContainsFunc(k.Winners, func(name string) bool { return !committee.Named(everybody, name) }) {
+			k.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
+		}
+		return names(seated, func(m election.Member) bool { return committee.Named(k.Winners, m.Name) })
+	}
+	return everybody
+}
+
+// repeat checks the day of the repeated election, as its filing will be checked.
+func (k *checker) repeat(ctx context.Context) error {
+	held, err := k.held(ctx, k.reads)
+	if err != nil {
+		return err
+	}
+	next := election.Form{Community: k.Community, Repeats: k.who.Case, Day: k.Day, Partial: held.Asked.Partial || k.Scope != electing.Whole}
+	next.Enrolled = next.Partial && byelection.Enrols(k.pack.Values())
+	k.Findings, err = next.CheckRepeat(ctx, k.reads, k.who, k.now)
+	return err
+}

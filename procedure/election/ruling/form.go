@@ -1,0 +1,206 @@
+package ruling
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Form is the application of a complaint or an annulment.
+type Form struct {
+	Community string `json:"community"`
+	Election  string `json:"election"`
+	Points    string `json:"points"`
+
+	// Of a complaint. By and Phone are private.
+	Round         string        `json:"round,omitempty"`   // first, or Appeal
+	Appeals       string        `json:"appeals,omitempty"` // number of the complaint whose decision is reviewed
+	By            string        `json:"by,omitempty"`
+	Phone         string        `json:"phone,omitempty"`
+	Received      calendar.Date `json:"received,omitzero"`
+	Accused       []string      `json:"accused,omitempty"`
+	AgainstStreet bool          `json:"against_street,omitempty"`
+
+	// Of the annulment. Winners and From are derived where the scope and the ground decide them.
+	Scope   electing.Scope `json:"scope,omitempty"`
+	Offices []rules.Office `json:"offices,omitempty"`
+	Winners []string       `json:"winners,omitempty"`
+	Ground  string         `json:"ground,omitempty"`
+	From    electing.Step  `json:"from,omitempty"`
+	Reason  string         `json:"reason,omitempty"`
+
+	Day calendar.Date `json:"day,omitzero"` // of the repeated election
+}
+
+// Appeal is the Round of a request to review the decision on a complaint (复核).
+const Appeal = "appeal"
+
+// Parse decodes a form strictly.
+func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
+
+// ground is a reason for which an election is void, with the first step that it taints; empty: the decider chooses.
+type ground struct {
+	words string
+	from  electing.Step
+}
+
+// grounds are those of 重庆 art. 34.
+var grounds = map[string]ground{
+	"committee":  {"居民选举委员会没有依法产生", electing.FromCommittee},
+	"candidates": {"候选人没有依法产生", electing.FromCandidates},
+	"margin":     {"没有实行差额选举", electing.FromCandidates},
+	"turnout":    {"参加投票的人数没有达到法定人数", electing.FromVote},
+	"excess":     {"收回的选票多于发出的选票", electing.FromVote},
+	"count":      {"没有公开唱票、计票", electing.FromVote},
+	"result":     {"没有当场公布选举结果", electing.FromVote},
+	"other":      {"有其他违反选举程序的情形", ""},
+}
+
+// from is where the repeated election begins. Where winners lose their seats, others must be nominated.
+func (f Form) from() electing.Step {
+	if f.Scope == electing.Winners {
+		return electing.FromCandidates
+	}
+	if step := grounds[f.Ground].from; step != "" {
+		return step
+	}
+	return f.From
+}
+
+// Facts holds what the workflow decides on. It names no person.
+type Facts struct {
+	Title     string `json:"title"`
+	Community string `json:"community"`
+	Election  string `json:"election"`
+	Name      string `json:"name"` // of the election
+	Host      string `json:"host"` // who signs the notices
+	District  bool   `json:"district,omitempty"`
+	// Above: the district only records what the authority above it has decided.
+	Above    bool          `json:"above,omitempty"`
+	Appeal   bool          `json:"appeal,omitempty"`
+	Received calendar.Date `json:"received,omitzero"`
+
+	Scope   electing.Scope `json:"scope,omitempty"`
+	Offices []rules.Office `json:"offices,omitempty"`
+	Ground  string         `json:"ground,omitempty"`
+	Day     calendar.Date  `json:"day,omitzero"`
+
+	// What the repeated election is filed with.
+	Partial bool             `json:"partial,omitempty"`
+	Term    int64            `json:"term,omitempty"`
+	Chooser election.Chooser `json:"chooser,omitempty"`
+}
+
+// Level returns the stages of the authority that decides.
+func (f Facts) Level() Level {
+	if f.District {
+		return District
+	}
+	return Street
+}
+
+// WhollyVoid reports whether nothing of the election stands.
+func (f Facts) WhollyVoid() bool { return f.Scope == electing.Whole }
+
+// Finding returns what was declared void, as a clause.
+func (f Facts) Finding() string {
+	switch f.Scope {
+	case electing.Whole:
+		return "整个选举无效"
+	case electing.Offices:
+		var labels []string
+		for _, o := range f.Offices {
+			labels = append(labels, o.Label())
+		}
+		return strings.Join(labels, "、") + "的选举无效"
+	}
+	return "部分人员当选无效"
+}
+
+// Annulled returns the notice of an annulment. Its reason and names are added when it is recorded.
+func (f Facts) Annulled() procedure.Posted {
+	n := procedure.Posted{What: electing.PaperAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
+	if f.Scope == electing.Winners {
+		n.Title = f.Name + "：当选无效公告"
+		n.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
+		return n
+	}
+	n.Text += "中，" + grounds[f.Ground].words + "，现认定" + f.Finding()
+	if f.Scope != electing.Whole {
+		n.Text += "，其他职务的选举有效"
+	}
+	n.Text += "。重新选举的日期另行公告。"
+	return n
+}
+
+// Decided returns the notice of the decision on a complaint. It says nothing about the complainant.
+func (f Facts) Decided(outcome string, figures map[string]int64) procedure.Posted {
+	n := procedure.Posted{What: electing.PaperDecided, Title: f.Name + "：申诉处理结果公告", Signed: f.Host,
+		Text: fmt.Sprintf("%s收到对%s结果的书面申诉。经调查，%s。\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", f.Received.Long(), f.Name, outcome, figures[AppealFigure])}
+	if f.Appeal {
+		n.Title, n.Text = f.Name+"：申诉复核结果公告", fmt.Sprintf("%s收到对%s申诉处理决定的复核申请。经复核，%s。", f.Received.Long(), f.Name, outcome)
+	}
+	return n
+}
+
+// Outcome words the answer that ends a complaint; empty: the answer does not end it.
+func (f Facts) Outcome(stage string, a procedure.Answer) string {
+	switch l := f.Level(); {
+	case stage == l.Decide.Name && a == procedure.Object && f.Appeal:
+		return "复核申请不成立，维持原处理决定"
+	case stage == l.Decide.Name && a == procedure.Object:
+		return "申诉不成立，维持选举结果"
+	case stage == l.Decide.Name && a == procedure.Keep:
+		return "反映的问题属实，不影响选举结果"
+	case stage == l.Recount.Name && a == procedure.Keep:
+		return "选票已经重新清点，以最后公布的选举结果为准"
+	case stage == l.Annul.Name && a == procedure.Submit:
+		return "申诉成立，" + f.Finding()
+	}
+	return ""
+}
+
+// Papers returns the notices that an answer publishes.
+func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64) (all []procedure.Posted) {
+	if stage == f.Level().Annul.Name && a == procedure.Submit {
+		all = append(all, f.Annulled())
+	}
+	if outcome := f.Outcome(stage, a); outcome != "" && !f.Received.IsZero() {
+		all = append(all, f.Decided(outcome, figures))
+	}
+	return all
+}
+
+// Announce implements procedure.Announcer.
+func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
+	var f Facts
+	if err := json.Unmarshal(facts, &f); err != nil {
+		return nil, err
+	}
+	return f.Papers(stage, answer, on.Figures), nil
+}
+
+// Names implements procedure.Writer: the reason of an annulment, and who loses a seat.
+func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+	f, err := Parse(raw)
+	if err != nil || n.What != electing.PaperAnnulled {
+		return "", err
+	}
+	text := "理由：" + f.Reason
+	if len(f.Winners) > 0 {
+		text += "\n当选无效：" + strings.Join(f.Winners, "、")
+	}
+	return text, nil
+}
+
+// Suppose implements procedure.Supposer. Nobody can foresee what will be declared void, or the day of the new vote.
+func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
+	return procedure.Supposed{Unknown: slices.Contains([]string{Street.Annul.Name, District.Annul.Name, Repeat.Name}, s.Stage)}, nil
+}

@@ -1,0 +1,186 @@
+package ruling
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+)
+
+type intake struct {
+	committee.Reads
+	of func() procedure.Procedure
+}
+
+var (
+	_ procedure.Announcer  = intake{}
+	_ procedure.Inheritor  = intake{}
+	_ procedure.PartyNamer = intake{}
+	_ procedure.Supposer   = intake{}
+	_ procedure.Writer     = intake{}
+)
+
+// ComplaintIntake returns the validator of complaints.
+func ComplaintIntake(r procedure.Reads) procedure.Intake { return intake{r, Complaints} }
+
+// AnnulmentIntake returns the validator of annulments.
+func AnnulmentIntake(r procedure.Reads) procedure.Intake { return intake{r, Annulments} }
+
+// Check implements procedure.Intake.
+func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	form, err := Parse(raw)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	k := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
+	if k.pack, k.cal, err = procedure.Law(ctx, i, who, election.PackID); err != nil {
+		return procedure.Check{}, err
+	}
+	switch who.Stage {
+	case "":
+		err = k.filing(ctx, i.of().Kind == electing.Complaint)
+	case Repeat.Name:
+		err = k.repeat(ctx)
+	default:
+		err = k.annulment(ctx)
+	}
+	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
+}
+
+// Inherit completes a request for review with the complainant and the accused of the complaint.
+func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
+	f, err := Parse(raw)
+	if err != nil || f.Round != Appeal {
+		return raw, err
+	}
+	_, first, err := complaint(ctx, i, f.Appeals)
+	if err != nil {
+		return nil, err
+	}
+	f.By, f.Phone, f.Accused, f.AgainstStreet = first.By, first.Phone, first.Accused, first.AgainstStreet
+	return json.Marshal(f)
+}
+
+// complaint finds a complaint by its number; nil: there is none.
+func complaint(ctx context.Context, cases procedure.Cases, number string) (*procedure.Filed, Form, error) {
+	filed, err := cases.Filed(ctx, number)
+	if err != nil || filed == nil || filed.Kind != electing.Complaint {
+		return nil, Form{}, err
+	}
+	f, err := Parse(filed.Form)
+	return filed, f, err
+}
+
+// held reads the election that a form is about.
+func (f Form) held(ctx context.Context, r committee.Reads) (election.Held, error) {
+	filed, err := r.Filed(ctx, f.Election)
+	if err != nil {
+		return election.Held{}, err
+	}
+	if filed == nil {
+		return election.Held{}, fmt.Errorf("there is no election %s", f.Election)
+	}
+	return election.ReadHeld(ctx, r, *filed)
+}
+
+// File implements procedure.Intake. The case belongs to the election that it is about.
+func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	held, err := f.held(ctx, i)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	p := i.of()
+	facts := Facts{Title: held.Title + "：" + p.Name, Community: f.Community, Election: f.Election, Name: held.Title, Appeal: f.Round == Appeal,
+		District: f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice, Received: f.Received,
+		Scope: f.Scope, Offices: f.Offices, Ground: f.Ground, Day: f.Day,
+		Partial: held.Asked.Partial || f.Scope != electing.Whole, Term: held.Asked.Term, Chooser: held.Asked.Chooser}
+	if facts.Appeal {
+		facts.Title = held.Title + "：申诉复核"
+		if facts.Above, err = i.decidedByDistrict(ctx, f.Appeals); err != nil {
+			return procedure.Filing{}, "", err
+		}
+	}
+	if who.Case != "" { // the level was settled at the filing
+		if facts.District, err = i.decidedByDistrict(ctx, who.Case); err != nil {
+			return procedure.Filing{}, "", err
+		}
+	}
+	hosts, err := committee.HostsOf(ctx, i, f.Community, who, now)
+	if facts.Host = hosts.Office; err == nil && facts.District {
+		facts.Host, err = government(ctx, i, who.District)
+	}
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	filing, err := p.File(who, facts)
+	filing.Parent = &procedure.Parent{Case: f.Election}
+	return filing, facts.Title, err
+}
+
+// government returns the name under which a district signs.
+func government(ctx context.Context, units procedure.Units, district string) (string, error) {
+	names, err := units.UnitNames(ctx, district)
+	if err != nil || strings.HasSuffix(names[0], "街道") { // a street without a district is its own
+		return "上级人民政府", err
+	}
+	return names[0] + "人民政府", nil
+}
+
+// decidedByDistrict reports at which level a case is decided.
+func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, error) {
+	events, err := i.Events(ctx, number, 0, 1)
+	if err != nil || len(events) == 0 {
+		return false, err
+	}
+	var started procedure.Started
+	var facts Facts
+	if err = json.Unmarshal(events[0].Data, &started); err == nil {
+		err = json.Unmarshal(started.Filing.Facts, &facts)
+	}
+	return facts.District, err
+}
+
+// Parties implements procedure.PartyNamer: the candidates and winners, the community, and whom the complaint is against. They are
+// recused whether their post is in the community, in its street or in the unit that filed the case.
+func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return nil, err
+	}
+	held, err := f.held(ctx, i)
+	if err != nil {
+		return nil, err
+	}
+	var named []procedure.Party
+	for _, p := range held.Asked.Parties() {
+		if p.Kind == election.Candidate {
+			named = append(named, p)
+		}
+	}
+	for _, m := range held.Winners {
+		named = append(named, procedure.Party{Kind: election.Candidate, Name: m.Name, Why: "在这次选举中当选"})
+	}
+	for _, name := range f.Accused {
+		named = append(named, procedure.Party{Kind: Accused, Name: name, Why: "是被申诉的人"})
+	}
+	parties := procedure.ElectingIn(f.Community)
+	for _, unit := range slices.Compact([]string{"", held.Unit, f.Community}) {
+		for _, p := range named {
+			p.Unit = unit
+			parties = append(parties, p)
+		}
+	}
+	return parties, nil
+}

@@ -1,0 +1,268 @@
+package ruling
+
+import (
+	"context"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/electing"
+)
+
+//go:embed postponement.json
+var postponementSchema []byte
+
+//go:embed postponement_ui.json
+var postponementUI []byte
+
+// partyKind is the election of a Party organisation. Its day is moved by an amendment with the name of the committee's.
+const partyKind procedure.Kind = "party"
+
+// The stages of a postponement. Follow is there only when a running election could not be moved.
+var (
+	Approve = procedure.Stage{Name: "approve", Title: "批复", Segment: "批复", Does: "批复街道延期换届的请示", Seat: district, EscalateTo: district,
+		Basis:  procedure.DefaultBasis("postponement_approval", "延期换届由街道请示，区政府批准"),
+		Within: &procedure.Span{Figure: "postponement_reply", Unit: calendar.Workday}, RemindDays: 2,
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "批准延期，公布", Said: "批准", Effect: procedure.Forward, Opinion: true, After: "任期随即延长，正在办的选举改到新的日期"},
+			{Answer: procedure.Object, Label: "不批准，按期换届", Said: "不批准", Effect: procedure.Stop, Opinion: true, Danger: true},
+		}}
+	Follow = procedure.Stage{Name: "follow", Title: "另定日期", Segment: "批复", Does: "到没有改成日期的选举里另定日期", Undated: "在原定的投票日以前办理",
+		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}, Basis: election.MoveDay.Basis,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "都已处理，写明情况", Said: "已处理", Effect: procedure.Forward, Opinion: true, Last: true}}}
+)
+
+// Postponements returns the procedure 换届延期.
+func Postponements() procedure.Procedure {
+	return procedure.Procedure{Kind: electing.Postponement, Version: 1, Name: "换届延期", Prefix: "YQ", Start: "请示延期", Pack: election.PackID,
+		Summary:  "一个或者几个社区不能在任期届满前换届的，街道请示，区政府批准。任期以内改日子的，在选举的办件里变更选举日。",
+		Duration: "区政府 10 个工作日内批复", Prepare: []string{"哪些社区，为什么", "延期到哪一天", "正在办的选举改到哪一天"}, Decides: []string{"区政府批准"},
+		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice, Sealed: Approve.Name, SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。",
+		Stages: []procedure.Stage{Approve, Follow}, Segments: []string{"批复"}, Schema: postponementSchema, UI: postponementUI}
+}
+
+// Request is the application of a postponement.
+type Request struct {
+	Communities []string      `json:"communities"`
+	Until       calendar.Date `json:"until"` // the new end of the term
+	Reason      string        `json:"reason"`
+	// The new days of the elections that are running.
+	Day      calendar.Date `json:"day,omitzero"`
+	PartyDay calendar.Date `json:"party_day,omitzero"`
+}
+
+// Postponing holds what the workflow of a postponement decides on.
+type Postponing struct {
+	Title       string        `json:"title"`
+	Communities []string      `json:"communities"`
+	Names       []string      `json:"names"` // of the communities
+	Host        string        `json:"host"`
+	Until       calendar.Date `json:"until"`
+}
+
+// Paper returns the notice of the approval.
+func (p Postponing) Paper() procedure.Posted {
+	return procedure.Posted{What: electing.PaperPostponed, Title: p.Title + "公告", Signed: p.Host,
+		Text: fmt.Sprintf("经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。", strings.Join(p.Names, "、"), p.Until.Long())}
+}
+
+type postponer struct{ committee.Reads }
+
+var (
+	_ procedure.Announcer = postponer{}
+	_ procedure.Writer    = postponer{}
+	_ electing.Postponer  = postponer{}
+)
+
+// PostponementIntake returns the validator of postponements.
+func PostponementIntake(r procedure.Reads) procedure.Intake { return postponer{r} }
+
+// Check implements procedure.Intake.
+func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+	f, err := procedure.Decode[Request](raw)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	var found procedure.Findings
+	today := calendar.DateOf(now)
+	if blank(f.Reason) {
+		found.Block("form.required", "reason", "请写明延期的理由，它随公告公布")
+	}
+	if !f.Until.After(today) {
+		found.Block("postponement.until", "until", "请选择延期到哪一天，须晚于今天")
+	}
+	for _, d := range []struct {
+		field string
+		day   calendar.Date
+	}{{"day", f.Day}, {"party_day", f.PartyDay}} {
+		if !d.day.IsZero() && (!d.day.After(today) || d.day.After(f.Until)) {
+			found.Block("postponement.day", d.field, "新的日期须晚于今天，不晚于延期到的那一天")
+		}
+	}
+	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	if n := len(f.Communities); n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
+		slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(own, c) }) {
+		found.Block("election.community", "communities", "请选择本街道的社区，每个只选一次")
+		return procedure.Check{Findings: found}, nil
+	}
+	names, err := i.UnitNames(ctx, f.Communities...)
+	for n := 0; err == nil && n < len(names); n++ {
+		err = i.community(ctx, &found, f, f.Communities[n], names[n])
+	}
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	pack, cal, err := procedure.Law(ctx, i, who, election.PackID)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
+	_, err = t.Stage(ctx, Approve, now)
+	return procedure.Check{Findings: found, Plan: t.Plan}, err
+}
+
+// community compares a request with the term and the running cases of one community.
+func (i postponer) community(ctx context.Context, found *procedure.Findings, f Request, code, name string) error {
+	ends, err := i.TermEnds(ctx, code)
+	if err != nil {
+		return err
+	}
+	if !f.Until.IsZero() && !ends.IsZero() && !f.Until.After(ends) {
+		found.Block("postponement.within_term", "until", "%s的任期到%s才届满，不必延期。任期以内改日子的，请在选举的办件里办理「变更选举日」", name, ends.Long())
+	}
+	rulings, err := election.RulingsIn(ctx, i, code)
+	for _, r := range rulings {
+		if r.Kind == electing.Postponement && r.Pending {
+			found.Block("postponement.pending", "communities", "%s的延期请示 %s 还没有批复：请等批复，或者先撤销它", name, r.Case)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	running, err := i.running(ctx, code)
+	for _, r := range running {
+		switch {
+		case r.kind == partyKind && f.PartyDay.IsZero():
+			found.Warn("postponement.party_day", "party_day", "%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
+		case r.kind == partyKind:
+		case r.voted:
+			found.Block("postponement.voted", "communities", "%s的选举 %s 已经有人当选，不能再延期", name, r.number)
+		case f.Day.IsZero():
+			found.Block("form.required", "day", "%s的选举 %s 正在办理，请填写新的选举日", name, r.number)
+		case !f.Day.After(r.day):
+			found.Warn("postponement.day", "day", "%s的选举日是%s，不早于这里填写的日期，不会改动", name, r.day.Long())
+		}
+	}
+	return err
+}
+
+// runningElection is an open election of a committee or a Party organisation.
+type runningElection struct {
+	number string
+	kind   procedure.Kind
+	day    calendar.Date
+	voted  bool // somebody is elected
+}
+
+func (i postponer) running(ctx context.Context, community string) (all []runningElection, err error) {
+	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
+	if err != nil {
+		return nil, err
+	}
+	named, err := committee.CasesOf(ctx, i, community, election.Kind, partyKind)
+	for _, f := range append(filed, named...) {
+		var form struct {
+			Day  calendar.Date
+			Held calendar.Date // of the members' meeting
+		}
+		if !f.State.Open() || slices.ContainsFunc(all, func(r runningElection) bool { return r.number == f.Number }) {
+			continue
+		}
+		if err := json.Unmarshal(f.Form, &form); err != nil {
+			return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
+		}
+		r := runningElection{f.Number, f.Kind, form.Day, false}
+		if f.Kind == partyKind && !form.Held.IsZero() {
+			continue
+		}
+		if f.Kind == election.Kind {
+			held, err := election.ReadHeld(ctx, i, f)
+			if err != nil {
+				return nil, err
+			}
+			r.voted = len(held.Winners) > 0
+		}
+		all = append(all, r)
+	}
+	return all, err
+}
+
+// Moves implements electing.Postponer.
+func (i postponer) Moves(ctx context.Context, number string, raw []byte) (moves []electing.Move, err error) {
+	f, err := procedure.Decode[Request](raw)
+	if err != nil {
+		return nil, err
+	}
+	for _, community := range f.Communities {
+		running, err := i.running(ctx, community)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range running {
+			day := f.Day
+			if r.kind == partyKind {
+				day = f.PartyDay
+			}
+			if day.After(r.day) && !r.voted {
+				moves = append(moves, electing.Move{Case: r.number, Stage: election.MoveDay.Name, Day: day, Reason: "换届经批准延期（" + number + "）：" + f.Reason})
+			}
+		}
+	}
+	return moves, nil
+}
+
+// File implements procedure.Intake.
+func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+	f, err := procedure.Decode[Request](raw)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	facts := Postponing{Communities: f.Communities, Until: f.Until}
+	if facts.Names, err = i.UnitNames(ctx, f.Communities...); err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if facts.Host, err = government(ctx, i, who.District); err != nil {
+		return procedure.Filing{}, "", err
+	}
+	if facts.Title = facts.Names[0]; len(facts.Names) > 1 {
+		facts.Title += fmt.Sprintf("等 %d 个社区", len(facts.Names))
+	}
+	facts.Title += "换届延期"
+	filing, err := Postponements().File(who, facts)
+	return filing, facts.Title, err
+}
+
+// Announce implements procedure.Announcer.
+func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
+	var p Postponing
+	if err := json.Unmarshal(facts, &p); err != nil || stage != Approve.Name || answer != procedure.Agree {
+		return nil, err
+	}
+	return []procedure.Posted{p.Paper()}, nil
+}
+
+// Names implements procedure.Writer: the reason.
+func (postponer) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+	f, err := procedure.Decode[Request](raw)
+	return "理由：" + f.Reason, err
+}

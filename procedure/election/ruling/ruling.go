@@ -1,0 +1,123 @@
+// Package ruling describes what the authorities decide about an election: a complaint against its result (选举结果申诉), its annulment
+// (认定选举无效), and the postponement of a 换届 (换届延期). Each is a case of its own; electing.Ruling is its effect on the election.
+package ruling
+
+import (
+	_ "embed"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
+)
+
+//go:embed complaint.json
+var complaintSchema []byte
+
+//go:embed complaint_ui.json
+var complaintUI []byte
+
+//go:embed annulment.json
+var annulmentSchema []byte
+
+//go:embed annulment_ui.json
+var annulmentUI []byte
+
+var (
+	street   = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
+	district = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
+)
+
+// Accused is the party kind of somebody whom a complaint is against.
+const Accused procedure.PartyKind = "accused"
+
+var interested = []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}
+
+// The figures of the rule pack.
+const (
+	DecisionFigure = "complaint_decision"
+	AppealFigure   = "complaint_appeal"
+)
+
+// Level holds the stages of the authority that decides: the street or the district.
+type Level struct{ Decide, Recount, Annul procedure.Stage }
+
+// The levels.
+var (
+	Street   = level(street, "", "")
+	District = level(district, "_district", "区级")
+)
+
+func level(seat procedure.Seat, suffix, prefix string) Level {
+	forward := func(a procedure.Answer, label, said, after string) procedure.Option {
+		return procedure.Option{Answer: a, Label: label, Said: said, After: after, Effect: procedure.Forward, Opinion: true}
+	}
+	const answered = "公布处理结果；意见写进给申诉人的书面答复"
+	decide := procedure.Stage{Name: "decide" + suffix, Title: prefix + "处理申诉", Segment: "处理", Does: "调查申诉，作出处理决定", Seat: seat, EscalateTo: district,
+		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), Excludes: interested,
+		Within: &procedure.Span{Figure: DecisionFigure, Unit: calendar.Day}, RemindDays: 5,
+		Options: []procedure.Option{
+			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
+			forward(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果", answered),
+			forward(election.Recount, "计票有疑问，重新清点", "重新清点", "清点以后登记结果，再答复申诉人"),
+			forward(election.Annul, "申诉成立，认定选举或者当选无效", "成立", "接着写明哪些无效，公布以后才生效"),
+			{Answer: procedure.Abandon, Label: "申诉人撤回申诉", Said: "已撤回", Effect: procedure.Stop, Opinion: true},
+		}}
+	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
+	unchanged.Attachment = true
+	recount := procedure.Stage{Name: electing.RecountStage + suffix, Title: prefix + "重新清点", Segment: "处理", Seat: seat, EscalateTo: district,
+		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", Excludes: interested,
+		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
+		Options: []procedure.Option{unchanged,
+			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
+	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
+		Basis:   procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
+		Undated: "查清以后及时认定", Excludes: interested, Corrects: true, Irrevocable: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回；街道随后定下重新选举的日期"},
+			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
+		}}
+	return Level{decide, recount, annul}
+}
+
+// Repeat sets the day on which a void election is held again.
+var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "重新选举", Does: "登记居民代表会议定下的日期，发起重新选举", Seat: street, EscalateTo: district,
+	Basis:  procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
+	Within: &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1, Corrects: true, Irrevocable: true, Asks: []string{"day"},
+	Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing},
+	Options: []procedure.Option{
+		{Answer: procedure.Submit, Label: "发起重新选举，公布选举日", Said: "已定日期", Effect: procedure.Forward, Last: true},
+		{Answer: procedure.Abandon, Label: "已经另行发起选举", Said: "另行发起", Effect: procedure.Stop, Opinion: true},
+	}}
+
+// Complaints returns the procedure 选举结果申诉.
+func Complaints() procedure.Procedure {
+	p := shared()
+	p.Kind, p.Name, p.Prefix, p.Start = electing.Complaint, "选举结果申诉", "XS", "登记申诉"
+	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。"
+	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
+	p.Prepare, p.Decides = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}, []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
+	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
+	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Annul, District.Annul, Repeat}
+	p.Schema, p.UI = complaintSchema, complaintUI
+	return p
+}
+
+// Annulments returns the procedure 认定选举无效.
+func Annulments() procedure.Procedure {
+	p := shared()
+	p.Kind, p.Name, p.Prefix, p.Start = electing.Annulment, "认定选举无效", "WX", "提出认定"
+	p.Summary = "街道或者区里发现选举违反程序，认定整个选举、部分职务的选举或者某人的当选无效；备案、办结以后也可以。"
+	p.Duration = "认定无效后 30 日内重新选举"
+	p.Prepare, p.Decides = []string{"哪个社区的选举", "查明的事实"}, []string{"街道或者区级机关认定", "街道发起重新选举"}
+	p.Bound, p.SealedWhy = true, "不再认定的，请在待办里点「不认定无效」。已经公布的认定不能撤销。"
+	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
+	p.Schema, p.UI = annulmentSchema, annulmentUI
+	return p
+}
+
+func shared() procedure.Procedure {
+	return procedure.Procedure{Version: 1, Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.GovernmentOffice},
+		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice}, Pauses: procedure.GovernmentOffice,
+		Ends: map[procedure.CaseState]string{procedure.Rejected: "结果维持"}, Segments: []string{"处理", "重新选举"}}
+}

@@ -1,0 +1,139 @@
+package election
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// Recount is the street's answer that has the last ballot counted again, on the decision of a complaint.
+const Recount procedure.Answer = "recount"
+
+// Annul is what a ruling asks of an election that it has declared wholly void (procedure.Outcome.Asks).
+const Annul procedure.Answer = "annul"
+
+// VoidState is how an election ends that is declared void while it runs.
+const VoidState = procedure.Rejected
+
+// LateFigure is the flag that forbids an election day after the end of the term unless the 换届 was postponed.
+const LateFigure = "late_election"
+
+var (
+	_ procedure.AnswerGuard  = intake{}
+	_ procedure.Inheritor    = intake{}
+	_ procedure.SubjectNamer = intake{}
+)
+
+// RulingsIn returns the complaints, annulments and postponements that concern a community.
+func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (electing.Rulings, error) {
+	filed, err := cases.Mentioning(ctx, community, electing.RulingKinds()...)
+	if err != nil {
+		return nil, err
+	}
+	var all electing.Rulings
+	for _, f := range filed {
+		if !slices.Contains(electing.RulingKinds(), f.Kind) {
+			continue
+		}
+		events, err := cases.Events(ctx, f.Number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		r, err := electing.ReadRuling(f, events)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+	}
+	return all.In(community), nil
+}
+
+// RulingsOn returns the complaints and annulments about an election or a by-election.
+func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (electing.Rulings, error) {
+	filed, err := cases.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	all, err := RulingsIn(ctx, cases, CommunityOf(filed.Form))
+	return all.About(number), err
+}
+
+// NameSubject implements procedure.SubjectNamer.
+func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
+	return Contested(ctx, i, number, stage)
+}
+
+// RefusedAnswers implements procedure.AnswerGuard.
+func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	return GuardReview(ctx, i, number, stage)
+}
+
+// Contested tells the street of the rulings on a result that it is about to file.
+func Contested(ctx context.Context, cases procedure.Cases, number, stage string) (string, error) {
+	if stage != Review.Name {
+		return "", nil
+	}
+	rulings, err := RulingsOn(ctx, cases, number)
+	var said []string
+	for _, r := range rulings {
+		said = append(said, strings.TrimSuffix(r.Text, "。")+"（"+r.Case+"）")
+	}
+	return strings.Join(said, "；"), err
+}
+
+// GuardReview allows a recount only when a complaint has ordered one, and then holds back the filing until it is done.
+func GuardReview(ctx context.Context, cases procedure.Cases, number, stage string) (map[procedure.Answer]*procedure.Error, error) {
+	if stage != Review.Name {
+		return nil, nil
+	}
+	rulings, err := RulingsOn(ctx, cases, number)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range rulings {
+		if r.Recount.IsZero() {
+			continue
+		}
+		events, err := cases.Events(ctx, number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(events, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted && e.At.After(r.Recount) }) {
+			return map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
+				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}, nil
+		}
+	}
+	return map[procedure.Answer]*procedure.Error{Recount: procedure.Errorf(procedure.Conflict, "election.no_recount",
+		"结果已经公布，申诉的处理机关要求时才重新清点。收到书面申诉的，请发起「选举结果申诉」。")}, nil
+}
+
+// withinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届
+// (四川 art. 6). Where the local law is not known to say so, the day passes with a warning.
+func (k *checker) withinTerm(ctx context.Context, r Records, who procedure.Filer) error {
+	if who.Stage != MoveDay.Name || k.form.Partial || k.form.Repeats != "" {
+		return nil
+	}
+	ends, err := r.TermEnds(ctx, k.form.Community)
+	if err != nil || ends.IsZero() || !k.form.Day.After(ends) {
+		return err
+	}
+	filed, err := r.Filed(ctx, who.Case)
+	if err != nil || filed == nil {
+		return err
+	}
+	before, err := Parse(filed.Form)
+	if err != nil || !k.form.Day.After(before.Day) {
+		return err
+	}
+	report := k.Warn
+	if k.figures[LateFigure] == 1 {
+		report = k.Block
+	}
+	report("election.after_term", "day", "现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
+		ends.Long(), k.sources.Cite(LateFigure))
+	return nil
+}

@@ -1,0 +1,149 @@
+package workflows
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/postponement"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/committee"
+	"gongzhi/procedure/election/ruling"
+)
+
+// postponing names the activity of a postponement by method; its value is never used.
+var postponing *postponement.Activities
+
+// rulingCase is a complaint against an election, or its annulment.
+type rulingCase struct {
+	Case
+	matter *ruling.Facts
+}
+
+func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
+	c := rulingCase{matter: &ruling.Facts{}}
+	read := func(raw json.RawMessage) (Facts, error) {
+		*c.matter = ruling.Facts{}
+		err := json.Unmarshal(raw, c.matter)
+		return Facts{Title: c.matter.Title, Communities: []string{c.matter.Community}}, err
+	}
+	facts, err := read(filing.Facts)
+	if err != nil {
+		return c, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	c.Case = openCase(ctx, def, filing, facts)
+	c.OnAmend(read)
+	c.Forbid()
+	return c, nil
+}
+
+// decide runs a stage and publishes the notices of its answer.
+func (c rulingCase) decide(stage procedure.Stage, how ...Option) procedure.Answer {
+	answer := c.Decide(stage, how...)
+	for _, n := range c.matter.Papers(stage.Name, answer, c.filing.Figures) {
+		c.Post(n)
+	}
+	return answer
+}
+
+// ElectionComplaint is the workflow of a complaint against the result of an election, or of the review of its decision.
+func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRuling(ctx, ruling.Complaints(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	level, subject := c.matter.Level(), ""
+	if c.matter.Above {
+		subject = "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定"
+	}
+	due := DueOn(c.daysFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day)
+	for !c.over() {
+		stage, answer := level.Decide, c.decide(level.Decide, due, About(subject))
+		if answer == election.Recount {
+			stage, answer = level.Recount, c.decide(level.Recount, due, About("选举还没有备案的，由街道在它的备案待办里点重新清点；已经备案的，当众清点，把记录附在这里"))
+		}
+		switch answer {
+		case procedure.Abandon:
+			return c.Close(procedure.Withdrawn, "申诉人撤回申诉")
+		case procedure.Object:
+			return c.Close(procedure.Rejected, c.matter.Outcome(stage.Name, answer))
+		case procedure.Keep:
+			return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, answer))
+		}
+		if c.decide(level.Annul, due) == procedure.Submit {
+			return c.Close(procedure.Completed, "申诉成立，"+c.annulled())
+		}
+	}
+	return c.Close(procedure.Terminated, "")
+}
+
+// ElectionAnnulment is the workflow in which the street or the district declares an election void of its own accord.
+func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	c, err := openRuling(ctx, ruling.Annulments(), filing)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	if c.decide(c.matter.Level().Annul) != procedure.Submit {
+		return c.Close(procedure.Rejected, "不认定无效，选举结果不变")
+	}
+	return c.Close(procedure.Completed, c.annulled())
+}
+
+// annulled ends an election that is wholly void, and has the void part held again. It returns the result of the case.
+func (c rulingCase) annulled() string {
+	c.record(c.ctx) // the election and its repetition are checked against the record
+	if c.matter.WhollyVoid() {
+		c.Demand(election.Annul)
+	}
+	for why := ""; ; {
+		var by procedure.Actor
+		if c.Decide(ruling.Repeat, About(why), AnsweredBy(&by)) != procedure.Submit {
+			return c.matter.Finding() + "；重新选举另行发起"
+		}
+		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.filing.Case}
+		if c.matter.Partial {
+			kind, form["since"] = committee.ByElection, c.day()
+		} else {
+			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
+		}
+		child := c.Launch(Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
+		switch {
+		case child == nil: // the case is over
+			return ""
+		case child.Case != "":
+			return c.matter.Finding() + "；已发起重新选举 " + child.Case
+		}
+		why = "没有发起成功：" + child.Refused
+	}
+}
+
+// ElectionPostponement is the workflow in which the district approves a later 换届, and the running elections follow.
+func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter ruling.Postponing
+	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
+		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	c := openCase(ctx, ruling.Postponements(), filing, Facts{Title: matter.Title, Communities: matter.Communities})
+	if c.Decide(ruling.Approve) != procedure.Agree {
+		return c.Close(procedure.Rejected, "不批准延期，按期换届")
+	}
+	c.Forbid()
+	c.Post(matter.Paper())
+	c.CopyTo("换届已经批准延期", election.Outgoing, "")
+	c.record(c.ctx) // the new days are checked against the new end of the term
+	var refused []string
+	if !c.over() {
+		c.fail(writeActivity(c.ctx, moveBudget, "变更各社区的选举日", postponing.MoveElections, &refused, filing.Case, filing.Initiator))
+	}
+	if len(refused) > 0 {
+		c.Decide(ruling.Follow, About(strings.Join(refused, "；")))
+	}
+	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
+}
+
+// moveBudget is the timeout of one attempt to move the elections of a street. A retry goes on with those that are left.
+const moveBudget = 4 * openBudget

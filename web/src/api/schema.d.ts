@@ -6494,6 +6494,8 @@ export interface components {
             quorum?: components["schemas"]["QuorumView"];
             /** @description it has a voters' roll: a recall has none */
             roll: boolean;
+            /** @description complaints, annulments and postponements that concern it */
+            rulings?: components["schemas"]["ProcedureRuling"][];
             /** @description of the last ballot, once people count */
             turnout?: components["schemas"]["TurnoutView"];
         };
@@ -6536,6 +6538,8 @@ export interface components {
             parts: components["schemas"]["ElectionPart"][];
             /** @description of the last ballot */
             quorum?: components["schemas"]["QuorumView"];
+            /** @description complaints, annulments and postponements that concern it */
+            rulings?: components["schemas"]["ProcedureRuling"][];
             /** @description of the last ballot, once people count */
             turnout?: components["schemas"]["TurnoutView"];
         };
@@ -9087,6 +9091,20 @@ export interface components {
             to?: components["schemas"]["ProcedureHolder"];
             why: string;
         };
+        ProcedureRuling: {
+            case: string;
+            /** @description nothing is decided yet */
+            pending?: boolean;
+            /**
+             * @description what was declared void
+             * @enum {string}
+             */
+            scope?: "whole" | "offices" | "winners";
+            /** @description where it stands, as a sentence */
+            text: string;
+            /** @description winners who have lost their seats */
+            unseated?: string[];
+        };
         ProcedureSeat: {
             role: string;
             where: string;
@@ -10509,6 +10527,8 @@ export interface components {
             /** @description the session may enter the day */
             may?: boolean;
             name: string;
+            /** @description the case in which the day was approved */
+            postponed?: string;
             /** @description it ends soon, or has ended, and nobody elects yet */
             soon?: boolean;
             /** @description name of the street above it */

@@ -102,3 +102,17 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		require.Equal(t, electionapi.StreetTotal{Street: "合计", Elections: 1, Decided: 1, Voters: 1000, Took: 600, Share: "60.00%"}, e.totals().Total)
 	})
 }
+
+func TestElection_TheBoardNamesAVoidBoxAndLeavesItOut(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站")
+		e.sheet("一站", 300, 300, evenVotes(200, "主甲"))
+		e.sheet("二站", 300, 300, evenVotes(200, "主甲"))
+		require.Empty(t, e.row().Boxes)
+		require.Zero(t, e.row().Quorum.Missing)
+		e.decided(e.street, stageVoidBox, boxes("二站"))
+		require.Equal(t, int64(201), e.row().Quorum.Missing)
+		require.Contains(t, e.row().Boxes[0], "二站：票箱已作废")
+		require.Equal(t, e.row().Boxes, e.lastCells("进度", "说明"))
+	})
+}

@@ -6467,6 +6467,8 @@ export interface components {
             /** @description title of the last ballot */
             ballot?: string;
             ballots: components["schemas"]["ElectionBallot"][];
+            /** @description a sentence for each of its stations that is suspended, polls again or does not count */
+            boxes?: string[];
             case: components["schemas"]["CaseRow"];
             /** @description who stands, as the application has it now */
             contests: components["schemas"]["ContestView"][];
@@ -6518,6 +6520,8 @@ export interface components {
         ElectionRow: {
             /** @description title of the last ballot */
             ballot?: string;
+            /** @description a sentence for each of its stations that is suspended, polls again or does not count */
+            boxes?: string[];
             case: components["schemas"]["CaseRow"];
             /** @description election day; empty while it is not chosen */
             day: string;

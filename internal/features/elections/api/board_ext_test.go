@@ -20,6 +20,17 @@ import (
 	"gongzhi/server/servertest"
 )
 
+// announce records a result as the workflow does once the witness has confirmed it.
+func announce(t *testing.T, w *servertest.Stored, number string, counted procedure.Counted) {
+	t.Helper()
+	kase, err := w.Store.Case(t.Context(), access.Everything, number)
+	require.NoError(t, err)
+	e := procedure.NewEvent(procedure.BallotCounted, w.App.Clock.Now(), procedure.SystemEngine, "", counted)
+	e.Case, e.Seq = number, kase.Seq+1
+	_, err = w.Store.Append(t.Context(), number, []procedure.Event{e})
+	require.NoError(t, err)
+}
+
 // The board sums the days up by the parts of the stage bar, and says how many have voted once two people agree on a sheet.
 func TestElectionsBoard(t *testing.T) {
 	t.Parallel()
@@ -40,8 +51,10 @@ func TestElectionsBoard(t *testing.T) {
 	require.Equal(t, electionapi.TurnoutView{Day: "2026-11-22", Voters: 100, Issued: 80, Returned: 75, Stations: 1, Counted: 1}, *look().Turnout)
 
 	acts, opening := electionstest.Tallying(w, t)
-	_, err := acts.CountBallot(t.Context(), opening)
+	judged, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
+	require.Empty(t, servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Items, "the witness has not confirmed it")
+	announce(t, w, electionstest.ElectionNumber, judged.Counted)
 	all := servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil))
 	require.Equal(t, electionapi.CommitteeFigures{Committees: 1, People: 2, Women: 1, PartyOpen: 2, HukouOpen: 2}, all.Total, "甲 and 丙: nobody has said more of them")
 }
@@ -54,8 +67,10 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 		servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
 	acts, opening := electionstest.Tallying(w, t)
-	_, err := acts.CountBallot(t.Context(), opening)
+	judged, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
+	require.Empty(t, servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Items, "the witness has not confirmed it")
+	announce(t, w, electionstest.ElectionNumber, judged.Counted)
 	people := func() int {
 		return servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Total.People
 	}
@@ -75,6 +90,7 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	require.Equal(t, 1, people())
 	recalled := rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}
 	require.NoError(t, electionstest.Store(w).SettleBallot(t.Context(), vote, 1, &count.Result{Result: recalled, At: later}))
+	announce(t, w, vote, procedure.Counted{Ballot: 1})
 	require.Zero(t, people())
 }
 

@@ -75,10 +75,6 @@ type leaving struct {
 // recalled or have gone since. cases are the elections there.
 func (s *Service) committees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
-	held, err := s.Counting.LastBallots(ctx, numbersOf(cases))
-	if err != nil {
-		return all, err
-	}
 	gone, err := s.departures(ctx, unit)
 	if err != nil {
 		return all, err
@@ -87,7 +83,7 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 	if err != nil {
 		return all, err
 	}
-	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return held[c.Number].Result == nil || rulings.About(c.Number).Void() })
+	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return rulings.About(c.Number).Void() })
 	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
 	type sitting struct {
 		of       record.Case
@@ -103,7 +99,12 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 		return all, err
 	}
 	for i, c := range newest {
-		r, p := held[c.Number].Result, planned[i]
+		p := planned[i]
+		confirmed := p.announced.ballots
+		if len(confirmed) == 0 {
+			continue
+		}
+		r := confirmed[len(confirmed)-1].Result
 		for _, o := range r.Result.Offices {
 			if o.Office == rules.Recalled {
 				for _, name := range o.Elected {

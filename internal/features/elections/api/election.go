@@ -42,6 +42,7 @@ type ElectionRow struct {
 	Parts   []ElectionPart  `json:"parts" doc:"the same, by the parts of the stage bar"`
 	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"of the last ballot, once people count"`
 	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
+	Boxes   []string        `json:"boxes,omitempty" doc:"a sentence for each of its stations that is suspended, polls again or does not count"`
 	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"of the last ballot"`
 	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"of the last ballot"`
 

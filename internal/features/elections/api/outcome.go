@@ -214,6 +214,16 @@ func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
 	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
 	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
+	row.Boxes = nil
+	for _, s := range b.Stations {
+		note := b.BoxNote(s.Name)
+		if note == "" && b.Result != nil && slices.Contains(b.Result.Void, s.Name) {
+			note = "收回的选票多于公布的人数，不计票。"
+		}
+		if note != "" {
+			row.Boxes = append(row.Boxes, s.Name+"："+note)
+		}
+	}
 }
 
 // judge adds the votes that each office needs, and whether the result stands.

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
@@ -50,7 +51,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 		}
 	}
 	dayCells(longest, &steps, &days.Heads)
-	var outcomes []string // for the rows of days
+	var outcomes [][]any // for the rows of days
 	for i, c := range cases {
 		p := planned[i]
 		ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
@@ -62,6 +63,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 				p.describe(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
 				p.row.markRuled(rulings.About(c.Number))
 			}
+			p.row.Rulings = rulingsOn(rulings, c, p.unit)
 			days.Rows, outcomes = append(days.Rows, dayCells(p.row, &steps, &days.Heads)), append(outcomes, p.row.summary())
 		}
 		for _, b := range ballots {
@@ -111,9 +113,9 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 		days.Texts = append(days.Texts, 16)
 	}
 	for i, row := range days.Rows {
-		days.Rows[i] = append(append(row, slices.Repeat([]any{""}, len(days.Heads)-len(row))...), outcomes[i])
+		days.Rows[i] = append(append(row, slices.Repeat([]any{""}, len(days.Heads)-len(row))...), outcomes[i]...)
 	}
-	days.Heads, days.Texts = append(days.Heads, "投票结果"), append(days.Texts, 28)
+	days.Heads, days.Texts = append(days.Heads, "投票结果", "说明"), append(days.Texts, 28, 60)
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
 	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings, totals.sheet()})
 	if err != nil {
@@ -124,12 +126,16 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 
 var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayRunning: " 进行中", dayHeld: " 等投票结果"}
 
-// summary is the row's outcome in one cell.
-func (r ElectionRow) summary() string {
-	if r.Outcome == nil {
-		return ""
+// summary returns two cells: the outcome, and what has been decided about stations or ruled on the election.
+func (r ElectionRow) summary() []any {
+	label, notes := "", strings.Join(r.Boxes, "")
+	if r.Outcome != nil {
+		label = r.Outcome.Label
 	}
-	return r.Outcome.Label
+	for _, ruling := range r.Rulings {
+		notes += ruling.Text
+	}
+	return []any{label, notes}
 }
 
 // dayCells is one election: each step in its column, which it adds where no election before had it.

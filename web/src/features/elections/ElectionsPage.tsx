@@ -89,6 +89,7 @@ function Row({ of: r }: { of: ElectionRow }) {
   // While a result is awaited, or another ballot is needed, the case knows better than the plan what comes next.
   const undecided = r.outcome !== undefined && r.outcome.state !== "decided" && r.left <= 0;
   const next = undecided ? undefined : nextOf(r.line);
+  const notes = [...new Set([...(r.boxes ?? []), ...(r.rulings ?? []).map((ruling) => ruling.text)])];
   return (
     <li className="election-row">
       <div className="cell-title">
@@ -127,6 +128,13 @@ function Row({ of: r }: { of: ElectionRow }) {
           <OutcomeTag of={r.outcome} />{" "}
           <QuorumLine of={r.quorum} counted={r.turnout.counted} stations={r.turnout.stations} />
         </p>
+      )}
+      {notes.length > 0 && (
+        <ul className="election-outcome election-notes">
+          {notes.map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
       )}
     </li>
   );

@@ -9,6 +9,7 @@ import (
 
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 )
 
 // untilClosed plays the election to its end on 22 November.
@@ -109,6 +110,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		require.Contains(t, void.lastNotice("选举无效公告"), "没有公开唱票、计票，现认定整个选举无效")
 		require.Contains(t, void.lastNotice("选举无效公告"), "闭门计票")
 		require.Empty(t, e.seated())
+		require.Contains(t, string(e.W.Stranger("居民").Get("/"+rest.PublicPath+e.Number).Body), "闭门计票")
 		require.Equal(t, []any{0, "", false}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
 		_, r := e.W.File(e.street, "election-void", e.about(nil))
 		e.refused(r, "ruling.void", "已经认定无效")

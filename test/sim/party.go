@@ -52,7 +52,7 @@ type partyRun struct {
 func driveParty(c *Case) Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
 	p.audit.run, p.scenario = p, drawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object")
-	return Driver{Answer: p.answer, Check: p.audit.check,
+	return Driver{Step: p.step, Answer: p.answer, Check: p.audit.check,
 		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "base": "meeting", "approval": "session"}}
 }
 
@@ -61,12 +61,25 @@ func (p *partyRun) form() (f partyForm) {
 	return f
 }
 
+// step lets the street move the day of the meeting.
+func (p *partyRun) step() {
+	if w := p.W; p.At("recommend") && !p.At("move_day") && w.Upset(10) {
+		community, named := p.Form()["community"].(string)
+		if !named {
+			community = p.Case.Case.Unit
+		}
+		p.Act(w.Actor(w.StreetOf(community), procedure.StreetOffice), Object{"action": "amend", "stage": "move_day"})
+	}
+}
+
 func (p *partyRun) answer(t *Turn) {
 	w := p.W
 	p.scenario.steer(t)
 	switch t.Task.Stage {
 	case "request":
 		t.Form["day"], t.Form["seats"] = w.Today().AddDays(w.Between(20, 40)), Pick(w, []int{3, 5, 7})
+	case "move_day":
+		t.Form["day"], t.Doubtful = w.Today().AddDays(w.Between(-2, 60)), true
 	case "reply":
 		t.Form["departments"] = Shuffled(w, departmentsWith(procedure.AdmissionMember))[:w.Between(1, 2)]
 	case "vetting", "approve", "approval":

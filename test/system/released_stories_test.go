@@ -181,6 +181,15 @@ func (s *script) midterm() {
 	s.at("by-election", evening(day), c.counts(1, c.votes("member", 8, 60, 40))...)
 	s.on("by-election", day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
 
+	ended := map[string]string{"election": "election ended"}
+	s.on("election complaint", civil("2026-12-21"), filesAbout(c.street, "election-complaint",
+		fields{"community": c.code, "by": "示例-申诉人", "received": "2026-12-21", "points": "唱票没有公开。"}, ended))
+	s.on("election complaint", keptOn, says(c.street, "decide", "object"), endsWith(procedure.Rejected, "申诉不成立"))
+	s.on("election void", civil("2026-12-21"), filesAbout(c.street, "election-void", fields{"community": c.code, "points": "唱票没有公开。"}, ended))
+	s.on("election void", keptOn, says(c.street, "annul", "abandon"), endsWith(procedure.Rejected, "不认定无效"))
+	s.on("postponement", civil("2026-12-21"), files(c.street, "election-postponement", fields{"communities": []string{c.code}, "until": "2032-03-31", "reason": "整体搬迁。"}))
+	s.on("postponement", keptOn, says("zfb.yan", "approve", "object"), endsWith(procedure.Rejected, "不批准延期"))
+
 	c = huaiyin
 	s.on("departure", civil("2026-12-21"), files(c.street, "departure", fields{"community": c.code, "name": "示例-海平", "cause": "death", "day": "2026-12-18",
 		"proof": "死亡证明（示例）", "serving": 7}))

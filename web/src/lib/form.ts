@@ -110,7 +110,8 @@ export function valueText(
     if (items?.properties) {
       return value.map((v, i) => `${i + 1}. ${valueText(items, v, field, widgets, unitName)}`).join("\n");
     }
-    return value.map((v) => (widget?.startsWith("unit") ? unitName(String(v)) : String(v))).join("、");
+    const label = (v: unknown) => items?.oneOf?.find((o) => o.const === v)?.title ?? String(v);
+    return value.map((v) => (widget?.startsWith("unit") ? unitName(String(v)) : label(v))).join("、");
   }
   if (widget?.startsWith("unit")) {
     return unitName(String(value));

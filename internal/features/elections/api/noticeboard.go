@@ -89,6 +89,9 @@ func (s *Service) writeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
+		return err
+	}
 	day, err := s.pollingDay(ctx, kase)
 	if err != nil {
 		return err

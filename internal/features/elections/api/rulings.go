@@ -1,7 +1,9 @@
 package api
 
 import (
+	"context"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -56,4 +58,29 @@ func (o BallotOutcome) ruled(rulings electing.Rulings) BallotOutcome {
 		o.Label = "部分当选无效，缺额另行补选"
 	}
 	return o
+}
+
+// withRulingNotices adds the notices of rulings to those of their election, in the order of publication: residents look for them on its
+// public page.
+func (s *Service) withRulingNotices(ctx context.Context, kase record.Case, notices []record.Notice) ([]record.Notice, error) {
+	all, err := s.Terms.Rulings(ctx)
+	if err != nil || len(all) == 0 {
+		return notices, err
+	}
+	p, err := s.planned(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range rulingsOn(all, kase, p.unit) {
+		more, err := s.Reader.CaseNotices(ctx, r.Case)
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range more {
+			n.ID = strings.ReplaceAll(n.ID, ".", "-") // its anchor must differ from those of the election's own
+			notices = append(notices, n)
+		}
+	}
+	slices.SortStableFunc(notices, func(a, b record.Notice) int { return a.From.Compare(b.From) })
+	return notices, nil
 }

@@ -67,6 +67,17 @@ function TextareaWidget(props: Props) {
 function SelectWidget(props: Props) {
   const { id, value, onChange, onBlur, options } = props;
   const choices = (options.enumOptions ?? []).map((o) => ({ value: o.value, label: o.label }));
+  if (props.multiple) {
+    return (
+      <Checkbox.Group
+        aria-labelledby={`${id}-label`}
+        disabled={props.disabled || props.readonly}
+        value={value}
+        options={choices}
+        onChange={(chosen) => onChange(chosen)}
+      />
+    );
+  }
   if (choices.length <= 4) {
     return (
       <Radio.Group

@@ -77,9 +77,6 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	k := checker{Form: f, Context: c}
 	switch stage {
 	case "":
-		if !f.Day.IsZero() { // only a repeated election is filed with its day
-			k.Block("form.later", "day", "「投票日」到「%s」环节才填写，这里请留空。", Scheme.Title)
-		}
 		if f.Since.IsZero() || f.Since.After(c.Today) {
 			k.Block("by_election.since", "since", "请填写从哪一天起出缺，不能晚于今天")
 		}

@@ -137,6 +137,9 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 		return check, err
 	}
 	found := procedure.Findings(check.Findings)
+	if !f.Day.IsZero() { // only a repeated election is filed with its day
+		found.Block("form.later", "day", "「投票日」到「%s」环节才填写，这里请留空。", Scheme.Title)
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err

@@ -23,7 +23,7 @@ const drawer = (of: object, offers: object[] = [offer]) =>
     <QueryClientProvider client={new QueryClient()}>
       <MemoryRouter>
         <App component={false}>
-          <MeContext.Provider value={{ user: { id: "li" }, posts: [] } as unknown as Me}>
+          <MeContext.Provider value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}>
             <ActTask
               detail={of as unknown as CaseDetail}
               offers={offers as ActionOffer[]}

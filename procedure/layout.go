@@ -48,7 +48,7 @@ func (p Procedure) access(schema formSchema, stage string) (a fieldAccess) {
 	}
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.askedAt(field)
-		filed := first < 0 && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
+		filed := first < 0 && !slices.Contains(p.Computed, field) && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
 		switch {
 		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
 			a.writable = append(a.writable, field)

@@ -96,7 +96,9 @@ type Procedure struct {
 	// Fixed are form fields that no correction can change, because they have already taken effect.
 	Fixed []string `json:"fixed,omitempty"`
 	// Early are fields that a stage asks for and a filing may propose already.
-	Early    []string `json:"-"`
+	Early []string `json:"-"`
+	// Computed are fields that nobody enters: the intake derives them (Check.Derived) and never empties one.
+	Computed []string `json:"-"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
@@ -243,6 +245,8 @@ type Stage struct {
 	Writes []string `json:"writes,omitempty"`
 	// Anew: the fields in Asks start empty in each round, since another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
+	// FormOptional: an answer may come without the form although the stage Asks, as clients sent it before the stage had fields.
+	FormOptional bool `json:"-"`
 	// Settled are the read-only fields of a stage that Corrects. Procedure.Described computes them.
 	Settled []string `json:"settled,omitempty"`
 	// Many: an answer that moves forward and needs no input may be given to several cases at once. It is set on stages that check or consult,

@@ -90,6 +90,8 @@ func (p Procedure) readOnly(schema formSchema, field string, later bool) Finding
 	amendments := p.Amendments()
 	i := slices.IndexFunc(amendments, func(s Stage) bool { return slices.Contains(p.access(schema, s.Name).writable, field) })
 	switch {
+	case slices.Contains(p.Computed, field):
+		f.Message = fmt.Sprintf("「%s」由系统记录，不能填写或者更改。", title)
 	case later:
 		f.Code, f.Message = "form.later", fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.askedAt(field)].Title)
 	case i >= 0:

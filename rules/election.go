@@ -84,6 +84,10 @@ type Election struct {
 	BarredBefore []string `json:"-"`
 	// Withdrawn are candidates who have withdrawn or died: see Refill.
 	Withdrawn []string `json:"withdrawn,omitempty"`
+	// Retired are people who have died, or have withdrawn once the poll had begun. Their votes are counted, and they take no seat.
+	Retired []string `json:"retired,omitempty"`
+	// Runners are those from whom the candidates of a second ballot are taken: see Refill.
+	Runners []Runners `json:"runners,omitempty"`
 	// Second marks a second ballot (另行选举) for the seats that the first left open.
 	Second bool `json:"second,omitempty"`
 }

@@ -60,6 +60,8 @@ type OfficeResult struct {
 	// Voided and Related divide GaveWay by the reason. Results of earlier releases have neither.
 	Voided  []string `json:"voided,omitempty"`
 	Related []string `json:"related,omitempty"`
+	// Retired are those of GaveWay who have withdrawn or died.
+	Retired []string `json:"retired,omitempty"`
 	// WriteIns are those elected who were no candidates: they are reviewed before they are announced.
 	WriteIns []string `json:"write_ins,omitempty"`
 	Open     int64    `json:"open"` // seats without anybody, those that wait for a re-vote included
@@ -125,6 +127,13 @@ func (e Election) count(elects norm, s CountSheet, revotes []CountSheet) (Electi
 	}
 	r.Next = e.next(r)
 	return r, nil
+}
+
+// Quorate reports whether enough people took part in a first ballot or a pre-selection (预选) that returned so many ballots, and the least
+// number that is enough.
+func (e Election) Quorate(returned int64) (enough bool, least int64) {
+	ratio := e.Mode.turnout().ratio
+	return ratio.OK(returned, e.Voters), ratio.Least(e.Voters)
 }
 
 // turnout decides whether the vote elects anybody.

@@ -9,14 +9,23 @@ import (
 // Short reports whether a contest has too few candidates: there must be more than seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill updates a second or repeated ballot from the current list of candidates. Those who have withdrawn leave it. A contest with
-// too few candidates gets everybody on the list who stands for its office and can still be elected.
+// Refill updates a second or repeated ballot from the current list of candidates. Those who have withdrawn leave it, and the next by
+// votes take their places. A contest that still has too few candidates gets everybody on the list who stands for its office and can still be elected.
 func (e Election) Refill(list Election) Election {
 	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
 	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.related(p[0], p[1]) }))
 	e.Contests = slices.Clone(e.Contests)
 	for i, c := range e.Contests {
 		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return hasName(list.Withdrawn, name) })
+	}
+	for _, r := range e.Runners {
+		at := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == r.Office })
+		willing := only(r.Votes, func(v Votes) bool { return !hasName(list.Withdrawn, v.Name) })
+		for _, name := range most(willing, r.Wanted) {
+			if at >= 0 && !e.stands(name) {
+				e.Contests[at].Candidates = append(e.Contests[at].Candidates, name)
+			}
+		}
 	}
 	for i, c := range e.Contests {
 		if !c.Short() {
@@ -28,13 +37,16 @@ func (e Election) Refill(list Election) Election {
 		}
 		listed, _ := list.contest(office)
 		for _, name := range listed.Candidates {
-			stands := slices.ContainsFunc(e.Contests, func(o Contest) bool { return hasName(o.Candidates, name) })
-			if !stands && e.eligible(name, c.Office) {
+			if !e.stands(name) && e.eligible(name, c.Office) {
 				e.Contests[i].Candidates = append(e.Contests[i].Candidates, name)
 			}
 		}
 	}
 	return e
+}
+
+func (e Election) stands(name string) bool {
+	return slices.ContainsFunc(e.Contests, func(c Contest) bool { return hasName(c.Candidates, name) })
 }
 
 // eligible reports whether somebody can still be elected to an office on a second ballot.

@@ -31,6 +31,8 @@ type ElectionRule struct {
 	DualVoidsAll bool `json:"dual_voids_all,omitempty"`
 	// SecondQuorum requires the same turnout of a second ballot as of the first.
 	SecondQuorum bool `json:"second_quorum,omitempty"`
+	// RetiredKeepPlace leaves a seat open that somebody of Election.Retired would have won; otherwise the next with enough votes takes it.
+	RetiredKeepPlace bool `json:"retired_keep_place,omitempty"`
 	// MarginHead and MarginMembers are how many candidates more than seats there may be (差额).
 	MarginHead    int64 `json:"margin_head"`
 	MarginMembers int64 `json:"margin_members"`
@@ -59,6 +61,7 @@ func NewElectionRule(figures map[string]int64) (ElectionRule, error) {
 		MarginHead:       f.value("margin_head"), MarginMembers: f.value("margin_members"),
 		Least: f.value("committee_least"), Most: f.value("committee_most"),
 	}
+	r.RetiredKeepPlace = figures["retired_votes"] == 1 // elections of earlier releases lack it
 	return r, f.err
 }
 

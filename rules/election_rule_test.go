@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,6 +15,10 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 	for key, f := range p.Figures {
 		// Neither what goes first, nor what may come again, nor who registers anew, nor who moves the day is a matter of a count.
 		if f.Unit != UnitChoice && f.Unit != UnitFlag || slices.Contains([]string{"party_first", "recall_again_few", "by_election_roll", "day_decider"}, key) {
+			continue
+		}
+		// Nor is vetting, or who records a withdrawal. Elections of earlier releases are counted without retired_votes.
+		if strings.HasPrefix(key, "ground_") || slices.Contains([]string{"leave_decider", "polling_day_shortage", "retired_votes"}, key) {
 			continue
 		}
 		most := max(int64(len(f.Choices)), 2)

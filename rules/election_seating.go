@@ -36,7 +36,7 @@ func (c *seating) sits(name string) bool {
 // his seat, whatever office a relative would be elected to.
 func (c *seating) barred(name string) bool {
 	related := func(s Seated) bool { return c.e.related(name, s.Name) }
-	return slices.Contains(c.e.Barred, name) || slices.ContainsFunc(c.seated, related) ||
+	return slices.Contains(c.e.Barred, name) || hasName(c.e.Retired, name) || slices.ContainsFunc(c.seated, related) ||
 		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && related(s) })
 }
 
@@ -45,6 +45,18 @@ func (c *seating) ineligible(name string) bool {
 	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
 		return c.e.related(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
 	})
+}
+
+// passedOver reports whether somebody has withdrawn or died and takes no place in the order of votes. Nobody votes again on such a person,
+// whatever the local rule.
+func (c *seating) passedOver(v Votes, passed []Votes, seats int64) bool {
+	if !hasName(c.e.Retired, v.Name) {
+		return false
+	}
+	ranked := slices.Clone(passed)
+	byVotes(ranked)
+	_, tied := cut(ranked, seats)
+	return !c.e.Rule.RetiredKeepPlace || slices.Contains(tied, v)
 }
 
 // hasWoman reports whether a woman sits on the committee.
@@ -63,8 +75,8 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 			passed = append(passed, v)
 		}
 	}
-	unranked := only(passed, func(v Votes) bool { return c.ineligible(v.Name) })
-	passed = only(passed, func(v Votes) bool { return !c.ineligible(v.Name) })
+	unranked := only(passed, func(v Votes) bool { return c.ineligible(v.Name) || c.passedOver(v, passed, contest.Seats) })
+	passed = only(passed, func(v Votes) bool { return !slices.Contains(unranked, v) })
 	_, apart := c.e.contest(WomanMember)
 	if c.revote == nil && c.err == nil {
 		byVotes(passed)
@@ -78,9 +90,12 @@ func (c *seating) fill(contest Contest, votes []Votes) OfficeResult {
 		if r.Settled {
 			r.GaveWay = names(only(slices.Concat(in, unranked), func(v Votes) bool { return !c.sits(v.Name) }))
 			for _, name := range r.GaveWay {
-				if slices.Contains(c.e.Barred, name) {
+				switch {
+				case slices.Contains(c.e.Barred, name):
 					r.Voided = append(r.Voided, name)
-				} else {
+				case hasName(c.e.Retired, name):
+					r.Retired = append(r.Retired, name)
+				default:
 					r.Related = append(r.Related, name)
 				}
 			}

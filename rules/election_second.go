@@ -2,6 +2,14 @@ package rules
 
 import "slices"
 
+// Runners are all who were not elected to an office and can still be, in the order of their votes. The first Wanted of them stand in the
+// second ballot.
+type Runners struct {
+	Office Office  `json:"office"`
+	Wanted int64   `json:"wanted"`
+	Votes  []Votes `json:"votes,omitempty"`
+}
+
 // SecondBallot returns the second ballot (另行选举) for the seats that a result leaves open: those with the most votes of all who have no
 // seat stand again, by as many more than the seats as before (四川 art. 35). Of equal votes at the end of the list all stand. With no
 // woman on the committee one seat is a contest of its own. ok is false when no seat is open or the result is not settled.
@@ -12,7 +20,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 		return Election{}, false
 	}
 	second = e
-	second.Second, second.Seated, second.Contests = true, r.Seated, nil
+	second.Second, second.Seated, second.Contests, second.Runners = true, r.Seated, nil, nil
 	for _, o := range CommitteeOffices() {
 		open, stand := int64(0), []Votes(nil)
 		for _, s := range r.Left {
@@ -31,11 +39,13 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 		if o == Member && women > 0 {
 			first := most(only(stand, second.isWoman), women+margin)
 			second.Contests = append(second.Contests, Contest{Office: WomanMember, Seats: women, Candidates: first})
+			second.Runners = append(second.Runners, Runners{Office: WomanMember, Wanted: women + margin, Votes: only(stand, second.isWoman)})
 			stand = only(stand, func(v Votes) bool { return !slices.Contains(first, v.Name) })
 			open -= women
 		}
 		if open > 0 {
 			second.Contests = append(second.Contests, Contest{Office: o, Seats: open, Candidates: most(stand, open+margin)})
+			second.Runners = append(second.Runners, Runners{Office: o, Wanted: open + margin, Votes: stand})
 		}
 	}
 	return second, len(second.Contests) > 0

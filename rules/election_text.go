@@ -36,7 +36,10 @@ func (r OfficeResult) String() string {
 	if len(r.Related) > 0 {
 		text += list(r.Related) + "得票过线，因近亲属回避，不能任职。"
 	}
-	if len(r.GaveWay) > len(r.Voided)+len(r.Related) {
+	if len(r.Retired) > 0 {
+		text += list(r.Retired) + "得票过线，已经不是候选人，不计入当选。"
+	}
+	if len(r.GaveWay) > len(r.Voided)+len(r.Related)+len(r.Retired) {
 		text += list(r.GaveWay) + "得票过线，因近亲属回避或者当选无效，不能任职。"
 	}
 	if len(r.WriteIns) > 0 {

@@ -85,16 +85,19 @@ type pollState struct {
 	pending  int  // further nominations, and consequences of a moved day, that the poll waits for
 	unmet    bool // nobody has recorded the candidates' meeting
 	unlisted int  // how many of the elected are not on the voters' roll
+	ballot   ballotState
 }
 
 func newElectionCase(k Case, matter *election.Facts) electionCase {
 	c := electionCase{paperVote{Case: k, counting: election.Count, witnesses: election.Witnessing}, matter, &rollState{}, &pollState{}}
 	c.boxes = k.watchBoxes(func() *election.Decided { return matter.Decided })
 	c.tell = func(j count.Judged) {
-		c.poll.unlisted = j.Unlisted
+		c.poll.unlisted, c.poll.ballot.unvetted = j.Unlisted, j.Unvetted
 		c.postResult(election.Witnessing.Name, procedure.Agree, j.Text()+"。")
 	}
 	c.endWhenVoid()
+	c.cancelled = func() bool { return c.poll.ballot.cancelled }
+	c.watchCandidates()
 	c.OnAmendment(election.MoveDay, func(k Case) { c.on(k).dayMoved() })
 	c.OnAmendment(election.MoveNext, func(k Case) { c.on(k).post(election.MoveNext.Name, procedure.Submit) })
 	return c
@@ -150,12 +153,17 @@ func (c electionCase) stand() {
 // nominate finds those who are fit to stand, and of too many those whom people want.
 func (c electionCase) nominate() {
 	for fit, step := false, election.Nomination.Name; !fit && !c.over(); step = election.Vetting.Name { // a replacement has as long as the vetting
-		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(c.partyFirst()))
+		about := c.partyFirst()
+		if step == election.Vetting.Name {
+			about = "街道审查以后，须更换或者补足被提名人"
+		}
+		c.Decide(election.Nomination, DueOn(c.matter.Due(step)), About(about))
 		c.awaitNominations()
 		for c.matter.Incomplete && !c.over() {
 			c.Decide(election.Nomination, DueOn(c.matter.Due(election.Vetting.Name)), About("被提名人还不够，补足以后才交街道审查"))
 		}
-		fit = c.by(election.Vetting, c.aboutNominees()) == procedure.Agree
+		answer := c.by(election.Vetting, c.aboutNominees())
+		fit = !c.lacking() && answer == procedure.Agree
 	}
 	c.post(election.Vetting.Name, procedure.Agree)
 	c.post(election.Nominees.Name, c.by(election.Nominees))
@@ -210,7 +218,8 @@ func (c electionCase) finalList() {
 func (c electionCase) renominate() {
 	for again := true; again; {
 		c.Decide(election.Renomination)
-		again = c.Decide(election.Revetting, c.aboutNominees()) == election.Replace
+		answer := c.Decide(election.Revetting, c.aboutNominees())
+		again = c.lacking() || answer == election.Replace
 	}
 	c.post(election.Revetting.Name, procedure.Agree)
 }
@@ -242,9 +251,17 @@ func (c electionCase) partyFirst() string {
 func (c electionCase) elect(n int) (procedure.Counted, int) {
 	day, tied := c.matter.Day, false
 	for kind := count.First; !c.over(); n++ {
-		t := c.cast(n, kind, day)
+		var t procedure.Counted
+		t, n, kind = c.result(n, kind, day)
 		for !c.over() && (t.Next == rules.NextCompleted || t.Next == rules.NextMayRest) {
+			if c.vetWriteIns() || c.outdated() {
+				t = c.rejudge(day)
+				continue
+			}
 			answer := c.review()
+			if c.outdated() {
+				continue
+			}
 			if answer == election.Recount {
 				t = c.recount(n, kind)
 				continue
@@ -267,9 +284,12 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 		default:
 			kind, tied = count.Second, false
 		}
-		for inTime := false; !inTime && !c.over(); {
-			c.arrangeAgain(day, t.Short)
-			inTime = c.awaitNextBallot(tied)
+		for inTime := false; !inTime && !c.over() && !c.outdated(); {
+			inTime = c.arrangeAgain(day, t.Short) && c.awaitNextBallot(tied)
+		}
+		if c.outdated() { // the same ballot is counted again
+			n--
+			continue
 		}
 		day = c.matter.Next
 	}
@@ -286,11 +306,12 @@ func (c electionCase) review() procedure.Answer {
 	if c.poll.unmet {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
-	return c.Decide(stage, About(strings.Join(doubts, "；")))
+	return c.Decide(stage, About(strings.Join(doubts, "；")), Until(c.outdated))
 }
 
-// arrangeAgain publishes the day of another ballot. Where it has too few candidates, people can be nominated first.
-func (c electionCase) arrangeAgain(last calendar.Date, short bool) {
+// arrangeAgain publishes the day of another ballot. Where it has too few candidates, people can be nominated first. It returns false
+// when the last result is outdated before that.
+func (c electionCase) arrangeAgain(last calendar.Date, short bool) bool {
 	if last != c.matter.Day && c.since("another ballot is due from the election day") {
 		last = c.matter.Day
 	}
@@ -298,10 +319,14 @@ func (c electionCase) arrangeAgain(last calendar.Date, short bool) {
 	if !short {
 		stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool { return o.Answer == election.Nominate })
 	}
-	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"])))) == election.Nominate {
+	for c.Decide(stage, DueOn(last.AddDays(int(c.filing.Figures["second_ballot"]))), Until(c.outdated)) == election.Nominate || c.lacking() {
 		c.renominate()
 	}
+	if c.outdated() {
+		return false
+	}
 	c.post(stage.Name, procedure.Submit)
+	return true
 }
 
 // handOver ends the old term and begins the new one: within ten days the work, within fifteen the group leaders and supervisors.

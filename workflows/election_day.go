@@ -131,8 +131,9 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 // awaitPoll waits for a day of the facts, wherever it is moved, and for what must be done before people vote. It returns false when that
 // took until after the day.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
-	for again := true; again && !c.over(); {
-		moved := c.movedSince()
+	for again := true; again && !c.over() && !c.outdated(); {
+		dayMoved := c.movedSince()
+		moved := func() bool { return dayMoved() || c.outdated() }
 		c.untilOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.poll.pending == 0; !inTime {
 			c.park(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })

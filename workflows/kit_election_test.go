@@ -206,6 +206,8 @@ func electionScripts() []script {
 		f.People = []election.Person{{Name: "甲", Office: rules.Chair}}
 	}
 	return append(programmeScripts(), []script{
+		candidatesLeave(script{start: start, filing: electionFiling(func(*election.Form) {}), street: "XW-02", scenes: until("2026-11-22 01:00")},
+			"election-leave", "2026-11-22", electionForm(listed)),
 		{name: "election-after-party", start: start, filing: partyFirst(election.OrderWaits), state: procedure.Terminated, street: "XW-02", scenes: append(first[:5:5],
 			ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
 			brings("2026-10-30 10:00", "nomination", organiser, many),

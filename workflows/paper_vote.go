@@ -18,6 +18,8 @@ type paperVote struct {
 	counting, witnesses procedure.Stage
 	tell                func(count.Judged) // publishes what a ballot came to. Whom the notice names is added by the recorder
 	boxes               *boxState
+	// cancelled reports whether the open ballot was taken back; nil: it never is.
+	cancelled func() bool
 }
 
 // until waits for the end of a day of the plan, or for its beginning.
@@ -52,7 +54,11 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 	for why := ""; !c.over(); {
 		due := c.awaitBoxes()
 		changed := c.boxes.changedSince() // a decision about a station starts the count anew
-		if c.Decide(c.counting, DueOn(due), About(why), Provided(c.sheetsAgree), Until(changed)); changed() {
+		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
+		if c.Decide(c.counting, DueOn(due), About(why), Provided(c.sheetsAgree), Until(func() bool { return changed() || cancelled() })); cancelled() {
+			break
+		}
+		if changed() {
 			continue
 		}
 		c.Forbid() // people have voted: nobody takes it back

@@ -25,7 +25,8 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
 	k := openCase(ctx, recall.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
 	result := func(j count.Judged) { k.Post(paper(electing.PaperResult, j.Text()+"。")) }
-	c := recallCase{paperVote{k, recall.Count, recall.Witnesses, result, k.watchBoxes(func() *election.Decided { return matter.Decided })}, &matter}
+	boxes := k.watchBoxes(func() *election.Decided { return matter.Decided })
+	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, tell: result, boxes: boxes}, &matter}
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var amended recall.Facts
 		err := json.Unmarshal(raw, &amended)

@@ -128,7 +128,7 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	return c, err
 }
 
-// withDerived sets the fields of a form that its intake has computed.
+// withDerived sets the fields of a form that its intake has computed. nil removes one.
 func withDerived(form json.RawMessage, derived map[string]any) (json.RawMessage, error) {
 	if len(derived) == 0 {
 		return form, nil
@@ -159,7 +159,7 @@ func (m Loaded) applicant(t record.Task) procedure.Filer {
 // amending reads the application that comes with an answer. An answer without one leaves it as it is.
 func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
-		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 || stage.Amends != nil && len(stage.Writes) > 0) {
+		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
 			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
 		}
 		return correction{}, s.checkUnchanged(ctx, m, t, o)

@@ -65,6 +65,8 @@ type Loaded struct {
 	blockers  map[string]map[procedure.Answer]Blocker // by task id
 	windows   windows
 	parties   []procedure.Party // whom its form names
+	// uncomputed are the computed fields that have no value yet.
+	uncomputed []string
 	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
 	superiors map[procedure.Role]*procedure.Holder
 	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
@@ -88,6 +90,9 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 		return m, err
 	}
 	if m, err = s.pinned(ctx, m); err != nil {
+		return m, err
+	}
+	if m.uncomputed, err = s.uncomputed(ctx, m.proc, desk.Case.Number); err != nil {
 		return m, err
 	}
 	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number)

@@ -54,7 +54,13 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
-		form = written.Form
+		if form = written.Form; len(m.proc.Computed) > 0 {
+			corrected, err := s.corrected(ctx, m, t, sent)
+			if err != nil {
+				return nil, err
+			}
+			form = corrected.form
+		}
 	}
 	filed, _, err := s.Intakes[m.Case.Kind].File(ctx, form, m.applicant(t), s.Clock.Now())
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) { // it is not filled in far enough: the check says where

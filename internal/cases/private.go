@@ -25,9 +25,11 @@ func Examines(ctx context.Context) bool {
 	return access.From(ctx).Has(examiners...)
 }
 
-// hidden are the fields of the form that the session may not read. The applicant reads what he wrote.
+// hidden are the fields of the form that the session may not read. The applicant reads what he wrote. A computed field hides nothing
+// until it has a value.
 func (m Loaded) hidden() ([]string, error) {
-	if _, ok := m.initiator(); ok && !m.party() || m.who.Has(examiners...) {
+	_, applicant := m.initiator()
+	if applicant = applicant && !m.party(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examiners...) {
 		return nil, nil
 	}
 	var stages, entered []string
@@ -42,7 +44,26 @@ func (m Loaded) hidden() ([]string, error) {
 		}
 	}
 	hidden, err := m.proc.Hidden(stages)
-	return slices.DeleteFunc(hidden, func(field string) bool { return slices.Contains(entered, field) }), err
+	return slices.DeleteFunc(hidden, func(field string) bool {
+		if slices.Contains(m.proc.Computed, field) {
+			return slices.Contains(m.uncomputed, field)
+		}
+		return applicant || slices.Contains(entered, field)
+	}), err
+}
+
+// uncomputed returns the computed fields of a case's form that have no value yet.
+func (s *Service) uncomputed(ctx context.Context, p procedure.Procedure, number string) ([]string, error) {
+	if len(p.Computed) == 0 {
+		return nil, nil
+	}
+	filing, err := s.Reader.CaseFiling(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	var form map[string]json.RawMessage
+	err = json.Unmarshal(filing.Form, &form)
+	return slices.DeleteFunc(slices.Clone(p.Computed), func(field string) bool { return form[field] != nil }), err
 }
 
 // party reports whether the form names the session's person, or his unit, as a party. Who has filed the case himself is none.
@@ -69,7 +90,7 @@ func (m Loaded) inPostOf(t record.Task) bool {
 // staysPrivate tells whoever hands a task on which fields do not go with it; empty: its post reads none that others do not.
 func (m Loaded) staysPrivate(t record.Task, action procedure.Action) string {
 	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
-	if len(all) == 0 {
+	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
 		return ""
 	}
 	named, _ := m.proc.Fields()

@@ -110,7 +110,9 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 	case "ElectorateChanges":
 		return map[string]bool{"corrected": recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
 	case "CountBallot":
-		return p.count(args[0].(count.Opening)), nil
+		return p.judged(args[0].(count.Opening)), nil
+	case "CancelBallot":
+		return true, nil
 	case "MoveElections":
 		if o := recorded(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
 			return []string{o.Subject}, nil

@@ -28,6 +28,7 @@ var optional = []reflect.Type{
 	reflect.TypeFor[electing.Leaver](), reflect.TypeFor[electing.Numbered](), reflect.TypeFor[electing.Profiler](),
 	reflect.TypeFor[electing.Renewer](), reflect.TypeFor[electing.Reporter](), reflect.TypeFor[electing.RollChecker](),
 	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Postponer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
+	reflect.TypeFor[electing.WriteInVetter](),
 
 	reflect.TypeFor[purchasing.Contractor](), reflect.TypeFor[purchasing.Correspondent](), reflect.TypeFor[purchasing.Hearer](),
 	reflect.TypeFor[purchasing.Purchaser](), reflect.TypeFor[purchasing.SettlementGuard](), reflect.TypeFor[purchasing.Settler](),

@@ -24,11 +24,10 @@ var (
 		Basis: procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
 		Seat:  organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
-	Revetting = procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
+	Revetting = vetting(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
 		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: communityRecuses, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "都符合条件，公布名单", Effect: procedure.Forward},
-			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"renomination"}},
-		}}
+			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward}, sendBack("renomination"),
+		}})
 )
 
 func namesOf(people []Person) string {
@@ -49,6 +48,11 @@ func (k *checker) selection(h history) {
 			continue
 		}
 		k.unchanged(p, h.vetted[at], remedy)
+	}
+	for _, name := range except(k.form.Withdrawn, h.withdrawn) {
+		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.among([]string{name}) }) {
+			k.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, namesOf(h.vetted))
+		}
 	}
 }
 
@@ -81,10 +85,11 @@ func (k *checker) renomination(h history) {
 		return
 	}
 	var added []Person
+	second := h.nominating == Arrange.Name || h.decided
 	for _, p := range k.form.People {
 		at := indexOf(h.standing, p)
 		switch {
-		case at < 0, h.nominating == Arrange.Name && p.Office != h.standing[at].Office: // who lost may stand for another office
+		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
 			k.withoutDuty(p, "请提名别的人")
 		default:
@@ -92,12 +97,12 @@ func (k *checker) renomination(h history) {
 		}
 	}
 	for _, p := range h.standing {
-		if indexOf(k.form.People, p) < 0 {
+		if indexOf(k.form.People, p) < 0 && !p.among(k.form.Withdrawn) {
 			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选", p.Name)
 		}
 	}
 	k.nominees(added)
-	if h.nominating != Arrange.Name {
+	if !second {
 		k.faults(exactly)
 		return
 	}

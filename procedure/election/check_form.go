@@ -21,6 +21,9 @@ type checker struct {
 	nominating bool
 	// vetted are all earlier nominees. One who has left the list may still be named as a relative.
 	vetted []Person
+	// unsettled tells that the list of people depends on votes that are refused: it is not checked.
+	unsettled         bool
+	proposed, derived map[string]any
 }
 
 // Check validates a form at a stage; the empty stage is the filing. The plan of its days is validated separately.
@@ -34,7 +37,8 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date) 
 func (k *checker) stage(stage string) {
 	at := map[string]func(){
 		"": k.filing, Committee.Name: k.committee, Method.Name: k.method, Roll.Name: k.roll, Nomination.Name: k.nomination,
-		Preselection.Name: k.candidates, Final.Name: k.candidates, StandDown.Name: k.standDown, Place.Name: k.place, Proxies.Name: k.proxies, Arrange.Name: k.next,
+		Preselection.Name: k.candidates, Final.Name: k.candidates, StandDown.Name: k.standDown, EarlyLeave.Name: k.standDown,
+		Place.Name: k.place, Proxies.Name: k.proxies, Arrange.Name: k.next,
 		MoveNext.Name: k.next, NewDay.Name: k.newDay, MoveDay.Name: k.newDay, Bar.Name: k.barred, Leaders.Name: k.supervisors,
 	}
 	if check := at[stage]; check != nil {
@@ -125,8 +129,9 @@ func (k *checker) nominees(people []Person) {
 			k.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
 		k.besideSitting(p)
+		k.particulars(p)
 		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.among([]string{p.Relative}) })
-		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier {
+		if p.Relative != "" && k.form.relativeOf(p) == "" && !earlier && !hasName(k.form.stillUnfit(), p.Relative) {
 			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}

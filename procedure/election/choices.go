@@ -46,7 +46,8 @@ func (f Form) Choices(ctx context.Context, r Records, number string) (map[string
 	if h.last == nil {
 		return lists, nil
 	}
-	for _, c := range h.last.Open { // write-ins stand in a second ballot by their votes
+	list, _ := f.Election(nil)            // the rule plays no part
+	for _, c := range h.last.next(list) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
 			if !hasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.among([]string{name}) }) {
 				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})

@@ -87,22 +87,21 @@ var (
 		Excludes: candidatesRecuse, OptionalDuring: WaitNominations,
 		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
 		Options: submit("提交资格审查")}
-	Vetting = procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
+	Vetting = vetting(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
 		Excludes: communityRecuses,
 		Basis:    law(lawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "都符合条件", Effect: procedure.Forward, Then: []string{"nominees"}},
-			{Answer: Replace, Label: "有人不符合条件，更换", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{"nomination"}},
-		}}
+			{Answer: procedure.Agree, Label: "提交审查结论", Said: "已审查", Effect: procedure.Forward, Then: []string{"nominees"}}, sendBack("nomination"),
+		}})
 	Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: planned,
 		Excludes: candidatesRecuse,
 		Basis:    procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"), Seat: organisers, EscalateTo: street,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
-	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，留下得票多的", Undated: planned,
-		Writes: []string{"people"}, Excludes: candidatesRecuse,
+	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，登记每个人的得票", Undated: planned,
+		Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true, FormOptional: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
 		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street, Corrects: true,
 		Options: submit("登记预选结果")}
 	Final = procedure.Stage{Name: "final", Title: "正式候选人", Segment: "候选人", Does: "确定并公布正式候选人", Undated: planned,
-		Writes: []string{"people", "voters", "roll_note", "representatives", "women"}, Excludes: candidatesRecuse,
+		Writes: []string{"people", "withdrawn", "deceased", "voters", "roll_note", "representatives", "women"}, Excludes: candidatesRecuse,
 		Basis: procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street, Corrects: true,
 		Options: orNominate(submit("公布正式候选人"), "补充提名")}
 
@@ -128,9 +127,9 @@ var (
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
 		}}
-	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期", Undated: "另行选举最迟在选举日后 10 日",
+	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期和候选人", Undated: "另行选举最迟在选举日后 10 日",
 		Excludes: candidatesRecuse,
-		Basis:    procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next"}, Writes: []string{"hours"},
+		Basis:    procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"},
 		Options: orNominate(submit("公布再次投票的日期"), "候选人不够，先补充提名")}
 	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
 		Writes: []string{"day"}, Excludes: candidatesRecuse,
@@ -176,9 +175,9 @@ func Procedure() procedure.Procedure {
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
 		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, Nominees, Preselection, Final,
 			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
-			Witnessing, Arrange, MoveNext, NewDay, Review, Bar, Handover, Leaders},
+			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, WriteInVetting, Review, Bar, Handover, Leaders},
 		Segments: []string{"筹备", "登记", "候选人", "投票", "交接"},
-		Schema:   schema, UI: ui,
+		Schema:   schema, UI: ui, Computed: Computed(),
 	}
 }
 

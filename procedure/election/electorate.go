@@ -37,7 +37,7 @@ func (f *Form) mentions() (all []mention) {
 
 // listAt is the list of people that a stage enters.
 var listAt = map[string]string{
-	Nomination.Name: "people", Renomination.Name: "people", Preselection.Name: "people", Final.Name: "people", StandDown.Name: "people",
+	Nomination.Name: "people", Renomination.Name: "people", Preselection.Name: "people", Final.Name: "people", StandDown.Name: "people", EarlyLeave.Name: "people",
 	Place.Name: "staff", Proxies.Name: "proxies",
 }
 

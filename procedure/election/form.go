@@ -40,6 +40,7 @@ type Form struct {
 	People   []Person `json:"people,omitempty"` // nominees, and then candidates
 	// Withdrawn are candidates who have stood down after the final list: People has none of them once the form is parsed.
 	Withdrawn []string `json:"withdrawn,omitempty"`
+	Selection
 
 	Representatives []string `json:"representatives,omitempty"` // the 居民代表 that were chosen
 	Women           int64    `json:"women,omitempty"`           // among them
@@ -96,6 +97,11 @@ type Person struct {
 	// What is reported of a new committee. Nobody has to say it, and older applications do not.
 	Party string `json:"party,omitempty"` // secretary, member or none
 	Hukou string `json:"hukou,omitempty"` // here or elsewhere
+	// For the nomination form (提名表) and the filing form (备案表); all optional.
+	Born       string   `json:"born,omitempty"` // year and month: 1978-05
+	Education  string   `json:"education,omitempty"`
+	Reason     string   `json:"reason,omitempty"` // for the nomination
+	Nominators []string `json:"nominators,omitempty"`
 }
 
 // Member is somebody who sits on a residents' committee.
@@ -207,7 +213,8 @@ func VoteDay(p procedure.DayPlan) calendar.Date {
 // Election returns the contests and candidates on the ballot.
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
-	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred, Withdrawn: f.Withdrawn}
+	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred,
+		Withdrawn: union(f.Withdrawn, f.stillUnfit()...), Retired: union(f.Retired, f.Died...)}
 	for _, p := range f.People {
 		if p.Sex == female {
 			e.Women = append(e.Women, p.Name)
@@ -272,6 +279,10 @@ type Facts struct {
 	Proxies int                      `json:"proxies,omitempty"` // on the list in force
 	// Incomplete: nobody is vetted yet, and too few are nominated for an office.
 	Incomplete bool `json:"incomplete,omitempty"`
+	// Lacking: the answer has left too few people, and a further nomination comes before its notices.
+	Lacking bool `json:"lacking,omitempty"`
+	// Voided: the answer has found an elected write-in unfit.
+	Voided bool `json:"voided,omitempty"`
 	// Unlisted is how many nominees are missing from an imported roll of all voters.
 	Unlisted int `json:"unlisted,omitempty"`
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.

@@ -24,10 +24,14 @@ type history struct {
 	corrected bool
 	heard     bool // the objections to it are answered
 
-	vetted    []Person // everybody whom the street has found eligible
-	standing  []Person // the list in force; a further nomination counts once it is vetted
-	withdrawn []string
-	barred    []string
+	vetted            []Person // everybody whom the street has found eligible
+	standing          []Person // the list in force; a further nomination counts once it is vetted
+	entered           []Person // see Selection
+	withdrawn         []string // and those who have died
+	checks            []Decision
+	died              []string
+	preVotes, ranking []PreVotes
+	barred            []string
 	// nominating is the stage that last asked for a further nomination.
 	nominating string
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
@@ -49,7 +53,8 @@ type counted struct {
 	Women  []string              `json:"women"`
 	Barred []string              `json:"barred"`
 
-	Incidents []string `json:"incidents"`
+	Incidents []string        `json:"incidents"`
+	Runners   []rules.Runners `json:"runners"`
 }
 
 // lastCount is the latest count among some events; nil: there is none.
@@ -92,7 +97,7 @@ func (c *counted) next(list rules.Election) []rules.Contest {
 	case c.Result.Next == rules.NextRevote:
 		return c.Open
 	}
-	return rules.Election{Contests: c.Open, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
+	return rules.Election{Contests: c.Open, Runners: c.Runners, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
 }
 
 // Records is the read access needed to derive a case's history.
@@ -178,10 +183,12 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 		h.roll, h.corrected, h.heard = form, false, false
 	}
 	h.barred = form.Barred
-	h.withdrawn = slices.Concat(h.withdrawn, form.Withdrawn)
-	if a.Stage == Nomination.Name || a.Stage == Preselection.Name || a.Stage == Final.Name || a.Stage == StandDown.Name {
+	h.withdrawn, h.died = union(h.withdrawn, form.Withdrawn...), form.Died
+	h.entered, h.checks, h.preVotes, h.ranking = form.entered, form.Checks, form.PreVotes, form.Ranking
+	if slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name}, a.Stage) {
 		h.standing = form.People
 	}
+	h.standing = slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.among(form.Withdrawn) })
 	return form, nil
 }
 
@@ -191,7 +198,7 @@ func (h *history) left(e procedure.Event, form Form) error {
 		return err
 	}
 	switch {
-	case left.Answer == Nominate, left.Stage == StandDown.Name:
+	case left.Answer == Nominate, left.Stage == StandDown.Name, left.Stage == EarlyLeave.Name, left.Stage == Arrange.Name:
 		h.nominating = left.Stage
 		return nil
 	case left.Answer == Replace:

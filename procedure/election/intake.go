@@ -25,6 +25,7 @@ type intake struct{ reads }
 
 var (
 	_ procedure.Announcer      = intake{}
+	_ procedure.FieldLocker    = intake{}
 	_ procedure.PartyNamer     = intake{}
 	_ procedure.RecordPlanner  = intake{}
 	_ procedure.Supposer       = intake{}
@@ -38,6 +39,7 @@ var (
 	_ electing.Reporter        = intake{}
 	_ electing.RollChecker     = intake{}
 	_ electing.WriteInResolver = intake{}
+	_ electing.WriteInVetter   = intake{}
 )
 
 // Intake returns the validator of elections.

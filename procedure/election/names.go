@@ -60,8 +60,10 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 			return "不再担任：" + left + "\n递补：" + strings.Join(next, "、"), nil
 		}
 		return left, nil
-	case PaperNominees, PaperPreselected, PaperFinal:
+	case PaperNominees, PaperFinal:
 		return strings.TrimSpace(f.listed() + "\n" + f.quota()), nil
+	case PaperPreselected:
+		return strings.TrimSpace(strings.TrimSpace(f.listed()+"\n"+f.quota()) + "\n" + f.preselectionResult()), nil
 	case PaperDay:
 		return f.quota(), nil
 	case PaperNewDay:
@@ -71,9 +73,10 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperAgain:
 		list, err := f.nextBallot(n.What, before)
 		return strings.TrimSpace(reason(before) + "\n" + list + "\n" + Places(f.Hours, f.Stations)), err
-	case PaperStoodDown:
-		list, err := f.nextBallot(n.What, before)
-		return "退出：" + strings.Join(f.Withdrawn, "、") + "\n" + list, err
+	case PaperStoodDown, PaperReprinted:
+		return f.changedBallot(n.What, before)
+	case PaperRetired:
+		return f.departures(before), nil
 	case PaperPlace:
 		return Places(f.Hours, f.Stations), nil
 	case PaperStaff:
@@ -224,7 +227,11 @@ func Result(before []procedure.Event) (string, error) {
 		text = strings.Replace(text, o.String(), strings.TrimSuffix(o.String(), "。")+"\n", 1)
 	}
 	lines := []string{strings.TrimSuffix(text, "\n")}
-	if len(r.Barred)+len(r.Result.Left) > 0 && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
+	elected := 0
+	for _, o := range r.Result.Offices {
+		elected += len(o.Elected)
+	}
+	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
 		lines = append(lines, r.standing()...)
 	}
 	for _, o := range r.Sheet.Offices {
@@ -249,8 +256,8 @@ func Result(before []procedure.Event) (string, error) {
 	return strings.Join(lines, "\n"), nil
 }
 
-// standing says who has a seat and which seats are open. A ruling, or the election to a higher office, can vacate a seat that was not
-// on the last ballot.
+// standing says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher
+// office can vacate a seat that was not on the last one.
 func (c *counted) standing() (lines []string) {
 	var seated, open []string
 	for _, s := range c.Result.Seated {

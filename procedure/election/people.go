@@ -33,9 +33,10 @@ func (f Form) Parties() []procedure.Party {
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Drop normalises a decoded form: namesakes get their roll number added to their name, and those who have withdrawn are removed.
+// Drop normalises a decoded form: namesakes get their roll number added to their name, and those who have withdrawn or died are removed.
 func (f *Form) Drop() {
 	typed := slices.Clone(f.People)
+	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
 	for i, p := range typed {
 		no := procedure.RollNumber(p.No)
 		if no != "" && p.Typed == "" && slices.ContainsFunc(typed, func(o Person) bool {

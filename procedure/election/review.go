@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -20,21 +21,45 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		return procedure.Check{}, err
 	}
 	k := checker{form: f, figures: h.progress.pack.Values(), sources: h.progress.pack.Local, today: calendar.DateOf(now), vetted: h.vetted}
+	if who.Stage == Preselection.Name { // its turnout counts from the imported roll, if there is one
+		voters, err := r.VotersOn(ctx, who.Case)
+		if err != nil {
+			return procedure.Check{}, err
+		}
+		k.form.Voters = cmp.Or(voters, f.Voters)
+	}
+	if k.complete(h, who.Stage); k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {
+		return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, nil
+	}
 	proposed, err := k.onRoll(ctx, r, who, h)
 	if err != nil {
 		return procedure.Check{}, err
+	}
+	for field, value := range proposed {
+		k.propose(field, value)
 	}
 	if who.Stage == Nomination.Name {
 		k.windowOpen(h)
 	}
 	k.stage(who.Stage)
 	switch who.Stage {
+	case Nomination.Name:
+		k.returning(h)
+		k.womanStands(h)
 	case Preselection.Name, Final.Name:
 		k.selection(h)
-	case StandDown.Name:
-		k.withdrawal(h)
+		k.inVoteOrder(h)
+		k.womanStands(h)
+	case StandDown.Name, EarlyLeave.Name:
+		k.withdrawal(h, who.Stage)
+		k.inVoteOrder(h)
+		k.womanStands(h)
+	case LateLeave.Name:
+		k.retirement(h)
 	case Renomination.Name:
 		k.renomination(h)
+		k.returning(h)
+		k.womanStands(h)
 	case Arrange.Name:
 		k.enoughCandidates(h)
 	case Bar.Name:
@@ -47,13 +72,15 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		return procedure.Check{}, err
 	}
 	switch {
+	case who.Stage == EarlyLeave.Name:
+		err = k.unissued(ctx, r, who.Case, h)
 	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
 		err = k.anotherDay(h, who.Stage)
 	case who.Stage == Proxies.Name && len(f.Proxies) == 0: // the period protects a list; without one, the poll can be held
 	case !f.Day.IsZero():
 		err = k.ahead(h, who.Stage)
 	}
-	return procedure.Check{Findings: k.Findings, Proposed: proposed}, err
+	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, err
 }
 
 // ahead reports the findings on the steps that are still to be taken.
@@ -110,6 +137,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	facts.Days, facts.Shifted = daysOf(plan), p.shifted
 	facts.Incomplete = facts.Short && len(h.vetted) == 0
 	facts.Short = facts.Short && !h.decided // a second ballot can be held with the candidates that are left
+	facts = h.selected(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
 		return facts, err

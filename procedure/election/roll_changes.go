@@ -56,7 +56,7 @@ func (k *checker) withoutStruck(stage string, h history, mentions []mention, rol
 		switch name := procedure.WithRollNumber(m.name, *m.no); {
 		case k.form.Mode == rules.AllVoters && stage == Final.Name:
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
-		case k.form.Mode == rules.AllVoters && stage == StandDown.Name:
+		case k.form.Mode == rules.AllVoters && (stage == StandDown.Name || stage == EarlyLeave.Name):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请写进“退出的候选人”", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && stage == Renomination.Name && !(Form{People: h.standing}).stands(m.name, *m.no):
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, lawCommittee)

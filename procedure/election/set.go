@@ -58,7 +58,9 @@ var conditions = map[string]condition{
 	"replaced":       {"选举委员会成员被提名时", func(f Facts) bool { return f.Replace > 0 }},
 	"crowded":        {"被提名人过多、须预选时", func(f Facts) bool { return f.Crowded }},
 	"preselected":    {label: "被提名人过多、须预选时"},
-	"stood_down":     {label: "有候选人退出时"},
+	"stood_down":     {label: "有候选人退出或者去世时"},
+	"reprinted":      {label: "投票日发票以前有候选人退出或者去世时"},
+	"retired":        {label: "发票以后有人退出或者去世时"},
 	"renominated":    {label: "补充提名时"},
 	"shifted":        {"选民名单晚于提名的第一天公布时", func(f Facts) bool { return f.Shifted }},
 	"staff":          {"登记了工作人员时", func(f Facts) bool { return f.Staff > 0 }},
@@ -83,6 +85,8 @@ const (
 	PaperPreselected = "preselected"
 	PaperFinal       = "final"
 	PaperStoodDown   = "stood_down"
+	PaperReprinted   = "reprinted"
+	PaperRetired     = "retired"
 	PaperRenominated = "renominated"
 	PaperAgain       = "again"
 	PaperNewDay      = "new_day"
@@ -146,6 +150,10 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
 		return nil
+	case f.Lacking && (stage == Vetting.Name || stage == Revetting.Name || stage == Arrange.Name):
+		return nil
+	case stage == WriteInVetting.Name && f.Voided:
+		stage = Bar.Name
 	case stage == MoveDay.Name:
 		stage = NewDay.Name
 	case stage == MoveNext.Name:

@@ -16,18 +16,20 @@ const StandDownFigure = "stand_down"
 var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人（没有的，不用办理）", Optional: true,
 	Undated: "有人退出才办理，到投票日自动结束",
 	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
-	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn"}, Writes: []string{"people"}, Excludes: candidatesRecuse,
+	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people"}, Excludes: candidatesRecuse,
 	Options: submit("公布候选人变动")}
 
 // standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
 func (k *checker) standDown() {
-	k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 1, 60)
+	if k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60); len(k.form.Withdrawn) == 0 {
+		k.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
+	}
 	k.faults(anyFewer)
 }
 
 // withdrawal compares the form with the candidates until now: nobody is left out in silence, and whoever steps in was nominated for the
 // office and vetted.
-func (k *checker) withdrawal(h history) {
+func (k *checker) withdrawal(h history, stage string) {
 	f, free := k.form, map[rules.Office]int{}
 	for _, p := range h.standing {
 		switch {
@@ -36,14 +38,15 @@ func (k *checker) withdrawal(h history) {
 				k.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
 		case hasName(h.last.elected(), p.Name):
-			k.Block("election.withdrawn", "withdrawn", "%s已经当选：不愿任职的，备案以后办理辞职", p.Name)
+			k.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」", p.Name, LateLeave.Title)
 			return
 		default:
 			free[p.Office]++
 		}
 	}
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
-		return h.last != nil && !hasName(h.withdrawn, name) && slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) })
+		return h.last != nil && !hasName(h.withdrawn, name) && (slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool { return hasName(c.Candidates, name) }) ||
+			slices.ContainsFunc(h.last.runners(nil), func(r Runner) bool { return hasName([]string{r.Name}, name) }))
 	}
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
 		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
@@ -63,6 +66,10 @@ func (k *checker) withdrawal(h history) {
 		k.successor(h, p, free[p.Office] >= 0)
 	}
 	k.shortage(h)
+	if stage == EarlyLeave.Name {
+		k.Warn("election.reprint", "withdrawn", "提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
+		return
+	}
 	poll, move := f.Day, MoveDay.Title
 	if h.voting {
 		poll, move = f.Next, MoveNext.Title
@@ -86,7 +93,9 @@ func (k *checker) successor(h history, p Person, free bool) {
 	default:
 		k.unchanged(p, h.vetted[at], "这里不能更改")
 		k.withoutDuty(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
-		k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+		if _, ranked := k.form.rankOf(p); !ranked {
+			k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+		}
 	}
 }
 
@@ -99,17 +108,16 @@ func (f Form) onNextBallot(last *counted, p Person) bool {
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
 func (k *checker) shortage(h history) {
 	if h.decided {
-		k.enoughCandidates(h)
+		if k.enoughCandidates(h); h.shortAfter(k.form) {
+			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交")
+		}
 		return
 	}
 	for _, c := range k.form.contests() {
 		if !c.Short() {
 			continue
 		}
-		next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
-			return p.Office != c.Office || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
-		})
-		if len(next) > 0 {
+		if next := k.reserves(h, c.Office); len(next) > 0 {
 			k.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
 				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
 			continue

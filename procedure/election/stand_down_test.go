@@ -45,7 +45,7 @@ func TestStandDown(t *testing.T) {
 			f.Drop()
 			k := checker{form: f, figures: figures, today: calendar.Date{Year: 2026, Month: 11, Day: 18}}
 			k.stage(StandDown.Name)
-			k.withdrawal(history{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")})
+			k.withdrawal(history{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")}, StandDown.Name)
 			var codes []string
 			for _, found := range k.Findings {
 				codes = append(codes, found.Code)

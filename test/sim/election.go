@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -30,15 +31,16 @@ func fileElection(w *World, community string) {
 
 // electionForm is what the model reads of the form of an election or a by-election.
 type electionForm struct {
-	Community              string
-	Day, Since             calendar.Date
-	Mode                   string
-	Chairs, Vices, Members int
-	Voters                 int
-	People                 []electionNominee
-	Sitting                []committeeSeat
-	Withdrawn, Barred      []string
-	Stations               []struct{ Name string }
+	Community                string
+	Day, Since               calendar.Date
+	Mode                     string
+	Chairs, Vices, Members   int
+	Voters                   int
+	People                   []electionNominee
+	Sitting                  []committeeSeat
+	Withdrawn, Barred        []string
+	Deceased, Retired, Unfit []string
+	Stations                 []struct{ Name string }
 }
 
 // electionRun is one election or by-election.
@@ -56,6 +58,7 @@ type electionRun struct {
 	onDuty     map[string]bool     // names of staff and agents
 	nominating string              // the stage that a further nomination follows
 	added      []string            // by that nomination
+	leaveTried map[string]bool     // tasks and stages in which a withdrawal was reported
 	replace    bool                // the street has objected to a nominee
 	incomplete bool                // only the first nominee is registered
 	late       bool                // a step was refused because its day has passed
@@ -63,13 +66,14 @@ type electionRun struct {
 }
 
 func driveElection(c *Case) Driver {
-	e := &electionRun{Case: c, nominees: map[string]*elector{}, onDuty: map[string]bool{}}
+	e := &electionRun{Case: c, nominees: map[string]*elector{}, onDuty: map[string]bool{}, leaveTried: map[string]bool{}}
 	e.community = electionCommunityOf(c.W, e.form().Community)
 	e.poll = newPaperPoll(c, e.community)
 	e.audit = newElectionAudit(e)
 	e.scenario = drawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
 	e.scenario.draw(c.W, 30, "review/object")
 	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
+	e.scenario.draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave", "late_leave, abandoned")
 	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check,
 		Reviews: map[string]string{"vetting": "nomination", "revetting": "renomination", "review": "count"}}
 }
@@ -94,6 +98,7 @@ func (e *electionRun) street() *Actor {
 // step lets residents object to the roll, and the street move the election day.
 func (e *electionRun) step() {
 	e.poll.stepBoxes()
+	e.openLeave()
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
 		e.objectToRoll()
 	}
@@ -109,10 +114,15 @@ func (e *electionRun) answer(t *Turn) {
 	w := e.W
 	fill := map[string]func(*Turn){
 		"scheme": e.scheme, "committee": e.committee, "method": e.method, "roll": e.publishRoll, "decision": e.answerObjections,
-		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.shortlist, "final": e.shortlist,
+		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.preselect, "final": e.shortlist,
 		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
 		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
+		"write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
 	}[t.Task.Stage]
+	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
+		t.Skip = true
+		return
+	}
 	e.scenario.steer(t)
 	if fill != nil {
 		fill(t)
@@ -198,6 +208,9 @@ func (e *electionRun) arrange(t *Turn) {
 		t.Form["next"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)), true
 	}
 	t.Doubtful = t.Doubtful || t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"] // an amendment must change something
+	if t.Task.Stage == "arrange" {
+		e.decline(t)
+	}
 	e.offerRenomination(t, 60)
 }
 

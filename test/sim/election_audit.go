@@ -22,7 +22,9 @@ type electionAudit struct {
 	voters  int            // as published, for a roll on paper
 	vetted  []electionNominee
 	voided  []string
-	listed  string // the last published list of candidates
+	gone    []string // who has just withdrawn or died
+	late    []string // who left while a ballot with his name was in use
+	listed  string   // the last published list of candidates
 	ballots int
 
 	valid   map[int]bool      // ballots that counted and were no votes among equals
@@ -37,7 +39,7 @@ type electionAudit struct {
 func newElectionAudit(e *electionRun) electionAudit {
 	e.poll.ineligible = func(name string) bool {
 		a := &e.audit
-		return hasPerson(a.voided, name) || hasPerson(a.form.Withdrawn, name) || seatOf(a.seated, name) != nil || a.hasRelative(name) && e.W.Calm
+		return hasPerson(a.voided, name) || hasPerson(a.form.left(), name) || seatOf(a.seated, name) != nil || a.hasRelative(name) && e.W.Calm
 	}
 	e.poll.recused = func(by *Actor) bool { return e.audit.isCandidate(by.User) }
 	return electionAudit{run: e, partial: e.Case.Case.Kind != "election", periods: electionPeriods{c: e.Case}, form: e.form(),
@@ -116,9 +118,13 @@ func (a *electionAudit) answered(e procedure.Event) {
 	if answer.Amends == nil {
 		return
 	}
+	before := a.form
 	a.form = electionForm{}
 	a.run.Decode(e.Fields, &a.form)
+	a.gone = slices.DeleteFunc(a.form.left(), func(name string) bool { return hasPerson(before.left(), name) })
 	switch answer.Stage {
+	case "late_leave":
+		a.late, a.ruled = append(a.late, a.gone...), true
 	case "method", "scheme":
 		a.seats, a.voters = a.form.seats(), 0
 		for _, s := range a.form.Sitting {
@@ -127,7 +133,7 @@ func (a *electionAudit) answered(e procedure.Event) {
 	case "roll":
 		a.voters = a.form.Voters
 		a.run.community.rolls[a.form.Mode] = a.electorate()
-	case "bar":
+	case "bar", "write_in_vetting":
 		for _, name := range a.form.Barred {
 			if !hasPerson(a.voided, name) && seatOf(a.elected(), name) == nil {
 				a.failf("void.stranger", "the election of %s is declared void, who was not elected", name)
@@ -168,6 +174,9 @@ func (a *electionAudit) filed() {
 		m.electedHere, m.mode, m.seats, m.members = true, a.form.Mode, a.seats, nil
 	}
 	for _, s := range a.elected() {
+		if a.form.seatless(s.Name) {
+			a.failf("retired.seated", "%s is certified, who has withdrawn or died", s.Name)
+		}
 		if hasPerson(a.voided, s.Name) {
 			a.failf("void.seated", "%s is certified, whose election is void", s.Name)
 		}
@@ -180,17 +189,21 @@ func (a *electionAudit) posted(e procedure.Event) {
 	var n procedure.Posted
 	a.run.Decode(e.Data, &n)
 	text := plainName(n.Text + e.Note)
+	a.checkPublic(n.Title, n.Text+e.Note)
 	var names []string
 	switch n.What {
 	case "roll":
 		names = []string{fmt.Sprintf("共%d人", a.electorate())}
-	case "nominees", "final", "stood_down":
+	case "nominees", "final", "stood_down", "reprinted":
 		names, a.listed = nomineeNames(a.form.standing()), text
 		if a.ballots > 0 { // only the open seats are listed
-			names = a.form.Withdrawn
+			names = a.gone
 		}
+	case "retired":
+		names = a.gone
 	case "renominated":
-		names, a.listed = a.run.added, a.listed+text
+		a.listed += text
+		names = slices.DeleteFunc(slices.Clone(a.run.added), func(name string) bool { return !hasPerson(nomineeNames(a.form.People), name) })
 	case "new_day":
 		a.listed += text
 	case "barred":
@@ -216,6 +229,7 @@ func (a *electionAudit) counted(e procedure.Event) {
 		a.ballots = b.N
 		a.periods.ballot(b, e)
 		a.checkBallot(b)
+		a.late = nil
 		state := tally.state(a.form.Mode, a.electorate())
 		if poll.tied && state == "too_few" { // a vote among equals needs no quorum
 			state = "valid"
@@ -254,7 +268,7 @@ func (a *electionAudit) checkBallot(b pollBallot) {
 		}
 		for _, name := range c.Candidates {
 			switch {
-			case hasPerson(a.form.Withdrawn, name), hasPerson(a.voided, name):
+			case hasPerson(a.form.left(), name) && !hasPerson(a.late, name), hasPerson(a.voided, name):
 				a.failf("ballot.withdrawn", "%s is on the ballot, who has withdrawn or is barred", name)
 			case a.named[plainName(name)]:
 			case !hasPerson(nomineeNames(nomineesFor(a.vetted, office)), name):
@@ -296,7 +310,7 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 // checkWinners: whoever passed, and was outvoted by fewer people than there are seats, sits. One member's seat may be a woman's.
 func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed, voidedBefore []string, seated []committeeSeat) {
 	for _, name := range passed {
-		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || c.Office == officeWoman && !a.woman(name) {
+		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || a.form.seatless(name) || c.Office == officeWoman && !a.woman(name) {
 			continue
 		}
 		ahead, womanAhead := 0, false
@@ -339,10 +353,10 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 		}
 	}
 	// When the only woman's election is void, the last member's seat becomes a woman's.
-	womanVoided := a.ruled && slices.ContainsFunc(a.voided, a.woman)
+	womanVoided := a.ruled && slices.ContainsFunc(slices.Concat(a.voided, a.form.Retired), a.woman)
 	for _, s := range a.seated {
 		displaced := slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) })
-		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {
+		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {
 			a.failf("seat.lost", "%s had a seat as %s, and has lost it without a ruling", s.Name, s.Office)
 		}
 	}

@@ -27,7 +27,7 @@ func candidateMargin(office string) int {
 
 // standing are those on the list who have not withdrawn.
 func (f electionForm) standing() []electionNominee {
-	return slices.DeleteFunc(slices.Clone(f.People), func(p electionNominee) bool { return hasPerson(f.Withdrawn, p.Name) })
+	return slices.DeleteFunc(slices.Clone(f.People), func(p electionNominee) bool { return hasPerson(f.left(), p.Name) })
 }
 
 func (f electionForm) seats() map[string]int {
@@ -92,6 +92,8 @@ func (e *electionRun) nominate(t *Turn) {
 		return
 	case len(people) == 0, e.incomplete && t.Task.Due != nil:
 		people = e.firstNominees(f)
+	case e.lacking(f):
+		people = e.toppedUp(f)
 	case e.replace:
 		i := w.Rand.IntN(len(people))
 		gone := people[i]
@@ -150,6 +152,9 @@ func (e *electionRun) vet(t *Turn) {
 	if e.W.Upset(10) {
 		t.Answer = "replace"
 	}
+	if e.W.Chance(70) || len(e.form().Unfit) > 0 {
+		e.decideOnEach(t)
+	}
 	t.Done = func(r *Response) { e.replace = r.OK() && t.Answer == "replace" && t.Task.Stage == "vetting" }
 }
 
@@ -184,7 +189,7 @@ func (e *electionRun) standDown(t *Turn) {
 		return
 	}
 	gone := Pick(w, f.standing())
-	e.nominating, e.added = t.Task.Stage, nil
+	e.furtherNominationFollows(t.Task.Stage)
 	t.Form["withdrawn"] = append(f.Withdrawn, gone.Name)
 	t.Doubtful = true // it may leave too few, or a successor may hold a proxy
 	for _, next := range nomineesFor(e.audit.vetted, gone.Office) {

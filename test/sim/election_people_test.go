@@ -143,7 +143,7 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 		e.refused(e.try(e.organiser, "renomination", "submit", Object{}), "rules.invalid_election", "须多于应选名额")
 		e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
 		e.do(e.street, "revetting", "agree", nil)
-		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主甲、主丙")
+		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主丙、主甲")
 		require.Equal(t, []string{"count"}, e.openStages())
 		require.Equal(t, []string{"主丙", "主甲"}, e.board().Ballots[0].Contests[0].Candidates)
 	})

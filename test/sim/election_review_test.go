@@ -70,6 +70,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 				}
 				e.submit("count", nil)
 				e.do(e.witness, "witness", "agree", nil)
+				e.do(e.street, "write_in_vetting", "agree", nil)
 				require.Equal(t, voter, e.withoutOpinion("review", "agree").OK())
 			})
 		})

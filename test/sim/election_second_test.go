@@ -22,6 +22,8 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		e.refused(e.try(e.organiser, "stand_down", "submit", Object{"withdrawn": []string{"委甲"}}), "election.withdrawn", "已经当选")
 		e.submit("stand_down", Object{"withdrawn": []string{"委乙"}})
+		e.submit("renomination", Object{}) // nobody else is willing
+		e.do(e.street, "revetting", "agree", nil)
 
 		amend().Must()
 		e.refused(e.try(e.organiser, "move_next", "submit", Object{"next": "2027-02-01"}), "election.next", "不能晚于")
@@ -98,6 +100,6 @@ func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
 
 		e.vote(400, map[string]int{"主甲": 300})
 		e.do(e.street, "new_day", "submit", Object{"day": "2026-12-13"})
-		require.Contains(t, e.lastNotice("选举日变更公告"), "主任（应选 1 人）：主甲、主丙")
+		require.Contains(t, e.lastNotice("选举日变更公告"), "主任（应选 1 人）：主丙、主甲")
 	})
 }

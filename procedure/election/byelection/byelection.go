@@ -43,11 +43,12 @@ func stages() []procedure.Stage {
 	roll := election.Roll
 	roll.Asks = []string{"voters"}
 	final := election.Final
-	final.Writes = []string{"people", "voters", "roll_note"}
+	final.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
 	for _, s := range []procedure.Stage{roll, election.Objections, election.Nomination, election.Vetting, election.Nominees, election.Preselection, final,
 		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
 		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
-		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay, election.Review, election.Bar} {
+		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
+		election.EarlyLeave, election.LateLeave, election.WriteInVetting, election.Review, election.Bar} {
 		if s.Name == election.Review.Name { // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].Last = nil, true
@@ -72,6 +73,6 @@ func Procedure() procedure.Procedure {
 		Pauses: procedure.StreetOffice, Start: "发起补选", Early: []string{"day"}, Ends: map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。",
 		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
-		Stages: stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, Schema: schema, UI: ui,
+		Stages: stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, Schema: schema, UI: ui, Computed: election.Computed(),
 	}
 }

@@ -131,7 +131,7 @@ func TestNotices(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 17, hung)
+	require.Equal(t, 19, hung)
 
 	// With a roll of its own, the registration is announced with the scheme.
 	require.Len(t, facts.Unlocked(Scheme.Name, procedure.Submit), 1)

@@ -14,6 +14,7 @@ export interface FieldSchema {
   required?: string[];
   default?: unknown;
   maxLength?: number;
+  readOnly?: boolean;
   minimum?: number;
   maximum?: number;
 }

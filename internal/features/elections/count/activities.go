@@ -37,6 +37,8 @@ type Opening struct {
 	Day     calendar.Date    `json:"day"`
 	Figures map[string]int64 `json:"figures,omitempty"` // of the case, for the first ballot
 	AsOf    procedure.AsOf   `json:"as_of,omitzero"`
+	// Revised marks the count of a ballot whose result is published, after somebody has left or was found unfit.
+	Revised bool `json:"revised,omitempty"`
 }
 
 // Judged is the result of CountBallot.
@@ -51,6 +53,10 @@ type Judged struct {
 	Unlisted int `json:"unlisted,omitempty"`
 	// Voided is what the void boxes have done to the result; empty: there are none.
 	Voided procedure.VoidEffect `json:"voided,omitempty"`
+	// Unvetted is how many of the elected are write-ins whom nobody has vetted.
+	Unvetted int `json:"unvetted,omitempty"`
+	// Changed tells that a revised count has another result than the published one.
+	Changed bool `json:"changed,omitempty"`
 }
 
 // ForWitness returns the text that the witness is asked to confirm.
@@ -113,13 +119,7 @@ func (c *Activities) unlisted(ctx context.Context, number string, seated []rules
 	if err != nil || !checks {
 		return nil, err
 	}
-	var elected []string
-	for _, s := range seated {
-		if !s.Sitting {
-			elected = append(elected, s.Name)
-		}
-	}
-	return checker.Unlisted(ctx, number, form, elected)
+	return checker.Unlisted(ctx, number, form, electedOf(seated))
 }
 
 func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
@@ -179,6 +179,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil {
 		return j, err
 	}
+	ballots[at].Election.Retired = now.Retired
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.Mendable(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
@@ -197,6 +198,9 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
 	r.Incidents, j.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
+	if err := c.judgeCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
+		return j, err
+	}
 	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 

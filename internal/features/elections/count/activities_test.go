@@ -40,6 +40,10 @@ func (p *polling) OpenBallot(_ context.Context, _ string, b Ballot) error {
 	return nil
 }
 
+func (p *polling) CancelBallot(context.Context, string, int) (bool, error) {
+	panic("no test cancels a ballot")
+}
+
 func (p *polling) EnterCount(context.Context, string, int, string, Entry) (Sheet, error) {
 	panic("sheets are entered by the test")
 }

@@ -80,9 +80,11 @@ type Result struct {
 	Doubts []electing.Questioned `json:"doubts,omitempty"`
 	Result rules.ElectionResult  `json:"result"`
 	// Open holds the contests of the next ballot, before any further nomination. It is empty if no ballot follows.
-	Open   []rules.Contest `json:"open,omitempty"`
-	Women  []string        `json:"women,omitempty"`
-	Barred []string        `json:"barred,omitempty"`
+	Open []rules.Contest `json:"open,omitempty"`
+	// Runners step in, by their votes, for candidates of Open who withdraw.
+	Runners []rules.Runners `json:"runners,omitempty"`
+	Women   []string        `json:"women,omitempty"`
+	Barred  []string        `json:"barred,omitempty"`
 	// Unlisted are those of the elected whose right to be elected the voters' roll puts in doubt.
 	Unlisted []string `json:"unlisted,omitempty"`
 	// Incidents say in Chinese which boxes were voided or polled again, and what voiding did to the result.
@@ -324,6 +326,8 @@ type Store interface {
 	Reader
 	// OpenBallot adds a ballot. It is idempotent.
 	OpenBallot(ctx context.Context, number string, b Ballot) error
+	// CancelBallot deletes a ballot unless a paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
+	CancelBallot(ctx context.Context, number string, n int) (bool, error)
 	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e Entry) (Sheet, error)
 	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.

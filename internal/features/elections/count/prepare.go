@@ -27,6 +27,7 @@ func Prepare(former []Ballot, kind Kind, list rules.Election, stations []electin
 		b.Stations = stations // one may have been added since
 	}
 	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
+		b.Election.Runners = last.Result.Runners // a result of an earlier release has none, and its notices have named nobody by them
 		b.Election = b.Election.Refill(list)
 	}
 	return b, nil

@@ -27,7 +27,11 @@ export const elections: Feature = {
       : [],
   messageLinks: ({ communities }) =>
     communities ? [{ to: renewalLink(communities), label: "发起换届工作", primary: true }] : [],
-  formWidgets: { roll: lazy(() => import("./picker/RollWidget")), among: lazy(() => import("./picker/AmongWidget")) },
+  formWidgets: {
+    roll: lazy(() => import("./picker/RollWidget")),
+    among: lazy(() => import("./picker/AmongWidget")),
+    rows: lazy(() => import("./picker/RowsWidget")),
+  },
   slots: {
     answerBrief: {
       when: ({ detail, stage }) => hasElection(detail) && stage === "witness",

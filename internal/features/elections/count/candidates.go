@@ -1,0 +1,56 @@
+package count
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// runners returns those from whom the candidates of the ballot after a counted one are taken.
+func (b Ballot) runners(r Result) []rules.Runners {
+	b.Result = &r
+	switch {
+	case r.Result.Next == rules.NextSecond:
+		return b.Next(Second).Election.Runners
+	case r.Result.Next == rules.NextAnew && b.Tie == nil:
+		return b.Election.Runners
+	}
+	return nil
+}
+
+// judgeCandidates adds to a count what follows for the candidates. b has the result of an earlier count, if there was one.
+func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
+	r.Runners = b.runners(*r)
+	if old := b.Result; old != nil && o.Revised {
+		j.Changed = old.Result.String() != r.Result.String() || !slices.Equal(old.Result.Seated, r.Result.Seated)
+	}
+	if r.Result.Next == rules.NextSecond {
+		next := rules.Election{Contests: r.Open, Runners: r.Runners, Seated: r.Result.Seated, Women: r.Women, Barred: r.Barred}.Refill(list)
+		j.Short = j.Short || slices.ContainsFunc(next.Contests, rules.Contest.Short)
+	}
+	elector, form, err := c.electorOf(ctx, o.Number)
+	vetter, vets := elector.(electing.WriteInVetter)
+	if err != nil || !vets {
+		return err
+	}
+	unvetted, err := vetter.Unvetted(form, electedOf(r.Result.Seated))
+	j.Unvetted = len(unvetted)
+	return err
+}
+
+// electedOf returns those of a committee whom this case has elected.
+func electedOf(seated []rules.Seated) (names []string) {
+	for _, s := range seated {
+		if !s.Sitting {
+			names = append(names, s.Name)
+		}
+	}
+	return names
+}
+
+// CancelBallot deletes a ballot that nobody has used, so that it can be opened with other candidates. It reports whether the ballot is gone.
+func (c *Activities) CancelBallot(ctx context.Context, number string, n int) (bool, error) {
+	return c.Store.CancelBallot(ctx, number, n)
+}

@@ -1,0 +1,34 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+)
+
+// CancelBallot implements count.Store.
+func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone bool, err error) {
+	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var ballots []ballotRow
+		if err := tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("case_number = ? AND n = ?", number, n).Find(&ballots).Error; err != nil {
+			return fmt.Errorf("lock the ballot: %w", err)
+		}
+		var sheets, papers int64
+		if err := tx.Model(&sheetRow{}).Where("case_number = ? AND n = ?", number, n).Count(&sheets).Error; err != nil {
+			return fmt.Errorf("count the sheets: %w", err)
+		}
+		if err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, n).Count(&papers).Error; err != nil {
+			return fmt.Errorf("count the ballot papers that were collected: %w", err)
+		}
+		if gone = sheets+papers == 0; !gone || len(ballots) == 0 {
+			return nil
+		}
+		if err := tx.Delete(&ballots[0]).Error; err != nil {
+			return fmt.Errorf("delete the ballot: %w", err)
+		}
+		return nil
+	})
+	return gone, err
+}

@@ -1,0 +1,44 @@
+package forecast
+
+import (
+	"slices"
+
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
+)
+
+// judged is the next count, with what the record shows to have followed from it.
+func (p *simulation) judged(o count.Opening) count.Judged {
+	var counts []int // where the record has them
+	for i, e := range p.Events {
+		if e.Type == procedure.BallotCounted {
+			counts = append(counts, i)
+		}
+	}
+	next := p.timeline.counts
+	// A ballot that is counted with fewer people is recorded only if its result changes, and then before the next answer.
+	if o.Revised && next > 0 && next <= len(counts) && (next == len(counts) || answers(p.Events[:counts[next]]) > answers(p.timeline.events)) {
+		return count.Judged{Counted: payload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
+	}
+	j := p.count(o)
+	if j.Changed = o.Revised; next >= len(counts) {
+		return j
+	}
+	after := p.Events[counts[next]+1:]
+	if end := slices.IndexFunc(after, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }); end >= 0 {
+		after = after[:end]
+	}
+	if recorded(after, procedure.StageEntered, func(s procedure.Entered) bool { return s.Stage == "write_in_vetting" }) != nil {
+		j.Unvetted = 1
+	}
+	return j
+}
+
+func answers(events []procedure.Event) (n int) {
+	for _, e := range events {
+		if e.Type == procedure.TaskAnswered {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,182 @@
+package election
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// ShortageFigure says whether people vote on a polling day on which too few candidates were left and others had to be nominated.
+const ShortageFigure = "polling_day_shortage"
+
+// SameDay is its choice for voting that day, if the nomination is over in time.
+const SameDay int64 = 1
+
+// leaving returns an amendment that records a withdrawal or a death from the polling day on.
+func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage {
+	s.Segment, s.Undated, s.Seat, s.Excludes = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
+	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
+	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
+	s.Amends = &procedure.Amendment{During: during, Closed: closed, Figure: "leave_decider",
+		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers}}
+	return s
+}
+
+// EarlyLeave changes the ballot on the polling day, while no ballot paper has been handed out.
+var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票", Writes: []string{"people"},
+	Basis: procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
+	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
+
+// LateLeave leaves the ballot as it is: the person's votes are counted, and he takes no seat.
+var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
+	Basis: procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
+	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
+	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
+
+// leave checks the lists of those who have left, and lets the next by votes step in where too few stand.
+func (k *checker) leave(h history, stage string) {
+	withdrew := except(k.form.Withdrawn, k.form.Died)
+	k.names("deceased", "去世的候选人", k.form.Died, 0, 60)
+	if stage != Final.Name { // whose list may have been shortened
+		k.form.Died = union(h.died, k.form.Died...)
+	}
+	if h.last != nil { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
+		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
+	}
+	k.setLeft(withdrew)
+	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (stage == EarlyLeave.Name || stage == LateLeave.Name) {
+		k.derive("retired", union(k.form.Retired, fresh...))
+	}
+	if stage != LateLeave.Name && !h.decided {
+		k.stepIn(h)
+	}
+}
+
+// setLeft stores who has withdrawn and who has died.
+func (k *checker) setLeft(withdrew []string) {
+	for field, names := range map[string][]string{"withdrawn": withdrew, "deceased": k.form.Died} {
+		if k.derive(field, nil); len(names) > 0 {
+			k.derive(field, names)
+		}
+	}
+	k.form.Withdrawn, k.form.People = withdrew, slices.Clone(k.form.entered)
+	k.form.Drop()
+}
+
+// reserves are those who were vetted for an office, do not stand and have not left, by their votes in a pre-selection.
+func (k *checker) reserves(h history, o rules.Office) []Person {
+	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
+		return p.Office != o || indexOf(k.form.People, p) >= 0 || p.among(k.form.Withdrawn) || p.among(h.withdrawn)
+	})
+	slices.SortStableFunc(next, k.form.compareRanks)
+	return next
+}
+
+// stepIn adds the next by the votes of the pre-selection to each office for which too few stand (四川 art. 23). Among equal votes the
+// election committee has to choose.
+func (k *checker) stepIn(h history) {
+	if len(k.form.Withdrawn) == 0 {
+		return
+	}
+	for _, c := range k.form.contests() {
+		next := k.reserves(h, c.Office)
+		for missing := c.Seats + 1 - int64(len(c.Candidates)); missing > 0 && len(next) > 0; missing, next = missing-1, next[1:] {
+			votes, ranked := k.form.rankOf(next[0])
+			if !ranked || int64(len(next)) > missing && k.form.compareRanks(next[0], next[missing]) == 0 {
+				break
+			}
+			k.setPeople(append(slices.Clone(k.form.entered), next[0]))
+			k.Warn("election.successor", "withdrawn", "按预选得票，由%s递补为%s候选人。本人不愿递补的，也写进“退出的候选人”", votes, c.Office.Label())
+		}
+	}
+}
+
+// unissued refuses to change a ballot that is in use.
+func (k *checker) unissued(ctx context.Context, r Records, number string, h history) error {
+	poll, err := r.LastPoll(ctx, number)
+	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
+	switch {
+	case slices.ContainsFunc(poll.Boxes, func(b procedure.BallotBox) bool { return b.Used() || b.Latest != "" }):
+		k.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
+	case h.last != nil && h.last.Result.Next == rules.NextRevote:
+		k.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
+	}
+	return err
+}
+
+// retirement checks who leaves once ballot papers are out: a candidate, or somebody who is elected or stands in the next ballot.
+func (k *checker) retirement(h history) {
+	known := h.last.elected()
+	for _, p := range h.standing {
+		known = union(known, p.Name)
+	}
+	list, _ := k.form.Election(nil) // the rule plays no part
+	list.Withdrawn = h.withdrawn
+	for _, c := range h.last.next(list) {
+		known = union(known, c.Candidates...)
+	}
+	known = except(known, h.withdrawn)
+	fresh := except(k.form.Withdrawn, h.withdrawn)
+	if len(fresh) == 0 {
+		k.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世")
+		return
+	}
+	if unknown := except(fresh, known); len(unknown) > 0 {
+		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s", strings.Join(unknown, "、"), strings.Join(known, "、"))
+		return
+	}
+	seat := "由得票过线的下一位当选，没有的另行选举"
+	if k.figures["retired_votes"] == 1 {
+		seat = "名额另行选举"
+	}
+	k.Warn("election.retired", "withdrawn", "选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+		strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
+}
+
+// departures is the part of a notice that says who has just withdrawn and who has died.
+func (f Form) departures(before []procedure.Event) string {
+	var earlier, latest []string
+	for _, e := range before {
+		var a procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
+			continue
+		}
+		earlier, latest = union(earlier, latest...), nil
+		var form Form
+		if a.Amends != nil && json.Unmarshal(e.Fields, &form) == nil {
+			latest = union(form.Withdrawn, form.Died...)
+		}
+	}
+	var lines []string
+	if names := except(f.Withdrawn, slices.Concat(earlier, f.Died)); len(names) > 0 {
+		lines = append(lines, "退出："+strings.Join(names, "、"))
+	}
+	if names := except(f.Died, earlier); len(names) > 0 {
+		lines = append(lines, "去世："+strings.Join(names, "、"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// changedBallot is the part of a notice that says who has left, and who stands now.
+func (f Form) changedBallot(what string, before []procedure.Event) (string, error) {
+	last, err := lastCount(before)
+	contests := f.contests()
+	if !last.wholeList() {
+		list, _ := f.Election(nil) // the rule plays no part
+		contests = last.next(list)
+	}
+	text := f.departures(before) + "\n" + listed(contests)
+	if slices.ContainsFunc(contests, rules.Contest.Short) {
+		text += "\n候选人不多于应选名额，随即补充提名，名单另行公布。"
+		if what == PaperReprinted {
+			text += "现在不发票，何时投票另行公告。"
+		}
+	} else if what == PaperReprinted {
+		text += "\n投票照常进行，使用更改后的选票。"
+	}
+	return text, err
+}

@@ -1,0 +1,48 @@
+package election
+
+import (
+	"context"
+	"slices"
+)
+
+// LockedFields implements procedure.FieldLocker.
+func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
+	return Form{}.LockedFields(ctx, i, number, stage)
+}
+
+// LockedFields returns the fields that a stage of an election or a by-election has no use for in this case.
+func (f Form) LockedFields(ctx context.Context, r Records, number, stage string) (locked []string, err error) {
+	if !slices.Contains([]string{Preselection.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, stage) {
+		return nil, nil
+	}
+	h, err := f.history(ctx, r, number)
+	if h.settlesPeople(stage) {
+		locked = append(locked, "people")
+	}
+	if stage == Arrange.Name && (h.last == nil || len(h.last.runners(h.withdrawn)) == 0) {
+		locked = append(locked, "runners")
+	}
+	return locked, err
+}
+
+// settlesPeople reports whether votes decide the list of people at a stage, so that an answer need not bring it. They do not where somebody
+// could step in who was in no pre-selection, or has as many votes as another.
+func (h history) settlesPeople(stage string) bool {
+	switch {
+	case len(h.entered) == 0:
+		return false
+	case stage == Preselection.Name:
+		return true
+	case stage != StandDown.Name && stage != EarlyLeave.Name:
+		return false
+	}
+	f := Form{Selection: Selection{Ranking: h.ranking}}
+	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return indexOf(h.standing, p) >= 0 || p.among(h.withdrawn) })
+	for i, p := range reserves {
+		_, ranked := f.rankOf(p)
+		if !ranked || h.decided || slices.ContainsFunc(reserves[:i], func(o Person) bool { return o.Office == p.Office && f.compareRanks(o, p) == 0 }) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,255 @@
+package election
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// PreVotes are a nominee's votes in a pre-selection (预选), and in up to two re-votes among those with equal votes.
+type PreVotes struct {
+	Name   string       `json:"name"`
+	Office rules.Office `json:"office,omitempty"`
+	Votes  *int64       `json:"votes,omitempty"` // nil: not entered
+	Again  int64        `json:"again,omitempty"`
+	Last   int64        `json:"last,omitempty"`
+}
+
+func (v PreVotes) votes() int64 { return *cmp.Or(v.Votes, new(int64)) }
+
+// compareVotes puts more votes first.
+func compareVotes(a, b PreVotes) int {
+	return cmp.Or(cmp.Compare(b.votes(), a.votes()), cmp.Compare(b.Again, a.Again), cmp.Compare(b.Last, a.Last))
+}
+
+func (v PreVotes) String() string {
+	text := fmt.Sprintf("%s %d 票", v.Name, v.votes())
+	switch {
+	case v.Last > 0:
+		text += fmt.Sprintf("（再次投票 %d 票，第三次 %d 票）", v.Again, v.Last)
+	case v.Again > 0:
+		text += fmt.Sprintf("（再次投票 %d 票）", v.Again)
+	}
+	return text
+}
+
+// Preselected reports whether the candidates for an office stand in the order of a pre-selection's votes.
+func (f Form) Preselected(o rules.Office) bool {
+	return slices.ContainsFunc(f.Ranking, func(v PreVotes) bool { return v.Office == o })
+}
+
+// rankOf returns a person's votes in the pre-selection for his office; ok is false for somebody who was not in one.
+func (f Form) rankOf(p Person) (v PreVotes, ok bool) {
+	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool { return v.Office == p.Office && p.among([]string{v.Name}) })
+	if at < 0 {
+		return PreVotes{Votes: new(int64(-1))}, false
+	}
+	return f.Ranking[at], true
+}
+
+// compareRanks puts people with more votes in a pre-selection first, and those who were in none last.
+func (f Form) compareRanks(a, b Person) int {
+	x, _ := f.rankOf(a)
+	y, _ := f.rankOf(b)
+	return compareVotes(x, y)
+}
+
+// byVotes sorts candidates by the votes of a pre-selection (四川 art. 22). Others, and those with equal votes, keep their order.
+func (f Form) byVotes(names []string) []string {
+	person := func(name string) (p Person) {
+		if at := slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name }); at >= 0 {
+			p = f.People[at]
+		}
+		return p
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return f.compareRanks(person(a), person(b)) })
+	return names
+}
+
+// preselect checks the count of a pre-selection and keeps those who go on. A form without votes brings the remaining people itself.
+func (k *checker) preselect(h history) {
+	f := k.form
+	f.People, f.Ranking = h.standing, nil
+	var crowded []rules.Contest
+	var rows []PreVotes
+	for _, c := range f.contests() {
+		if c.Seats += k.figures[marginFigure(c.Office)]; int64(len(c.Candidates)) > c.Seats { // a ballot may name as many as go on
+			crowded = append(crowded, c)
+			for _, name := range c.Candidates {
+				rows = append(rows, PreVotes{Name: name, Office: c.Office})
+			}
+		}
+	}
+	k.propose("pre_votes", rows)
+	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.preVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.crowded(k.figures) {
+		k.withoutVotes()
+		return
+	}
+	k.setPeople(h.entered)
+	found := len(k.Findings)
+	rows = k.preVotes(rows)
+	if len(k.Findings) == found {
+		k.preCount(crowded, rows)
+	}
+	if k.unsettled = len(k.Findings) > found; k.unsettled {
+		return
+	}
+	var out []string
+	for _, c := range crowded {
+		ranked := slices.DeleteFunc(slices.Clone(rows), func(v PreVotes) bool { return v.Office != c.Office })
+		slices.SortStableFunc(ranked, compareVotes)
+		k.unsettled = !k.preTies(ranked, int(c.Seats)) || k.unsettled
+		for _, v := range ranked[c.Seats:] {
+			out = append(out, v.Name)
+		}
+		k.form.Ranking = append(slices.DeleteFunc(slices.Clone(k.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office }), ranked...)
+	}
+	if k.unsettled {
+		return
+	}
+	k.derive("pre_votes", rows)
+	k.derive("pre_voters", k.form.Voters)
+	k.derive("ranking", k.form.Ranking)
+	k.keepPeople(func(p Person) bool { return !p.among(out) })
+	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.listed(), "\n", "；"))
+}
+
+// withoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it.
+func (k *checker) withoutVotes() {
+	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
+		k.derive(field, nil)
+	}
+	if k.unsettled = k.form.crowded(k.figures); k.unsettled {
+		k.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
+		return
+	}
+	k.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
+}
+
+// preVotes returns the votes that the form gives for each of the wanted rows.
+func (k *checker) preVotes(wanted []PreVotes) []PreVotes {
+	rows := slices.Clone(wanted)
+	for _, v := range k.form.PreVotes {
+		at := slices.IndexFunc(rows, func(w PreVotes) bool { return hasName([]string{w.Name}, v.Name) })
+		if at < 0 || rows[at].Votes != nil {
+			k.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或者写了两次", v.Name)
+			continue
+		}
+		rows[at].Votes, rows[at].Again, rows[at].Last = v.Votes, v.Again, v.Last
+	}
+	var missing []string
+	for _, v := range rows {
+		if v.Votes == nil {
+			missing = append(missing, v.Name)
+		}
+	}
+	if len(missing) > 0 {
+		k.Block("election.pre_votes", "pre_votes", "请填写%s的得票，没有的填 0", strings.Join(missing, "、"))
+	}
+	return rows
+}
+
+// preCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
+func (k *checker) preCount(contests []rules.Contest, rows []PreVotes) {
+	f, law := k.form, k.sources.Cite(provisionPreselection)
+	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
+	switch {
+	case f.PreIssued < 1:
+		k.Block("form.required", "pre_issued", "请填写预选发出的选票")
+	case f.PreIssued > f.Voters:
+		k.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张", f.PreIssued, f.Voters)
+	case f.PreReturned < 1:
+		k.Block("form.required", "pre_returned", "请填写预选收回的选票")
+	case f.PreReturned > f.PreIssued:
+		k.Block(rules.CodeSheetReturned, "pre_returned", "收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
+	case !enough:
+		k.Block("election.pre_turnout", "pre_returned", "名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
+			f.Voters, least, f.PreReturned, law, MoveDay.Title)
+	default:
+		for _, c := range contests {
+			k.preMarks(c, rows)
+		}
+	}
+}
+
+func (k *checker) preMarks(c rules.Contest, rows []PreVotes) {
+	marks, returned := int64(0), k.form.PreReturned
+	for _, v := range rows {
+		if v.Office != c.Office {
+			continue
+		}
+		if min(v.votes(), v.Again, v.Last) < 0 || v.votes() > returned || max(v.Again, v.Last) > k.form.Voters {
+			k.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人", v, returned, k.form.Voters)
+			return
+		}
+		marks += v.votes()
+	}
+	if marks > c.Seats*returned {
+		k.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票", c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
+	}
+}
+
+// preTies reports whether the votes tell who has the places. Otherwise it asks for a re-vote among those with equal votes.
+func (k *checker) preTies(ranked []PreVotes, places int) bool {
+	last, next := ranked[places-1], ranked[places]
+	var tied []string
+	for _, v := range ranked {
+		voted := v.votes() == last.votes() && v.votes() == next.votes()
+		if v.Again > 0 && !voted || v.Last > 0 && (!voted || v.Again != last.Again || v.Again != next.Again) {
+			k.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
+			return false
+		}
+		if compareVotes(v, last) == 0 {
+			tied = append(tied, v.Name)
+		}
+	}
+	if compareVotes(last, next) != 0 {
+		return true
+	}
+	column := "再次投票"
+	if last.Again > 0 {
+		column = "第三次投票"
+	}
+	k.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里", strings.Join(tied, "、"), last.Office.Label(), column)
+	return false
+}
+
+// inVoteOrder refuses a final list that passes over somebody who had more votes in the pre-selection and has not withdrawn.
+func (k *checker) inVoteOrder(h history) {
+	for _, c := range k.form.offices() {
+		for _, next := range k.reserves(h, c.Office) {
+			at := slices.IndexFunc(k.form.People, func(p Person) bool {
+				_, ranked := k.form.rankOf(p)
+				return ranked && p.Office == c.Office && k.form.compareRanks(next, p) < 0
+			})
+			if at >= 0 {
+				k.Block("election.vote_order", "people", "预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
+					next.Name, k.form.People[at].Name, k.sources.Cite(provisionPreselection))
+				break
+			}
+		}
+	}
+}
+
+// preselectionResult is the part of a notice that says who took part in the pre-selection, and everybody's votes.
+func (f Form) preselectionResult() string {
+	if len(f.PreVotes) == 0 {
+		return ""
+	}
+	lines := []string{fmt.Sprintf("预选由%s参加，应参加 %d 人，发出选票 %d 张，收回 %d 张。", f.Mode.Label(), f.PreVoters, f.PreIssued, f.PreReturned)}
+	for _, c := range f.offices() {
+		ranked := slices.DeleteFunc(slices.Clone(f.PreVotes), func(v PreVotes) bool { return v.Office != c.Office })
+		slices.SortStableFunc(ranked, compareVotes)
+		said := make([]string, len(ranked))
+		for i, v := range ranked {
+			said[i] = v.String()
+		}
+		if len(said) > 0 {
+			lines = append(lines, c.Office.Label()+"得票："+strings.Join(said, "、"))
+		}
+	}
+	return strings.Join(lines, "\n")
+}

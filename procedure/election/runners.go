@@ -1,0 +1,82 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/rules"
+)
+
+// Runner is somebody who was not elected, and can stand in the second ballot by his votes.
+type Runner struct {
+	Name     string       `json:"name"`
+	Office   rules.Office `json:"office,omitempty"`
+	Votes    int64        `json:"votes"`
+	Declines bool         `json:"declines,omitempty"`
+}
+
+// runners lists them by office and votes. Somebody who could stand for the women's seat and another one is listed once.
+func (c *counted) runners(left []string) (all []Runner) {
+	for _, r := range c.Runners {
+		for _, v := range r.Votes {
+			if !hasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
+				all = append(all, Runner{Name: v.Name, Office: r.Office, Votes: v.For})
+			}
+		}
+	}
+	return all
+}
+
+// decline proposes the candidates of a second ballot, and withdraws those who do not want to stand (art. 19, 四川 art. 35).
+func (k *checker) decline(h history) {
+	k.derive("runners", nil)
+	if h.last == nil {
+		return
+	}
+	left := slices.Concat(h.withdrawn, k.form.stillUnfit())
+	runners := h.last.runners(left)
+	if len(runners) > 0 {
+		k.propose("runners", runners)
+	}
+	var declined []string
+	for _, r := range k.form.Runners {
+		switch {
+		case !slices.ContainsFunc(runners, func(o Runner) bool { return hasName([]string{o.Name}, r.Name) }) && !hasName(left, r.Name):
+			k.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名", r.Name)
+		case r.Declines:
+			declined = union(declined, r.Name)
+		}
+	}
+	if len(declined) > 0 {
+		k.setLeft(except(union(h.withdrawn, declined...), k.form.Died))
+	}
+	list, _ := k.form.Election(nil) // the rule plays no part
+	next := h.last.next(list)
+	for _, c := range next {
+		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}))
+	}
+	if len(declined) > 0 && slices.ContainsFunc(next, rules.Contest.Short) {
+		k.Warn("election.renomination", "runners", "%s不再参选以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", strings.Join(declined, "、"))
+	}
+}
+
+// shortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.
+func (h history) shortAfter(f Form) bool {
+	list, _ := f.Election(nil) // the rule plays no part
+	return len(except(f.Withdrawn, h.withdrawn)) > 0 && slices.ContainsFunc(h.last.next(list), rules.Contest.Short)
+}
+
+// selected adds to the facts what an answer has made of the list of people.
+func (h history) selected(f Form, stage string, facts Facts) Facts {
+	switch stage {
+	case Vetting.Name, Revetting.Name:
+		facts.Lacking = facts.Short
+	case Arrange.Name:
+		facts.Lacking = h.shortAfter(f)
+	case StandDown.Name, EarlyLeave.Name:
+		facts.Short = facts.Short || h.decided && h.shortAfter(f)
+	case WriteInVetting.Name:
+		facts.Voided = len(except(f.Barred, h.barred)) > 0
+	}
+	return facts
+}

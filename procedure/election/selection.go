@@ -1,0 +1,115 @@
+package election
+
+import (
+	"slices"
+)
+
+// Selection holds the fields of the form in which nominees are vetted, pre-selected and leave.
+type Selection struct {
+	// Checks are the decisions of the latest vetting. They are stored without ground and reason, which go to Grounds.
+	Checks []Decision `json:"checks,omitempty"`
+
+	PreIssued   int64      `json:"pre_issued,omitempty"` // ballots of the latest pre-selection
+	PreReturned int64      `json:"pre_returned,omitempty"`
+	PreVotes    []PreVotes `json:"pre_votes,omitempty"`
+
+	// Died are candidates who have died. Form.Withdrawn has them too once the form is parsed.
+	Died []string `json:"deceased,omitempty"`
+	// Runners are those who were not elected, each with the answer whether he stands again. It is not stored: who declines is withdrawn.
+	Runners []Runner `json:"runners,omitempty"`
+
+	// The computed fields.
+	Grounds []Ground   `json:"grounds,omitempty"` // private
+	Unfit   []string   `json:"unfit,omitempty"`   // everybody who has ever failed a vetting
+	Cleared []string   `json:"cleared,omitempty"` // write-ins who have passed one
+	Ranking []PreVotes `json:"ranking,omitempty"` // the votes of each office's latest pre-selection, most first
+	// PreVoters is how many could take part in the latest pre-selection.
+	PreVoters int64    `json:"pre_voters,omitempty"`
+	Retired   []string `json:"retired,omitempty"` // who left on a polling day or later
+
+	// entered is Form.People as it was sent: with those who have left, and without the numbers that tell namesakes apart.
+	entered []Person
+}
+
+// Computed returns the fields that only the intake writes.
+func Computed() []string {
+	return []string{"grounds", "unfit", "cleared", "ranking", "pre_voters", "retired"}
+}
+
+// derive sets a field of the stored form; nil removes it.
+func (k *checker) derive(field string, value any) {
+	if k.derived == nil {
+		k.derived = map[string]any{}
+	}
+	k.derived[field] = value
+}
+
+// propose suggests the value of a field that is empty.
+func (k *checker) propose(field string, value any) {
+	if k.proposed == nil {
+		k.proposed = map[string]any{}
+	}
+	k.proposed[field] = value
+}
+
+// setPeople replaces the list of people, in the form that is checked and in the stored one.
+func (k *checker) setPeople(people []Person) {
+	people = slices.Clone(people)
+	for i, p := range people {
+		people[i].Name, people[i].Typed = p.written(), ""
+	}
+	k.derive("people", people)
+	k.form.People = slices.Clone(people)
+	k.form.Drop()
+}
+
+// keepPeople removes from the list those of the people for whom keep is false. Those who have left stay, so that a namesake keeps his number.
+func (k *checker) keepPeople(keep func(Person) bool) {
+	out := slices.DeleteFunc(slices.Clone(k.form.People), keep)
+	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOf(out, p) >= 0 }))
+}
+
+// complete derives what a stage makes of the list of people, before the form is checked.
+func (k *checker) complete(h history, stage string) {
+	if len(k.form.entered) == 0 && h.settlesPeople(stage) {
+		k.setPeople(h.entered)
+	}
+	switch stage {
+	case Nomination.Name, Renomination.Name:
+		k.derive("checks", nil)
+	case Vetting.Name, Revetting.Name:
+		k.vetNominees(h)
+	case WriteInVetting.Name:
+		k.vetWriteIns(h)
+	case Preselection.Name:
+		k.preselect(h)
+	case Final.Name, StandDown.Name, EarlyLeave.Name, LateLeave.Name:
+		k.leave(h, stage)
+	case Arrange.Name:
+		k.decline(h)
+	}
+}
+
+// womanStands warns of a list without a woman, unless one sits already (art. 8).
+func (k *checker) womanStands(h history) {
+	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
+	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
+		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", lawCommittee)
+	}
+}
+
+// union returns a list with the names that it lacks added.
+func union(list []string, more ...string) []string {
+	list = slices.Clone(list)
+	for _, name := range more {
+		if !hasName(list, name) {
+			list = append(list, name)
+		}
+	}
+	return list
+}
+
+// except returns a list without some names.
+func except(list, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return hasName(names, name) })
+}

@@ -1,0 +1,248 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// vetting makes a stage take a decision on each person. An answer without the form finds everybody fit.
+func vetting(s procedure.Stage) procedure.Stage {
+	s.Corrects, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
+	return s
+}
+
+// sendBack returns the nominations to the election committee, for a cause other than a decision on a nominee.
+func sendBack(stage string) procedure.Option {
+	return procedure.Option{Answer: Replace, Label: "退回选举委员会更换或者更正", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{stage}}
+}
+
+// WriteInVetting comes before the filing when somebody is elected who was not on the list of candidates (四川 art. 33).
+var WriteInVetting = vetting(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
+	Undated: "须在备案以前办完", Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: communityRecuses, Irrevocable: true,
+	Options: []procedure.Option{{Answer: procedure.Agree, Label: "提交复核结论", Said: "已复核", Effect: procedure.Forward, Then: []string{"review"}}}})
+
+// Decision is the result of vetting one person.
+type Decision struct {
+	Name   string       `json:"name"`
+	Office rules.Office `json:"office,omitempty"`
+	Result string       `json:"result,omitempty"` // fit or unfit
+	Ground string       `json:"ground,omitempty"` // a key of the negative list
+	Reason string       `json:"reason,omitempty"`
+}
+
+const (
+	fit   = "fit"
+	unfit = "unfit"
+)
+
+// Ground records why somebody failed a vetting, or passed after an earlier failure.
+type Ground struct {
+	Decision
+	Source string        `json:"source,omitempty"` // of the ground, as it applied that day
+	Day    calendar.Date `json:"day"`
+}
+
+// negativeList has the grounds on which a nominee fails. One without an article applies where the district has set its figure.
+var negativeList = []struct{ key, text, article string }{
+	{"expelled", "被开除党籍", "第十八条"},
+	{"convicted", "受过刑事处罚", "第十八条"},
+	{"gang", "利用黑恶势力从事非法活动", "第十八条"},
+	{"cult", "组织或者参加非法宗教活动、邪教活动", "第十八条"},
+	{"no_right", "没有被选举权", "第十六条"},
+	{"bully", "欺压群众的“村霸”", ""},
+	{"defaulter", "失信被执行人", ""},
+	{"building", "有违法建设", ""},
+	{"local", "本区文件规定的其他情形", ""},
+}
+
+// grounds returns the source of each ground that applies in this election, and the list as one sentence.
+func (k *checker) grounds() (sources map[string]string, sentence string) {
+	sources = map[string]string{}
+	var said []string
+	for _, g := range negativeList {
+		switch figure := "ground_" + g.key; {
+		case g.article != "":
+			sources[g.key] = lawCommittee + g.article
+		case k.figures[figure] == 1:
+			sources[g.key] = k.sources.Cite(figure)
+		default:
+			continue
+		}
+		said = append(said, g.text+"（"+sources[g.key]+"）")
+	}
+	return sources, strings.Join(said, "；")
+}
+
+// failedBefore returns the last failure of somebody who has not passed since. A name without a number may be that of any namesake.
+func (f Form) failedBefore(name string) (Ground, bool) {
+	_, remark := identity.SplitRemark(name)
+	for _, g := range slices.Backward(f.Grounds) {
+		_, own := identity.SplitRemark(g.Name)
+		if identity.SameName(g.Name, name) || (own == "" || remark == "") && identity.BareName(g.Name) == identity.BareName(name) {
+			return g, g.Result == unfit
+		}
+	}
+	return Ground{}, false
+}
+
+// numbered is a person's name with the number on the roll, where the form has one.
+func (p Person) numbered() string { return procedure.WithRollNumber(p.written(), p.No) }
+
+// decide checks the decisions on some people, records them, and returns those who fail.
+func (k *checker) decide(h history, pending []Person) (failed []Person) {
+	sources, list := k.grounds()
+	k.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
+	var rows, stored []Decision
+	var undecided []Person
+	grounds, names := slices.Clone(k.form.Grounds), k.form.Unfit
+	if slices.Equal(k.form.Checks, h.checks) { // those of the round before, as a client sends them back
+		k.form.Checks = nil
+	}
+	checks := slices.DeleteFunc(slices.Clone(k.form.Checks), func(d Decision) bool {
+		if slices.ContainsFunc(pending, func(p Person) bool { return p.among([]string{d.Name}) }) {
+			return false
+		}
+		if d.Result != fit {
+			k.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, namesOf(pending))
+		}
+		return true
+	})
+	for _, p := range pending {
+		earlier, again := k.form.failedBefore(p.numbered())
+		row := Decision{Name: p.Name, Office: p.Office}
+		if again {
+			row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
+			k.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
+		}
+		rows = append(rows, row)
+		d := Decision{}
+		for _, o := range checks {
+			if p.among([]string{o.Name}) {
+				if d.Name != "" {
+					k.Block("election.check", "checks", "%s写了两次", p.Name)
+				}
+				d = o
+			}
+		}
+		switch d.Reason = strings.TrimSpace(d.Reason); {
+		case len(checks) == 0 && !again:
+			continue
+		case d.Result != fit && d.Result != unfit:
+			undecided = append(undecided, p)
+		case d.Result == unfit && sources[d.Ground] == "":
+			k.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s", p.Name, list)
+		case d.Result == unfit && d.Reason == "":
+			k.Block("election.reason", "checks", "请写明%s不合格的理由：哪个单位查到的，依据哪份文书", p.Name)
+		case d.Result == fit && d.Ground != "":
+			k.Block("election.ground", "checks", "%s的结论是合格，又选了不合格的情形，请核对", p.Name)
+		case d.Result == fit && again && (d.Reason == "" || d.Reason == earlier.Reason):
+			k.Block("election.reason", "checks", "%s此前审查不合格：改为合格的，请写明理由", p.Name)
+		case d.Result == unfit:
+			failed, names = append(failed, p), union(names, p.numbered())
+		}
+		stored = append(stored, Decision{Name: p.Name, Office: p.Office, Result: d.Result})
+		if d.Result == unfit || d.Reason != "" {
+			d.Name, d.Office = p.numbered(), p.Office
+			grounds = append(grounds, Ground{d, sources[d.Ground], k.today})
+		}
+	}
+	if len(undecided) > 0 {
+		k.Block("election.check", "checks", "请写明%s是否合格", namesOf(undecided))
+	}
+	if len(rows) > 0 {
+		k.propose("checks", rows)
+	}
+	if k.derive("checks", nil); len(stored) > 0 {
+		k.derive("checks", stored)
+	}
+	if len(grounds) > 0 {
+		k.derive("grounds", grounds)
+	}
+	if len(names) > 0 {
+		k.derive("unfit", names)
+	}
+	return failed
+}
+
+// vetNominees decides on those who have not been vetted for their office. Who fails leaves the list.
+func (k *checker) vetNominees(h history) {
+	failed := k.decide(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
+		at := indexOf(h.vetted, p)
+		return at >= 0 && h.vetted[at].Office == p.Office
+	}))
+	if len(failed) == 0 {
+		return
+	}
+	k.keepPeople(func(p Person) bool { return indexOf(failed, p) < 0 })
+	then := "其余的人继续"
+	if !h.decided && slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
+		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
+	}
+	k.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", namesOf(failed), then)
+	k.womanStands(h)
+}
+
+// returning warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
+func (k *checker) returning(h history) {
+	for _, p := range k.form.People {
+		if _, again := k.form.failedBefore(p.numbered()); again && indexOf(h.vetted, p) < 0 {
+			k.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
+		}
+	}
+}
+
+// Unvetted implements electing.WriteInVetter.
+func (intake) Unvetted(raw []byte, elected []string) ([]string, error) {
+	f, err := Parse(raw)
+	return f.Unvetted(elected), err
+}
+
+// Unvetted returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
+func (f Form) Unvetted(elected []string) []string {
+	return slices.DeleteFunc(except(elected, f.Cleared), func(name string) bool {
+		return slices.ContainsFunc(f.People, func(p Person) bool { return p.among([]string{name}) })
+	})
+}
+
+// vetWriteIns decides on write-ins who are elected. The election of one who fails is void.
+func (k *checker) vetWriteIns(h history) {
+	var pending []Person
+	names := k.form.Unvetted(h.last.elected())
+	for _, name := range names {
+		p := Person{Name: name, Office: rules.Member}
+		if seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]; seat.Office != rules.WomanMember {
+			p.Office = seat.Office
+		}
+		pending = append(pending, p)
+	}
+	var void []string
+	for _, p := range k.decide(h, pending) {
+		void = append(void, p.Name)
+	}
+	if cleared := union(k.form.Cleared, except(names, void)...); len(cleared) > 0 {
+		k.derive("cleared", cleared)
+	}
+	if len(void) > 0 {
+		k.derive("barred", union(k.form.Barred, void...))
+		k.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由", strings.Join(void, "、"))
+	}
+}
+
+// stillUnfit are those who have failed a vetting and have not passed one since. They stand in no second ballot, whatever their votes.
+func (f Form) stillUnfit() (names []string) {
+	for _, name := range f.Unfit {
+		bare, _ := identity.SplitRemark(name)
+		if _, failed := f.failedBefore(name); failed {
+			names = union(names, name)
+			if !f.stands(bare, "") {
+				names = union(names, bare)
+			}
+		}
+	}
+	return names
+}

@@ -1,0 +1,26 @@
+package election
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/rules"
+)
+
+func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
+	t.Parallel()
+	vet := func(enabled int64) (failed []Person, k checker) {
+		k = checker{figures: map[string]int64{"ground_defaulter": enabled}, sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}}}
+		k.form.Checks = []Decision{{Name: "甲", Result: unfit, Ground: "defaulter", Reason: "法院的函"}}
+		failed = k.decide(history{}, []Person{{Name: "甲", Office: rules.Member}})
+		return failed, k
+	}
+	failed, k := vet(0)
+	require.Empty(t, failed)
+	require.Equal(t, "election.ground", k.Findings[len(k.Findings)-1].Code)
+	failed, k = vet(1)
+	require.Len(t, failed, 1)
+	require.Equal(t, "换届工作方案第五条", k.derived["grounds"].([]Ground)[0].Source)
+	require.Equal(t, []Decision{{Name: "甲", Office: rules.Member, Result: unfit}}, k.derived["checks"])
+}

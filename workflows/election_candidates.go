@@ -1,0 +1,103 @@
+package workflows
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/rules"
+)
+
+// ballotState is what an election remembers of its ballots, for candidates who leave from the polling day on.
+type ballotState struct {
+	open        int        // the ballot that was opened last
+	cancelled   bool       // it was taken back before anybody used it
+	counted     int        // the ballot that was counted last
+	kind        count.Kind // of that one
+	retirements int        // that its result has taken into account
+	unvetted    int        // write-ins whom it elects
+}
+
+// watchCandidates registers what follows when a candidate leaves on a polling day or later. The result is corrected by the main lane: see
+// outdated.
+func (c electionCase) watchCandidates() {
+	c.OnAmendment(election.LateLeave, func(k Case) { c.on(k).post(election.LateLeave.Name, procedure.Submit) })
+	c.OnAmendment(election.EarlyLeave, func(k Case) {
+		stage, gone := election.EarlyLeave, false
+		if k.writeActivity("撤回选票", tally.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open); !gone { // a paper was handed out just now
+			stage = election.LateLeave
+		}
+		c.on(k).post(stage.Name, procedure.Submit)
+		c.poll.ballot.cancelled = gone
+	})
+}
+
+// outdated reports whether somebody has left since the last ballot was opened or counted.
+func (c electionCase) outdated() bool {
+	return c.Amendments(election.LateLeave) != c.poll.ballot.retirements
+}
+
+// result holds the n-th ballot, unless it has been counted, and returns the latest result with the number and kind of its ballot. That is
+// the ballot before when this one needs another day; a first ballot then ends as if too few had come.
+func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedure.Counted, int, count.Kind) {
+	b := &c.poll.ballot
+	for n > b.counted && !c.over() {
+		b.open, b.retirements = n, c.Amendments(election.LateLeave)
+		t := c.cast(n, kind, day)
+		if !b.cancelled {
+			if b.counted, b.kind = n, kind; !c.outdated() {
+				return t, n, kind
+			}
+			break
+		}
+		if b.cancelled = false; !c.matter.Short {
+			continue
+		}
+		c.renominate()
+		switch {
+		case c.filing.Figures[election.ShortageFigure] == election.SameDay && !c.day().After(day):
+		case kind == count.First:
+			return procedure.Counted{State: rules.ElectionTooFew}, n - 1, kind
+		default:
+			n--
+		}
+	}
+	return c.rejudge(day), b.counted, b.kind
+}
+
+// rejudge counts the last ballot with the people who are left, and publishes the result if it is another one.
+func (c electionCase) rejudge(day calendar.Date) procedure.Counted {
+	if c.over() {
+		return procedure.Counted{}
+	}
+	b := &c.poll.ballot
+	b.retirements = c.Amendments(election.LateLeave)
+	c.record(c.ctx) // the recorder reads a result's names from the ballot, which is about to change
+	var j count.Judged
+	o := c.ballot(b.counted, b.kind, day)
+	o.Revised = true
+	if c.writeActivity("计票", tally.CountBallot, &j, o); j.Changed {
+		c.announce(j)
+	}
+	return j.Counted
+}
+
+// vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
+func (c electionCase) vetWriteIns() (voided bool) {
+	if c.poll.ballot.unvetted == 0 || c.outdated() || !c.since("write-in vetting") {
+		return false
+	}
+	if c.Decide(election.WriteInVetting, Until(c.outdated)) != procedure.Agree {
+		return false
+	}
+	c.post(election.WriteInVetting.Name, procedure.Agree)
+	voided, c.matter.Voided, c.poll.ballot.unvetted = c.matter.Voided, false, 0
+	return voided
+}
+
+// lacking reports whether the answer that was just given has left too few people. An answer without the form brings no facts, so the
+// flag is cleared here.
+func (c electionCase) lacking() (few bool) {
+	few, c.matter.Lacking = c.matter.Lacking, false
+	return few
+}

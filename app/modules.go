@@ -88,7 +88,7 @@ func (c *services) assemble(list []feature) error {
 		c.auth.Module(c.features),
 		caseapi.New(caseapi.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Audit: s, Retention: s, Periods: c.periods, ArchiveKeys: c.archiveKeys,
-			Lists: s, Forecaster: c.forecaster, PublicURL: c.cfg.PublicURL, Proxies: c.proxies, Clock: c.clock, Logger: c.log,
+			Lists: s, Templates: s, Forecaster: c.forecaster, PublicURL: c.cfg.PublicURL, Proxies: c.proxies, Clock: c.clock, Logger: c.log,
 		}).Module(),
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
 		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Periods: c.periods, Clock: c.clock, Logger: c.log}).Module(),
@@ -101,6 +101,7 @@ func (c *services) assemble(list []feature) error {
 		messages,
 		c.ops.Module(),
 	}, c.features...)
+	c.cases.DocumentKinds = module.Documents(c.modules)
 	return nil
 }
 

@@ -76,7 +76,7 @@ func (o *reorganiser) run() (err error) {
 	case o.Merge:
 		steps = append(steps, o.nameOwnCases, o.mergePosts)
 	case o.before[o.Unit].Alone():
-		steps = append(steps, o.nameDepartments, o.joinDefinitions, o.withdrawRules, o.joinRules, o.joinList, o.joinIndicators, o.joinCustomPosts, o.joinPosts)
+		steps = append(steps, o.nameDepartments, o.joinDefinitions, o.withdrawRules, o.joinRules, o.joinList, o.joinIndicators, o.joinDocumentTemplates, o.joinCustomPosts, o.joinPosts)
 	case o.before[o.Unit].District != o.after[o.Unit].District:
 		o.say("以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
 			o.after[o.after[o.Unit].District].Name, o.before[o.before[o.Unit].District].Name)

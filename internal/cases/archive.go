@@ -58,7 +58,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	for _, segment := range m.proc.Segments { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
-	for _, part := range []func(context.Context, Loaded, *Archive) error{s.ownFiles, s.moduleFiles, s.linkedFiles} {
+	for _, part := range []func(context.Context, Loaded, *Archive) error{s.ownFiles, s.documentFiles, s.moduleFiles, s.linkedFiles} {
 		if err := part(ctx, m, &list); err != nil {
 			return nil, err
 		}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/document"
 	"gongzhi/internal/record"
 	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
@@ -35,6 +36,8 @@ type Service struct {
 	Definitions Definitions
 	FormReads   flow.Reads
 	Extensions  []Extension
+	// DocumentKinds are the kinds of document of all modules.
+	DocumentKinds []document.Kind
 
 	Clock  clock.Clock
 	Logger *slog.Logger
@@ -60,6 +63,9 @@ type Reader interface {
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	// DistrictRules returns the rules in force in a district.
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
+	// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
+	DocumentTemplateFile(ctx context.Context, v document.TemplateVersion) ([]byte, error)
+	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	// Family returns the linked cases that are within the scope, or nil if there are none.

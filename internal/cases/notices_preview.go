@@ -27,6 +27,7 @@ type NoticePreview struct {
 	Body   []noticedoc.Block `json:"body"`
 	Signed string            `json:"signed"`
 	Day    string            `json:"day" doc:"civil day on which it would be published"`
+	HTML   string            `json:"html" doc:"the page as it would be printed, without its QR code"`
 }
 
 // PreviewNotices returns the notices that an answer would publish, with the workflow's text and the names that the
@@ -109,6 +110,12 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		if n.Subject != "" {
 			p.Title = n.Subject
 		}
+		filled, err := s.FillNotice(ctx, record.Notice{Case: m.Case.Number, District: m.Case.District, Series: n.Series, No: n.No, Title: p.Title, Text: text,
+			Signed: n.Signed, From: on.Now}, "")
+		if err != nil {
+			return nil, err
+		}
+		p.HTML = filled.HTML()
 		previews = append(previews, p)
 	}
 	return previews, nil

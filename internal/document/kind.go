@@ -96,6 +96,14 @@ func Define[T any](s Spec[T]) Kind {
 		Sample: s.Sample, OnePage: s.OnePage, NoArchive: s.NoArchive, MayRead: s.MayRead, List: list}}
 }
 
+// Allows returns the refusal of a session that may not read the documents of a case.
+func (k Kind) Allows(ctx context.Context, c Case) error {
+	if k.MayRead == nil {
+		return nil
+	}
+	return k.MayRead(ctx, c)
+}
+
 // Serves reports whether the cases of a procedure have documents of this kind.
 func (k Kind) Serves(p procedure.Kind) bool {
 	return len(k.Procedures) == 0 || slices.Contains(k.Procedures, p)

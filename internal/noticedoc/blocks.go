@@ -1,5 +1,5 @@
 // Package noticedoc lays out a notice for print by 党政机关公文格式 (GB/T 9704-2012): it recognises tables and lists
-// of names in the text, and writes a .docx file for Word and WPS.
+// of names in the text, and defines the kind of document that prints them.
 package noticedoc
 
 import (

@@ -34,7 +34,7 @@ const (
 )
 
 var auditTitles = map[AuditKind]string{
-	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "通知模板", AuditTerm: "届满日期",
+	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "模板", AuditTerm: "届满日期",
 	AuditDelegation: "委托", AuditSignIn: "登录", AuditRefusal: "越权被拒", AuditOperation: "运行监控", AuditLog: "管理记录",
 	AuditSupplier: "供应商", AuditRoll: "查阅名单", AuditRetention: "保存期限", AuditExport: "导出档案", AuditDefinition: "事项设计", AuditIndicators: "指标",
 }

@@ -26,6 +26,7 @@ type Deps struct {
 	Auth        *auth.Service
 	Reader      Reader
 	Audit       AuditLog
+	Templates   Templates
 	Retention   personal.Store
 	Periods     personal.Periods // how long the people on rolls are kept; the zero value: for ever
 	ArchiveKeys func(ctx context.Context, number string) (ArchiveKeys, error)
@@ -50,7 +51,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "cases", Routes: s.routes()}
+	return module.Module{Name: "cases", Routes: append(s.routes(), s.documentRoutes()...), Documents: s.documentKinds()}
 }
 
 // Reader is the part of the store that this package reads.

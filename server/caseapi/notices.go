@@ -1,14 +1,10 @@
 package caseapi
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/document"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -41,23 +37,18 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	return rest.Answer(views[0]), nil
 }
 
-// noticeFile returns a notice as an editable document.
-func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
-	n, err := s.Reader.Notice(ctx, in.ID)
+func (s *Service) fillNotice(ctx context.Context, in *rest.IDPath) (*document.File, error) {
+	n, err := s.getNotice(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	views, err := s.Cases.NoticeViews(ctx, []record.Notice{n})
-	if err != nil {
-		return nil, err
-	}
-	content, err := noticedoc.Docx(noticedoc.Sheet{Series: n.Series, No: n.No, Title: cmp.Or(n.Subject, n.Title), Body: views[0].Body,
-		Signed: cmp.Or(n.Signed, views[0].DistrictName), Day: paperDay(n.From)})
-	return rest.File(n.Title+".docx", rest.DOCX, content), err
+	return s.Cases.FillNotice(ctx, n.Body.Notice, n.Body.PublicLink)
 }
 
-// paperDay is a day as official papers write it: without the day of the week.
-func paperDay(t time.Time) string {
-	d := calendar.DateOf(t)
-	return fmt.Sprintf("%d年%d月%d日", d.Year, d.Month, d.Day)
+func (s *Service) noticeFile(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+	return asWord(s.fillNotice(ctx, in))
+}
+
+func (s *Service) noticePage(ctx context.Context, in *rest.IDPath) (*rest.Stream, error) {
+	return asPage(s.fillNotice(ctx, in))
 }

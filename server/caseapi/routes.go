@@ -89,6 +89,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/notices/{id}", "notice", access.SignedIn, "一份公告", rest.Bind(s.getNotice)),
 		rest.Get("/notices/{id}/docx", "noticeFile", access.SignedIn, "下载公告的 Word 文件", rest.Bind(s.noticeFile)).
 			Described("按《党政机关公文格式》（GB/T 9704-2012）排版，可以接着改。"),
+		rest.Get("/notices/{id}/html", "noticePage", access.SignedIn, "预览、打印公告", rest.Bind(s.noticePage)),
 
 		rest.Get("/roles", "roles", access.SignedIn, "岗位种类", rest.Bind(s.listRoles)),
 	}

@@ -120,7 +120,7 @@ func (w *World) assemble(c Config) {
 
 	unnamed := &rest.UnnamedProxy{}
 	messages := notifyapi.New(notifyapi.Deps{Access: a.Access, Notifying: w.notifying(), Clock: k}).Module()
-	a.CaseAPI = caseapi.New(caseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Audit: f, Retention: f, Lists: f,
+	a.CaseAPI = caseapi.New(caseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Audit: f, Retention: f, Lists: f, Templates: f,
 		ArchiveKeys: archiveKeys, Forecaster: foreseeing{}, PublicURL: c.PublicURL, Proxies: proxies, Clock: k, Logger: log})
 	a.Admin = admin.New(admin.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, People: f, Audit: f, Proposals: f, Rules: f, Clock: k, Logger: log,
 		PublicURL: c.PublicURL})
@@ -132,6 +132,7 @@ func (w *World) assemble(c Config) {
 		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
 		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
 	}, features...)
+	a.Cases.DocumentKinds = module.Documents(modules)
 	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, Inbox: f, Audit: f,
 		Idempotency: f, Clock: k, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,
 		Proxies: proxies, UnnamedProxy: unnamed, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})

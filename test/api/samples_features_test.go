@@ -397,6 +397,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())
 	maps.Copy(all, ssoSamples())
+	maps.Copy(all, documentSamples(w))
 	return all
 }
 

@@ -65,7 +65,7 @@ var Table = []Rule{
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
@@ -74,7 +74,7 @@ var Table = []Rule{
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: join(pure, []string{"internal/document", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
 	// Uploaded tables are parsed in one place, which does not know what they are for.
 	{Folder: "internal/table", Ours: []string{"calendar", "procedure"}, Never: join(frameworks, effects)},
 	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
@@ -114,6 +114,7 @@ var Table = []Rule{
 	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
 	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "server/rest"}), Never: frameworks},
+	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.

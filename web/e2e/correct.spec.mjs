@@ -82,7 +82,7 @@ for (const size of ["wide", "phone"]) {
         assert.equal(await changes.locator("del").count(), 1, "only what was corrected is a change");
         await seen(page, "corrected");
         await page.goto(`${caseOf(number)}/print`);
-        await page.locator(".sheet", { hasText: "统字〔2026〕9号" }).waitFor();
+        await page.locator(".doc", { hasText: "统字〔2026〕9号" }).waitFor();
       }));
   });
 }

@@ -91,8 +91,7 @@ describe("a district at work", () => {
     await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
     await seen(page, "district-time");
     await page.getByRole("link", { name: "打印审批表" }).click();
-    await page.locator(".sheet .time").waitFor();
-    assert.equal(await page.locator(".sheet .dots").count(), 2);
+    await page.locator(".doc").getByRole("heading", { name: "各方意见" }).waitFor();
     await seen(page, "district-print");
   });
 

@@ -91,7 +91,7 @@ for (const size of ["wide", "phone"]) {
         await page.locator(".ledger td").first().waitFor();
         await shot(page, `deadlines-${size}`);
         await page.getByRole("link", { name: "打印审批表" }).click();
-        await page.locator(".sheet table").first().waitFor();
+        await page.locator(".doc table").first().waitFor();
         await shot(page, `print-${size}`);
       }));
 

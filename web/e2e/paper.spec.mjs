@@ -107,7 +107,7 @@ describe("the approval form", () => {
     await play.answer("jd01.jin", number, "street-hearing", "agree_if", { opinion });
     await at.visit("wide", async (page) => {
       await enter(page, "tjj.sun", `/cases/${number}/print`);
-      await page.locator(".sheet table").first().waitFor();
+      await page.locator(".doc table").first().waitFor();
       await page.getByText("9,600.00 元").waitFor();
       await page.evaluate(() => document.fonts.ready);
 
@@ -140,7 +140,7 @@ describe("the approval form", () => {
       await page.emulateMedia({ media: "print" });
       await page.setViewportSize({ width: 688, height: 1009 });
       const outside = await page.evaluate(() => {
-        const sheet = document.querySelector(".sheet");
+        const sheet = document.querySelector(".doc section");
         const edge = sheet.getBoundingClientRect().right + 1;
         return [...sheet.querySelectorAll("*")]
           .filter((e) => e.getBoundingClientRect().right > edge || e.scrollWidth > e.clientWidth + 1)

@@ -582,6 +582,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cases/{number}/documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 办件的文书 */
+        get: operations["caseDocuments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cases/{number}/events": {
         parameters: {
             query?: never;
@@ -1303,6 +1320,155 @@ export interface paths {
          * @description 各种故障见 docs/handbook/demo.md。重新启动后都没有了。
          */
         put: operations["setDemoFault"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/districts/{district}/document-templates/{kind}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 更换文书模板
+         * @description 用于此后成文的文书。保存的文件去掉了链接、页码以外的域、批注和作者。
+         */
+        post: operations["uploadDocumentTemplate"];
+        /** 恢复内置的文书模板 */
+        delete: operations["resetDocumentTemplate"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/districts/{district}/document-templates/{kind}/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 文书模板上传前核对
+         * @description 什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览。
+         */
+        post: operations["checkDocumentTemplate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/districts/{district}/document-templates/{kind}/docx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 下载文书模板 */
+        get: operations["documentTemplateFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/districts/{district}/document-templates/{kind}/html": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 用示例数据预览文书模板 */
+        get: operations["documentTemplatePage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/document-templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 本区的文书模板和可用的占位符 */
+        get: operations["documentTemplates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 几件办件的文书 */
+        get: operations["documents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/documents/{kind}/docx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 下载文书的 Word 文件
+         * @description case 可以写几件，用逗号隔开，每份文书另起一页，还没有这种文书的办件跳过；一份也没有时 409 document.not_yet。用的是文书所记的事办成时的模板。
+         */
+        get: operations["documentFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/documents/{kind}/html": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 预览、打印文书
+         * @description case 可以写几件，用逗号隔开，每份文书另起一页，还没有这种文书的办件跳过；一份也没有时 409 document.not_yet。用的是文书所记的事办成时的模板。
+         */
+        get: operations["documentPage"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -2397,6 +2563,23 @@ export interface paths {
          * @description 按《党政机关公文格式》（GB/T 9704-2012）排版，可以接着改。
          */
         get: operations["noticeFile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/notices/{id}/html": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 预览、打印公告 */
+        get: operations["noticePage"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6323,6 +6506,44 @@ export interface components {
             district: string;
             needs: components["schemas"]["PostNeed"][];
         };
+        DocumentKind: {
+            key: string;
+            placeholders: components["schemas"]["Placeholder"][];
+            /** @description their names; empty: any */
+            procedures: string[];
+            title: string;
+            /** @description newest first; the first is in force. Empty: the built-in template */
+            versions: components["schemas"]["TemplateVersion"][];
+        };
+        DocumentList: {
+            items: components["schemas"]["DocumentView"][];
+        };
+        DocumentSample: {
+            html: string;
+        };
+        DocumentTemplates: {
+            district: string;
+            /** @description all that the session administers */
+            districts: components["schemas"]["TemplateDistrict"][];
+            kinds: components["schemas"]["DocumentKind"][];
+        };
+        DocumentView: {
+            /**
+             * Format: date-time
+             * @description of the act that it records; absent: it does not exist yet
+             */
+            at?: string;
+            case: string;
+            id: string;
+            kind: string;
+            kind_title: string;
+            /** @description the district has changed the template since the act */
+            newer_template?: boolean;
+            title: string;
+            unit_name: string;
+            /** @description what must happen before it exists */
+            waits_for?: string;
+        };
         DoorInput: {
             /** @enum {string} */
             choice: "yes" | "no" | "abstain";
@@ -7968,6 +8189,8 @@ export interface components {
             body: components["schemas"]["Block"][];
             /** @description civil day on which it would be published */
             day: string;
+            /** @description the page as it would be printed, without its QR code */
+            html: string;
             no?: string;
             series?: string;
             signed: string;
@@ -8588,6 +8811,15 @@ export interface components {
             figures: components["schemas"]["FigureChange"][];
             number: string;
             title: string;
+        };
+        Placeholder: {
+            /** Format: int64 */
+            depth: number;
+            help: string;
+            name: string;
+            required: boolean;
+            /** @enum {string} */
+            type: "text" | "flag" | "picture" | "texts" | "list" | "group";
         };
         PlanStep: {
             basis: components["schemas"]["ProcedureBasis"];
@@ -10451,6 +10683,10 @@ export interface components {
             version?: number;
             why_closed?: string;
         };
+        TemplateDistrict: {
+            code: string;
+            name: string;
+        };
         TemplateInput: {
             subject: string;
             text: string;
@@ -10476,6 +10712,18 @@ export interface components {
             sms: string;
             subject: string;
             text: string;
+        };
+        TemplateVersion: {
+            /**
+             * Format: date-time
+             * @description case time from which it is in force
+             */
+            at: string;
+            by: string;
+            /** @description of the uploaded file; empty: the district went back to the built-in template */
+            name: string;
+            /** Format: int64 */
+            version: number;
         };
         TemplateView: {
             /** Format: date-time */
@@ -12051,6 +12299,37 @@ export interface operations {
             };
         };
     };
+    caseDocuments: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DocumentList"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     caseEvents: {
         parameters: {
             query?: {
@@ -13594,6 +13873,324 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Fault"][];
                 };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    uploadDocumentTemplate: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                district: string;
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** Format: binary */
+                    file: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TemplateVersion"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resetDocumentTemplate: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                district: string;
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TemplateVersion"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    checkDocumentTemplate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                district: string;
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** Format: binary */
+                    file: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DocumentSample"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documentTemplateFile: {
+        parameters: {
+            query?: {
+                /** @description 0: the built-in template */
+                version?: number;
+            };
+            header?: never;
+            path: {
+                district: string;
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documentTemplatePage: {
+        parameters: {
+            query?: {
+                /** @description 0: the built-in template */
+                version?: number;
+            };
+            header?: never;
+            path: {
+                district: string;
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documentTemplates: {
+        parameters: {
+            query?: {
+                /** @description default: the first */
+                district?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DocumentTemplates"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documents: {
+        parameters: {
+            query: {
+                /** @description numbers of cases */
+                case: string[] | null;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DocumentList"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documentFile: {
+        parameters: {
+            query: {
+                /** @description numbers of cases */
+                case: string[] | null;
+                /** @description absent: all documents of the kind */
+                id?: string[] | null;
+                /** @description fill today's template in place of the one that was in force at the act */
+                current?: boolean;
+            };
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    documentPage: {
+        parameters: {
+            query: {
+                /** @description numbers of cases */
+                case: string[] | null;
+                /** @description absent: all documents of the kind */
+                id?: string[] | null;
+                /** @description fill today's template in place of the one that was in force at the act */
+                current?: boolean;
+            };
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description 出错 */
             default: {
@@ -15969,6 +16566,35 @@ export interface operations {
         };
     };
     noticeFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    noticePage: {
         parameters: {
             query?: never;
             header?: never;

@@ -6,8 +6,8 @@ import "./pictures.css";
 /** Up to this many bodies have their names beside their dots. */
 const named = 12;
 
-/** Shows each unit's answer as a dot, with communities grouped by street. Paper has no nameless dots: it names the exceptions instead. */
-export function AnswerDots({ of: h, paper = false }: { of: StageAnswers; paper?: boolean }) {
+/** Shows each unit's answer as a dot, with communities grouped by street. */
+export function AnswerDots({ of: h }: { of: StageAnswers }) {
   const units = new Map(useUnits().data?.map((u) => [u.code, u]));
   const streets = new Map<string, Task[]>();
   for (const t of h.tasks) {
@@ -34,7 +34,7 @@ export function AnswerDots({ of: h, paper = false }: { of: StageAnswers; paper?:
           </span>
         ))}
       </figcaption>
-      {(few || !paper ? [...streets] : []).map(([street, tasks]) => (
+      {[...streets].map(([street, tasks]) => (
         <div key={street} className="dots-street">
           {street && <span className="muted">{street}</span>}
           <ul data-few={few}>
@@ -48,8 +48,7 @@ export function AnswerDots({ of: h, paper = false }: { of: StageAnswers; paper?:
           </ul>
         </div>
       ))}
-      {!few && paper && counts.flatMap(([mark, n]) => (mark === "agreed" || n === h.tasks.length ? [] : names(mark)))}
-      {!few && !paper && (
+      {!few && (
         <details>
           <summary>是哪几家</summary>
           {counts.map(([mark]) => names(mark))}

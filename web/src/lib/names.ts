@@ -72,7 +72,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   unit: "单位",
   calendar: "工作日历",
   list: "清单",
-  template: "通知模板",
+  template: "模板",
   term: "届满日期",
   delegation: "委托",
   sign_in: "登录",

@@ -1,6 +1,7 @@
 import { Tabs } from "antd";
 import { useNavigate, useParams } from "react-router";
 import { useMe } from "../../app/session";
+import { DocumentTemplates } from "../doctemplates/DocumentTemplates";
 import { TemplateSection } from "../templates/TemplateSection";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
@@ -21,6 +22,7 @@ const sections = [
   { key: "staff", label: "批量导入", children: <StaffSection /> },
   { key: "calendars", label: "工作日历", children: <CalendarSection /> },
   { key: "templates", label: "通知模板", children: <TemplateSection /> },
+  { key: "documents", label: "文书模板", children: <DocumentTemplates /> },
   { key: "rules", label: "规则包", children: <RuleSection /> },
   { key: "sign-in", label: "登录规则", children: <SignInSection /> },
 ];

@@ -6,6 +6,7 @@ import type { ActionOffer, CaseDetail } from "../../api/types";
 import { features } from "../../app/features";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
+import { DocumentList } from "../../components/documents/DocumentList";
 import { Loaded } from "../../components/Loaded";
 import { Sentence } from "../../components/Sentence";
 import { CardTag, StateTag } from "../../components/Tags";
@@ -40,6 +41,7 @@ const tabs = [
   "deadlines",
   "forecast",
   "materials",
+  "documents",
   "notices",
   "opinions",
   "archive",
@@ -146,6 +148,15 @@ function CaseView({ detail }: { detail: CaseDetail }) {
                   key: "materials",
                   label: `材料 ${detail.filing.attachments.length || ""}`,
                   children: <MaterialTab detail={detail} />,
+                },
+                {
+                  key: "documents",
+                  label: "文书",
+                  children: (
+                    <div className="tab-pad">
+                      <DocumentList number={c.number} />
+                    </div>
+                  ),
                 },
                 {
                   key: "notices",

@@ -48,7 +48,7 @@ interface OpinionGroup {
 }
 
 /** Groups the tasks that have been answered or ended by stage and round, in the order in which they were opened. */
-export function opinionGroups(tasks: Task[]): OpinionGroup[] {
+function opinionGroups(tasks: Task[]): OpinionGroup[] {
   const groups = new Map<string, OpinionGroup>();
   const ended = tasks.filter((t) => t.state === "done" || t.state === "closed");
   for (const t of [...ended].sort((a, b) => a.opened_at.localeCompare(b.opened_at))) {

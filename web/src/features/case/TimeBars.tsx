@@ -1,11 +1,11 @@
 import type { Deadline } from "../../api/types";
 import { useNow } from "../../app/now";
-import { type Day, dayOf, shortDay } from "../../lib/dates";
+import { dayOf, shortDay } from "../../lib/dates";
 import { barsOf } from "./bars";
 import "../../components/pictures.css";
 
 /** The time of a case: each clock as a bar against its legal end, pauses hatched. The words beside it say the same. */
-export function TimeBars({ of, day = shortDay }: { of: Deadline[]; day?: (d?: Day) => string }) {
+export function TimeBars({ of }: { of: Deadline[] }) {
   const { bars, first, last, today } = barsOf(of, useNow().getTime());
   if (bars.length === 0) {
     return null;
@@ -14,8 +14,8 @@ export function TimeBars({ of, day = shortDay }: { of: Deadline[]; day?: (d?: Da
     <figure className="time" aria-label="用时和期限">
       <p className="time-row muted">
         <span className="time-axis">
-          <span>{day(dayOf(first))}</span>
-          <span>{day(dayOf(last - 1))}</span>
+          <span>{shortDay(dayOf(first))}</span>
+          <span>{shortDay(dayOf(last - 1))}</span>
         </span>
       </p>
       <ul>
@@ -32,7 +32,7 @@ export function TimeBars({ of, day = shortDay }: { of: Deadline[]; day?: (d?: Da
               {today && <i className="time-today" style={{ left: today }} />}
             </span>
             <span className="time-words muted">
-              {b.allowed ? `限 ${day(b.of.deadline.day)}` : "计时停着"}
+              {b.allowed ? `限 ${shortDay(b.of.deadline.day)}` : "计时停着"}
               {b.over ? "，已过" : ""}
               {b.allowed && b.pauses.length > 0 ? "，停过" : ""}
             </span>

@@ -1,12 +1,12 @@
 import { Button } from "antd";
 import { Link, useParams } from "react-router";
-import { Slot } from "../../app/Slot";
+import { isFilled } from "../../app/Slot";
 import { AddressWarning } from "../../components/AddressWarning";
+import { DocumentView } from "../../components/documents/DocumentView";
 import { Loaded } from "../../components/Loaded";
-import { dayOf, paperDay } from "../../lib/dates";
-import { useNotice } from "./api";
+import { useNotice, useNoticePage } from "./api";
 import { NoticeLinks } from "./NoticeLinks";
-import { NoticeSheet } from "./NoticeSheet";
+import { NoticePoster } from "./NoticePoster";
 import { NoticeState } from "./NoticeState";
 import "../../components/notice.css";
 
@@ -39,20 +39,18 @@ export function Component() {
                 <NoticeLinks notice={notice} />
               </p>
             </div>
-            <NoticeSheet
-              notice={{
-                ...notice,
-                title: notice.subject || notice.title,
-                signed: notice.signed || notice.district_name,
-              }}
-              day={paperDay(dayOf(notice.from))}
-              link={notice.public_link}
-            >
-              <Slot name="noticeFigures" props={{ notice }} />
-            </NoticeSheet>
+            {isFilled("noticeFigures", { notice }) ? <NoticePoster notice={notice} /> : <Sheet id={id} />}
           </>
         )}
       </Loaded>
     </div>
+  );
+}
+
+function Sheet({ id }: { id: string }) {
+  return (
+    <Loaded query={useNoticePage(id)} rows={8}>
+      {(html) => <DocumentView html={html} />}
+    </Loaded>
   );
 }

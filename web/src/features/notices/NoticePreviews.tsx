@@ -2,8 +2,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { api, data } from "../../api/client";
 import type { FormData } from "../../api/types";
-import { paperDay } from "../../lib/dates";
-import { NoticeSheet } from "./NoticeSheet";
+import { DocumentView } from "../../components/documents/DocumentView";
+import "../../components/notice.css";
 
 interface Props {
   task: string;
@@ -41,7 +41,7 @@ export function NoticePreviews({ task, answer, opinion, form }: Props) {
             {n.no && `第 ${n.no} 号　`}
             {n.title}
           </summary>
-          <NoticeSheet notice={n} day={paperDay(n.day)} small />
+          <DocumentView html={n.html} small />
         </details>
       ))}
     </section>

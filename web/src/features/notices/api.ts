@@ -23,3 +23,11 @@ export function useNotice(id: string) {
     queryFn: () => data(api.GET("/api/v1/notices/{id}", { params: { path: { id } } })),
   });
 }
+
+/** A notice as its template prints it. */
+export function useNoticePage(id: string) {
+  return useQuery({
+    queryKey: [...keys.notice(id), "page"],
+    queryFn: () => data(api.GET("/api/v1/notices/{id}/html", { params: { path: { id } }, parseAs: "text" })),
+  });
+}

@@ -1,14 +1,5 @@
 import { expect, test } from "vitest";
-import { columnsOf, signPlace, sizeOf } from "./layout";
-
-const lines = (n: number) => Array.from({ length: n }, () => ({ kind: "text" as const, text: "一行" }));
-
-test("a notice that is a little too long for its sheet is set smaller, a much longer one takes several", () => {
-  expect(sizeOf({ series: "公告", body: lines(8) })).toBe("");
-  expect(sizeOf({ series: "公告", body: lines(13) })).toBe("notice-small");
-  expect(sizeOf({ series: "公告", body: lines(19) })).toBe("notice-smaller");
-  expect(sizeOf({ series: "公告", body: lines(60) })).toBe("");
-});
+import { columnsOf, signPlace } from "./layout";
 
 test("names stand in columns, and the date below whoever signs", () => {
   expect(columnsOf(["甲", "乙", "丙", "丁", "戊"])).toBe(4);

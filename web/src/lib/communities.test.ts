@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
-import type { CaseDetail, Unit } from "../../api/types";
-import { byStreet } from "../../lib/communities";
-import { standingText } from "./wording";
+import type { Unit } from "../api/types";
+import { byStreet } from "./communities";
 
 it("writes many communities by street, and names those of a street that is not complete", () => {
   const street = (parent: string, n: number) =>
@@ -10,14 +9,4 @@ it("writes many communities by street, and names those of a street that is not c
   const codes = units.map((u) => u.code);
   expect(byStreet(codes.slice(0, 14), units, String)).toBe("共 14 个社区\n东：全部 12 个社区\n西：西0、西1");
   expect(byStreet(codes.slice(0, 12), units, String)).toBeUndefined();
-});
-
-it("says that a case is approved, and in which stages it is", () => {
-  const tasks = [
-    { title: "审定", state: "done" },
-    { title: "执行进展", state: "open" },
-    { title: "执行进展", state: "open" },
-  ];
-  const detail = { case: { state: "executing", state_name: "执行中" }, tasks } as CaseDetail;
-  expect(standingText(detail)).toBe("已批准，执行中；当前环节：执行进展");
 });

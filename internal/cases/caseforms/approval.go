@@ -1,0 +1,174 @@
+// Package caseforms defines the documents that the cases of every procedure have: the approval form (审批表), and the receipt of a refusal.
+package caseforms
+
+import (
+	"cmp"
+	"context"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/document"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+//go:embed approval.txt
+var approvalTemplate string
+
+type approval struct {
+	Name        string       `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
+	Title       string       `doc:"标题" help:"办件的标题"`
+	ShortTitle  string       `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
+	Resident    bool         `doc:"居民反映" help:"是不是居民反映的"`
+	Unit        string       `doc:"单位" help:"申请单位，或者居民所在的社区"`
+	Clerk       string       `doc:"经办人" help:"发起的人"`
+	Filed       string       `doc:"申请日期" help:"发起的那一天"`
+	Closed      bool         `doc:"已办结" help:"是不是已经办结"`
+	Standing    string       `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
+	Lines       []line       `doc:"栏目,required" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
+	Attachments []string     `doc:"附件" help:"附件的文件名"`
+	Corrections []correction `doc:"更改" help:"申请表的历次更改"`
+	Tallies     []string     `doc:"汇总" help:"人多或者有分歧的环节，各种意见有几家，一个环节一句"`
+	Opinions    []opinion    `doc:"意见,required" help:"各环节已经办理的意见"`
+	Deadlines   []deadline   `doc:"期限" help:"各项期限"`
+	Seals       []string     `doc:"盖章单位" help:"要盖章的各方"`
+	AsOf        string       `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
+	Events      int64        `doc:"记录条数" help:"办件经过有几条"`
+	Hash        string       `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
+}
+
+type opinion struct {
+	Stage string `doc:"环节" help:"环节的名称和轮次"`
+	Unit  string `doc:"单位" help:"办理的单位"`
+	Text  string `doc:"内容,required" help:"办理结果和意见"`
+	By    string `doc:"办理人" help:"办理的人"`
+	At    string `doc:"时间" help:"办理的时间"`
+}
+
+type deadline struct {
+	Title  string `doc:"名称" help:"什么期限"`
+	From   string `doc:"起算" help:"起算的时间"`
+	Length string `doc:"长度" help:"如“5 个工作日”"`
+	Due    string `doc:"到期" help:"最后一天"`
+	State  string `doc:"状态" help:"计时中、已暂停、按期结束或者到期后结束"`
+	Basis  string `doc:"依据" help:"期限的依据"`
+}
+
+// Approval returns the kind of the approval form. detail reads a case as the session may see it.
+func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) document.Kind {
+	return document.Define(document.Spec[approval]{
+		Key: "approval", Title: "审批表", Template: approvalTemplate, Sample: sampleApproval(),
+		List: func(_ context.Context, c document.Case) ([]document.Document[approval], error) {
+			if c.Procedure.Refuses { // nobody approves a refusal
+				return nil, nil
+			}
+			return []document.Document[approval]{{Title: formName(c.Case), At: asOf(c.Case), Data: func(ctx context.Context) (approval, error) {
+				d, err := detail(ctx, c.Number)
+				if err != nil {
+					return approval{}, err
+				}
+				return approvalOf(d, c.Units)
+			}}}, nil
+		},
+	})
+}
+
+func byResident(c record.Case) bool { return c.InitiatorRole == procedure.ResidentOf("").Role }
+
+func formName(c record.Case) string {
+	if byResident(c) {
+		return c.KindName + "办理单"
+	}
+	return c.KindName + "审批表"
+}
+
+func asOf(c record.Case) time.Time { return *cmp.Or(c.ClosedAt, &c.ChangedAt) }
+
+func moment(t time.Time) string {
+	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
+}
+
+func approvalOf(d *cases.CaseDetail, units record.Tree) (approval, error) {
+	const titleLength = 30
+	c := d.Case
+	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: byResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
+		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, standing(d)), Tallies: tallies(d.Tasks),
+		Opinions: opinions(d.Tasks), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+	if runes := []rune(c.Title); len(runes) > titleLength {
+		a.ShortTitle = string(runes[:titleLength-1]) + "…"
+	}
+	if a.Resident {
+		a.Seals = []string{"承办单位"}
+	}
+	for _, file := range d.Filing.Attachments {
+		a.Attachments = append(a.Attachments, file.Name)
+	}
+	for _, v := range d.Deadlines {
+		a.Deadlines = append(a.Deadlines, deadlineOf(v.Deadline))
+	}
+	f, err := newForm(d.Filing, units, c.ClosedAt)
+	if err != nil {
+		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
+	}
+	a.Lines, a.Corrections = f.lines(d.Filing.Form), f.corrections(d.Filing.Versions)
+	return a, nil
+}
+
+// standing says where a running case is, without the days left, which do not stay true on paper.
+func standing(d *cases.CaseDetail) string {
+	parts := []string{d.Case.StateName}
+	if d.Case.StateName == "执行中" {
+		parts[0] = "已批准，执行中"
+	}
+	if d.Case.Suspended != nil {
+		parts = append(parts, "已挂起")
+	}
+	var stages []string
+	for _, t := range d.Tasks {
+		if t.Unfinished() && !slices.Contains(stages, t.Title) {
+			stages = append(stages, t.Title)
+		}
+	}
+	if now := cmp.Or(strings.Join(stages, "、"), d.Case.Segment); now != "" && d.Case.ClosedAt == nil {
+		parts = append(parts, "当前环节："+now)
+	}
+	return strings.Join(parts, "；")
+}
+
+func deadlineOf(d record.Deadline) deadline {
+	out := deadline{Title: d.Title, From: moment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"), Basis: d.Basis.Text}
+	if p := d.Deadline.Rule.Period; p.N > 0 {
+		out.Length = p.String()
+	}
+	if d.Deadline.Provisional {
+		out.Due += "（暂定）"
+	}
+	switch {
+	case d.State == "paused":
+		out.State = "已暂停"
+	case d.State != "stopped":
+		out.State = "计时中"
+	case d.Stopped == nil || d.Deadline.Due.IsZero():
+		out.State = "已结束"
+	case d.Stopped.Before(d.Deadline.Due):
+		out.State = "按期结束"
+	default:
+		out.State = "到期后结束"
+	}
+	return out
+}
+
+func sampleApproval() approval {
+	const day = "2026年9月21日（周一）"
+	return approval{Name: "社区工作准入审批表", Title: "协助核对公共设施台账", ShortTitle: "协助核对公共设施台账", Unit: "区统计局", Clerk: "丁一", Filed: day, Closed: true,
+		Standing: "准入", Lines: []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}, Attachments: []string{"依据.pdf"},
+		Corrections: []correction{{Version: 2, By: "丁一", At: day + " 11:00", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
+		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{"审定", "区准入办", "准入\n同意。", "于二", day + " 15:00"}},
+		Deadlines: []deadline{{"形式审查", day + " 10:00", "3 个工作日", "2026年9月24日（周四）", "按期结束", "本区准入办法"}},
+		Seals:     []string{"申请单位", "受理单位", "审定单位"}, AsOf: day + " 15:00", Events: 12}
+}

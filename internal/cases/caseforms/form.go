@@ -1,0 +1,233 @@
+package caseforms
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+type line struct {
+	Title string `doc:"名称" help:"栏目的名称"`
+	Text  string `doc:"内容,required" help:"填写的内容"`
+}
+
+type correction struct {
+	Version int      `doc:"版次" help:"改成了第几版"`
+	By      string   `doc:"修改人" help:"更改的人"`
+	At      string   `doc:"时间" help:"更改的时间"`
+	Changes []change `doc:"改动" help:"改了的各栏"`
+}
+
+type change struct {
+	Title  string `doc:"名称" help:"栏目的名称"`
+	Before string `doc:"原来" help:"改以前的内容"`
+	After  string `doc:"改为" help:"改以后的内容"`
+}
+
+// schema is the part of JSON Schema that forms use.
+type schema struct {
+	name          string
+	Type          any
+	Title, Format string
+	Items         *schema
+	Properties    properties
+	OneOf         []struct{ Const, Title any }
+	Default       json.RawMessage
+}
+
+// properties are the fields of an object in the order of the schema.
+type properties []schema
+
+func (p *properties) UnmarshalJSON(data []byte) error {
+	d := json.NewDecoder(bytes.NewReader(data))
+	_, err := d.Token()
+	for err == nil && d.More() {
+		var name json.Token
+		var s schema
+		if name, err = d.Token(); err == nil {
+			err = d.Decode(&s)
+		}
+		s.name = fmt.Sprint(name)
+		*p = append(*p, s)
+	}
+	return err
+}
+
+// form writes the values of a form in words, as the console shows them.
+type form struct {
+	fields  properties // in the order of the form's sections
+	widgets map[string]string
+	units   record.Tree
+	closed  *time.Time
+}
+
+func newForm(filing cases.FilingView, units record.Tree, closed *time.Time) (form, error) {
+	var root schema
+	var ui struct {
+		Sections []struct{ Fields []string }
+		Widgets  map[string]string
+	}
+	for into, from := range map[any]json.RawMessage{&root: filing.Schema, &ui: filing.UI} {
+		if len(from) > 0 {
+			if err := json.Unmarshal(from, into); err != nil {
+				return form{}, err
+			}
+		}
+	}
+	var order []string
+	for _, s := range ui.Sections {
+		order = append(order, s.Fields...)
+	}
+	place := func(s schema) uint { return uint(slices.Index(order, s.name)) } // a field of no section comes last
+	slices.SortStableFunc(root.Properties, func(a, b schema) int { return cmp.Compare(place(a), place(b)) })
+	return form{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
+}
+
+func decode(raw json.RawMessage) (value any) {
+	d := json.NewDecoder(bytes.NewReader(raw))
+	d.UseNumber()
+	_ = d.Decode(&value) // stored forms are JSON; an absent default has no value
+	return value
+}
+
+func (f form) lines(raw json.RawMessage) (all []line) {
+	values, _ := decode(raw).(map[string]any)
+	for _, s := range f.fields {
+		if text := f.text(s, values[s.name], s.name); text != "" {
+			all = append(all, line{cmp.Or(s.Title, s.name), text})
+		}
+	}
+	return all
+}
+
+// corrections lists the values that were replaced. What a stage filled in for the first time is among the lines already.
+func (f form) corrections(versions []record.FormVersion) (all []correction) {
+	for i := 1; i < len(versions); i++ {
+		v := versions[i]
+		c := correction{Version: v.Version, By: v.By, At: moment(v.At)}
+		before, _ := decode(versions[i-1].Form).(map[string]any)
+		after, _ := decode(v.Form).(map[string]any)
+		for _, s := range f.fields {
+			was, is := f.text(s, withDefault(s, before[s.name]), s.name), f.text(s, withDefault(s, after[s.name]), s.name)
+			if was != is && was != "" {
+				c.Changes = append(c.Changes, change{cmp.Or(s.Title, s.name), was, cmp.Or(is, "未填")})
+			}
+		}
+		if len(c.Changes) > 0 {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func withDefault(s schema, value any) any {
+	if value == nil {
+		return decode(s.Default)
+	}
+	return value
+}
+
+// text writes a value. path is the dotted path by which widgets are named.
+func (f form) text(s schema, value any, path string) string {
+	widget := f.widgets[path]
+	switch v := value.(type) {
+	case nil:
+		return ""
+	case bool:
+		return map[bool]string{true: "是", false: "否"}[v]
+	case []any:
+		return f.list(s, v, path)
+	case map[string]any:
+		return f.object(s, v, path)
+	case json.Number:
+		if fen, err := v.Int64(); err == nil && widget == "money" {
+			return rules.Yuan(fen) + " 元"
+		}
+	}
+	text := fmt.Sprint(value)
+	for _, option := range s.OneOf {
+		if fmt.Sprint(option.Const) == text && option.Title != nil {
+			return fmt.Sprint(option.Title)
+		}
+	}
+	if day, err := calendar.ParseDate(text); err == nil && (s.Format == "date" || widget == "date") {
+		return day.Long()
+	}
+	if strings.HasPrefix(widget, "unit") {
+		return f.unitName(text)
+	}
+	return text
+}
+
+func (f form) object(s schema, values map[string]any, path string) string {
+	var parts []string
+	for _, p := range s.Properties {
+		text := f.text(p, values[p.name], path+"."+p.name)
+		if text == "" && p.Type == "boolean" {
+			text = "否"
+		}
+		if text != "" && len(p.Properties) == 0 {
+			text = cmp.Or(p.Title, p.name) + "：" + text
+		}
+		if text != "" {
+			parts = append(parts, text)
+		}
+	}
+	return strings.Join(parts, "；")
+}
+
+func (f form) list(s schema, values []any, path string) string {
+	const listed = 12 // more communities are written by street
+	if f.widgets[path] == "units:community" && len(values) > listed {
+		return f.byStreet(values)
+	}
+	item, separator := *cmp.Or(s.Items, &schema{}), "、"
+	texts := make([]string, len(values))
+	for i, v := range values {
+		if texts[i] = f.text(item, v, path); len(item.Properties) > 0 {
+			texts[i], separator = fmt.Sprintf("%d. %s", i+1, texts[i]), "\n"
+		}
+	}
+	return strings.Join(texts, separator)
+}
+
+// unitName names a unit as it was called when the case was closed.
+func (f form) unitName(code string) string {
+	if f.closed != nil {
+		return cmp.Or(f.units[code].NameAt(*f.closed), code)
+	}
+	return cmp.Or(f.units[code].Name, code)
+}
+
+// byStreet writes a line for each street. A closed case names every community, because a street's number of them may change later.
+func (f form) byStreet(codes []any) string {
+	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
+	for _, own := range grouped(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
+		street, whole := f.units[fmt.Sprint(own[0])].Parent, len(own) > 1 && f.closed == nil
+		for _, u := range f.units {
+			if u.Parent == street && u.Level == procedure.Community && !u.Disabled && !slices.Contains(own, any(u.Code)) {
+				whole = false
+			}
+		}
+		text := fmt.Sprintf("全部 %d 个社区", len(own))
+		if !whole {
+			var names []string
+			for _, code := range own {
+				names = append(names, f.unitName(fmt.Sprint(code)))
+			}
+			text = strings.Join(names, "、")
+		}
+		lines = append(lines, cmp.Or(f.unitName(street), "其他")+"："+text)
+	}
+	return strings.Join(lines, "\n")
+}

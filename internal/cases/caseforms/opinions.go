@@ -1,0 +1,77 @@
+package caseforms
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+)
+
+// opinions lists the tasks that have ended, by stage and round in the order in which these began.
+func opinions(tasks []cases.TaskView) (all []opinion) {
+	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.Unfinished() || t.ClosedAt == nil })
+	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
+	for _, group := range grouped(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
+		for _, t := range group {
+			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: moment(*t.ClosedAt),
+				Text: strings.TrimSpace(cmp.Or(t.Label, t.WhyClosed) + "\n" + t.Opinion)}
+			if t.Round > 1 {
+				o.Stage += fmt.Sprintf("（第 %d 轮）", t.Round)
+			}
+			switch n := len(t.AlsoFor); {
+			case n == 1:
+				o.Text += "\n（同一人还代表" + t.AlsoFor[0] + "办理）"
+			case n > 1:
+				o.Text += fmt.Sprintf("\n（同一人还代表%s等 %d 家办理）", t.AlsoFor[0], n)
+			}
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+// grouped groups items by a key, in the order in which the keys first occur.
+func grouped[T any](items []T, key func(T) string) (groups [][]T) {
+	at := map[string]int{}
+	for _, item := range items {
+		i, known := at[key(item)]
+		if !known {
+			i, at[key(item)], groups = len(groups), len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], item)
+	}
+	return groups
+}
+
+// tallies sums up the last round of each stage that asks three or more, or in which consulted units differ.
+func tallies(tasks []cases.TaskView) (all []string) {
+	for _, stage := range grouped(tasks, func(t cases.TaskView) string { return t.Stage }) {
+		// A unit that was asked again counts once.
+		latest := slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
+			return t.Added == "" && slices.ContainsFunc(stage, func(later cases.TaskView) bool {
+				return later.Added == "" && later.Holder.Unit == t.Holder.Unit && later.Round > t.Round
+			})
+		})
+		var counts []string
+		for _, same := range grouped(latest, answerOf) {
+			counts = append(counts, fmt.Sprintf("%s %d", answerOf(same[0]), len(same)))
+		}
+		if len(latest) >= 3 || len(counts) > 1 && stage[0].Sign == "collect" {
+			all = append(all, stage[0].Title+"："+strings.Join(counts, "，"))
+		}
+	}
+	return all
+}
+
+func answerOf(t cases.TaskView) string {
+	switch {
+	case t.Unfinished():
+		return "未答"
+	case t.State != record.TaskDone:
+		return "没有答复"
+	}
+	return t.Label
+}

@@ -1,0 +1,50 @@
+package caseforms
+
+import (
+	"context"
+	_ "embed"
+	"encoding/json"
+	"strconv"
+
+	"gongzhi/internal/document"
+	"gongzhi/procedure"
+)
+
+//go:embed receipt.txt
+var receiptTemplate string
+
+type receipt struct {
+	No        string `doc:"回执编号,required" help:"回执的编号"`
+	Text      string `doc:"正文,required" help:"拒绝的是什么工作，依据是什么"`
+	Remark    string `doc:"说明" help:"社区填写的说明"`
+	Community string `doc:"社区,required" help:"出具回执的社区"`
+	Clerk     string `doc:"经办人" help:"出具回执的人"`
+	Seq       int64  `doc:"记录序号" help:"记在办件经过的第几条"`
+	Hash      string `doc:"记录摘要" help:"那一条记录的摘要，用来核验"`
+}
+
+// Receipt returns the kind of the receipt with which a community refuses work (拒绝回执).
+func Receipt() document.Kind {
+	return document.Define(document.Spec[receipt]{
+		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, OnePage: true, List: listReceipts,
+		Sample: receipt{No: "XW-JJ-2026-001", Text: "“商户扫码率”属于负面清单第20项，本社区不予承担。", Remark: "已电话告知。", Community: "示例社区", Clerk: "丁一", Seq: 2},
+	})
+}
+
+func listReceipts(_ context.Context, c document.Case) (all []document.Document[receipt], _ error) {
+	for _, e := range c.Events {
+		if e.Type != procedure.ReceiptIssued {
+			continue
+		}
+		all = append(all, document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {
+			var issued procedure.Issued
+			var form struct{ Remark string }
+			err := json.Unmarshal(e.Data, &issued)
+			if err == nil {
+				err = json.Unmarshal(c.Form, &form)
+			}
+			return receipt{No: issued.Receipt, Text: issued.Text, Remark: form.Remark, Community: c.UnitName(c.Unit, e.At), Clerk: c.InitiatorName, Seq: e.Seq, Hash: e.Hash}, err
+		}})
+	}
+	return all, nil
+}

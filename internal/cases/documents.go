@@ -1,0 +1,201 @@
+package cases
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/internal/document"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// DocumentView is a document (文书) of a case, or one that the case still waits for.
+type DocumentView struct {
+	Case      string    `json:"case"`
+	UnitName  string    `json:"unit_name"`
+	Kind      string    `json:"kind"`
+	KindTitle string    `json:"kind_title"`
+	ID        string    `json:"id"`
+	Title     string    `json:"title"`
+	At        time.Time `json:"at,omitzero" doc:"of the act that it records; absent: it does not exist yet"`
+	WaitsFor  string    `json:"waits_for,omitempty" doc:"what must happen before it exists"`
+	// NewerTemplate tells the console to offer the choice between the two templates.
+	NewerTemplate bool `json:"newer_template,omitempty" doc:"the district has changed the template since the act"`
+}
+
+// DocumentKind returns a kind of document by its key.
+func (s *Service) DocumentKind(key string) (document.Kind, error) {
+	i := slices.IndexFunc(s.DocumentKinds, func(k document.Kind) bool { return k.Key == key })
+	if i < 0 {
+		return document.Kind{}, procedure.Errorf(procedure.NotFound, "document.kind", "没有这种文书。")
+	}
+	return s.DocumentKinds[i], nil
+}
+
+// documentCase returns the record of a case without what the session may not read.
+func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
+	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks}
+	if c.Hidden, err = m.hidden(); err != nil {
+		return c, err
+	}
+	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	if err != nil {
+		return c, err
+	}
+	if c.Form, err = omit(filing.Form, c.Hidden); err != nil {
+		return c, err
+	}
+	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
+	if err != nil {
+		return c, err
+	}
+	for _, e := range events {
+		if len(m.withheld(e, c.Hidden)) > 0 {
+			e.Files = nil
+		}
+		if e, err = eventWithout(e, c.Hidden); err != nil {
+			return c, err
+		}
+		c.Events = append(c.Events, e)
+	}
+	if c.Notices, err = s.Reader.CaseNotices(ctx, c.Number); err != nil {
+		return c, err
+	}
+	c.Units, err = s.Access.Units(ctx)
+	return c, err
+}
+
+// readableDocuments calls visit for the documents of every kind that the session may read.
+func (s *Service) readableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
+	c, err := s.documentCase(ctx, m)
+	if err != nil {
+		return err
+	}
+	ctx = m.context(ctx)
+	for _, k := range s.DocumentKinds {
+		if !k.Serves(c.Kind) {
+			continue
+		}
+		if err := k.Allows(ctx, c); procedure.AsError(err) != nil {
+			continue
+		} else if err != nil {
+			return err
+		}
+		found, err := k.List(ctx, c)
+		if err != nil {
+			return err
+		}
+		for _, d := range found {
+			visit(k, d)
+		}
+	}
+	return nil
+}
+
+// Documents lists the documents of a case.
+func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView, error) {
+	m, err := s.loadForReading(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	templates, err := s.Reader.DocumentTemplates(ctx, m.Case.District)
+	if err != nil {
+		return nil, err
+	}
+	views := []DocumentView{}
+	err = s.readableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
+		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor}
+		if d.Exists() {
+			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
+		}
+		views = append(views, v)
+	})
+	return views, err
+}
+
+// DocumentChoice selects documents of one kind.
+type DocumentChoice struct {
+	Cases []string
+	// IDs are empty for all documents of the cases.
+	IDs []string
+	// Current fills today's template in place of the one that was in force at each act.
+	Current bool
+}
+
+// FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped.
+func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
+	k, err := s.DocumentKind(key)
+	if err != nil {
+		return nil, err
+	}
+	p, filled := s.printer(k, choice.Current), 0
+	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文书」里重新选。", k.Title)
+	for _, number := range choice.Cases {
+		m, err := s.loadForReading(ctx, number)
+		if err != nil {
+			return nil, err
+		}
+		found, err := s.documentsOf(ctx, m, k)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range found {
+			switch {
+			case len(choice.IDs) > 0 && !slices.Contains(choice.IDs, d.ID):
+			case !d.Exists():
+				missing = rest.Conflict("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
+			default:
+				if err := p.addDocument(m.context(ctx), m.Case, d); err != nil {
+					return nil, err
+				}
+				if filled++; filled == 1 {
+					p.Title = number + " " + d.Title
+				} else {
+					p.Title = k.Title
+				}
+			}
+		}
+	}
+	if filled == 0 {
+		return nil, missing
+	}
+	return &p.File, nil
+}
+
+func (s *Service) documentsOf(ctx context.Context, m Loaded, k document.Kind) ([]document.Document[any], error) {
+	if !k.Serves(m.Case.Kind) {
+		return nil, nil
+	}
+	c, err := s.documentCase(ctx, m)
+	if err == nil {
+		err = k.Allows(m.context(ctx), c)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return k.List(m.context(ctx), c)
+}
+
+// documentFiles adds the documents to the archive. They are Word files, which a redacted export leaves out like attachments.
+func (s *Service) documentFiles(ctx context.Context, m Loaded, list *Archive) error {
+	return s.readableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
+		if k.NoArchive || !d.Exists() {
+			return
+		}
+		query := url.Values{"case": {m.Case.Number}}
+		if d.ID != "" {
+			query.Set("id", d.ID)
+		}
+		list.Add("文书", ArchiveFile{Name: d.Title + ".docx", What: "按记录生成", At: d.At, File: true,
+			Link: rest.Prefix + "/documents/" + k.Key + "/docx?" + query.Encode(),
+			Content: func(ctx context.Context) ([]byte, error) {
+				p := s.printer(k, false)
+				if err := p.addDocument(m.context(ctx), m.Case, d); err != nil {
+					return nil, err
+				}
+				return p.Word(), nil
+			}})
+	})
+}

@@ -1,0 +1,74 @@
+package cases
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/document"
+	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/record"
+)
+
+// context narrows the session to the posts that see the case, which a route that names several cases cannot do.
+func (m Loaded) context(ctx context.Context) context.Context { return access.NewContext(ctx, m.who) }
+
+// printer fills documents of one kind into a file, and opens each version of a template once.
+type printer struct {
+	document.File
+	reader  Reader
+	kind    document.Kind
+	current bool
+	opened  map[document.TemplateVersion]*document.Template
+}
+
+func (s *Service) printer(k document.Kind, current bool) *printer {
+	return &printer{reader: s.Reader, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
+}
+
+func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
+	data, err := d.Data(ctx)
+	if err != nil {
+		return err
+	}
+	return p.add(ctx, c.District, document.Head{Number: c.Number, Day: d.At}, data)
+}
+
+func (p *printer) add(ctx context.Context, district string, head document.Head, data any) error {
+	versions, err := p.reader.DocumentTemplates(ctx, district)
+	if err != nil {
+		return err
+	}
+	at := head.Day
+	if p.current {
+		at = time.Time{}
+	}
+	version := versions.InForce(p.kind.Key, at)
+	if p.opened[version] == nil {
+		content, err := p.reader.DocumentTemplateFile(ctx, version)
+		if err != nil {
+			return err
+		}
+		if p.opened[version], err = p.kind.Open(content); err != nil {
+			return fmt.Errorf("open the template %s of %s: %w", p.kind.Key, district, err)
+		}
+	}
+	p.Add(p.opened[version], head, data)
+	return nil
+}
+
+// FillNotice returns a notice as a document. A notice is public, so no scope applies. link goes into its QR code, and may be empty.
+func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	sheet, err := noticedoc.SheetOf(n, units, link)
+	if err != nil {
+		return nil, err
+	}
+	p := s.printer(noticedoc.Kind(nil), false)
+	p.Title = n.Title
+	return &p.File, p.add(ctx, n.District, document.Head{Number: n.Case, Day: n.From}, sheet)
+}

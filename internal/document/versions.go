@@ -1,0 +1,35 @@
+package document
+
+import "time"
+
+// TemplateVersion is one version of a district's template for a kind of document (文书模板). A version never changes.
+type TemplateVersion struct {
+	District string    `json:"-"`
+	Kind     string    `json:"-"`
+	Version  int       `json:"version"`
+	Name     string    `json:"name" doc:"of the uploaded file; empty: the district went back to the built-in template"`
+	By       string    `json:"by"`
+	At       time.Time `json:"at" doc:"case time from which it is in force"`
+}
+
+// Builtin reports whether the version stands for the built-in template, as the zero value does.
+func (t TemplateVersion) Builtin() bool { return t.Name == "" }
+
+// Versions are versions of a district's templates, oldest first.
+type Versions []TemplateVersion
+
+// InForce returns the version of a kind's template that was in force at a time, or the zero value. The zero time means now.
+func (all Versions) InForce(kind string, at time.Time) (found TemplateVersion) {
+	for _, t := range all {
+		if t.Kind == kind && (at.IsZero() || t.At.Before(at)) {
+			found = t
+		}
+	}
+	return found
+}
+
+// ChangedSince reports whether a kind has another template now than it had at a time.
+func (all Versions) ChangedSince(kind string, at time.Time) bool {
+	then, now := all.InForce(kind, at), all.InForce(kind, time.Time{})
+	return then.Version != now.Version && !(then.Builtin() && now.Builtin())
+}

@@ -1,0 +1,130 @@
+package caseapi
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/cases/caseforms"
+	"gongzhi/internal/document"
+	"gongzhi/internal/noticedoc"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) documentRoutes() []rest.Route {
+	const choice = "case 可以写几件，用逗号隔开，每份文书另起一页，还没有这种文书的办件跳过；一份也没有时 409 document.not_yet。" +
+		"用的是文书所记的事办成时的模板。"
+	const templates = "/districts/{district}/document-templates"
+	return []rest.Route{
+		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书", rest.Bind(s.caseDocuments)),
+		rest.Get("/documents", "documents", access.Sees, "几件办件的文书", rest.Bind(s.listDocuments)),
+		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书", rest.Bind(s.documentPage)).Described(choice),
+		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件", rest.Bind(s.documentFile)).Described(choice),
+
+		rest.Get("/document-templates", "documentTemplates", access.Administers, "本区的文书模板和可用的占位符", rest.Bind(s.listTemplates)),
+		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板", rest.Bind(s.templateFile)),
+		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板", rest.Bind(s.templatePage)),
+		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对", rest.Bind(s.checkTemplate)).WithoutKey().
+			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览。"),
+		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板", rest.Once(s.uploadTemplate)).
+			Described("用于此后成文的文书。保存的文件去掉了链接、页码以外的域、批注和作者。"),
+		rest.Delete(templates+"/{kind}", "resetDocumentTemplate", access.Administers, "恢复内置的文书模板", rest.Once(s.resetTemplate)),
+	}
+}
+
+// documentKinds are the documents of every procedure.
+func (s *Service) documentKinds() []document.Kind {
+	link := func(ctx context.Context, c document.Case) string {
+		if c.Procedure.Board == "" {
+			return ""
+		}
+		return s.Proxies.Origin(ctx, s.PublicURL) + rest.PublicPage(c.Number)
+	}
+	return []document.Kind{caseforms.Approval(s.Cases.Detail), caseforms.Receipt(), noticedoc.Kind(link)}
+}
+
+// DocumentList lists documents.
+type DocumentList struct {
+	Items []cases.DocumentView `json:"items"`
+}
+
+// CasesQuery names the cases whose documents are wanted.
+type CasesQuery struct {
+	Cases []string `query:"case" required:"true" minItems:"1" maxItems:"200" doc:"numbers of cases"`
+}
+
+// numbers returns each case once, in the order given.
+func (q CasesQuery) numbers() (all []string) {
+	for _, number := range q.Cases {
+		if !slices.Contains(all, number) {
+			all = append(all, number)
+		}
+	}
+	return all
+}
+
+type documentInput struct {
+	CasesQuery
+	Kind    string   `path:"kind" maxLength:"80"`
+	IDs     []string `query:"id" maxItems:"200" doc:"absent: all documents of the kind"`
+	Current bool     `query:"current" doc:"fill today's template in place of the one that was in force at the act"`
+}
+
+func (s *Service) caseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {
+	return s.listDocuments(ctx, &CasesQuery{Cases: []string{in.Number}})
+}
+
+func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Reply[DocumentList], error) {
+	list := DocumentList{Items: []cases.DocumentView{}}
+	for _, number := range in.numbers() {
+		views, err := s.Cases.Documents(ctx, number)
+		if err != nil {
+			return nil, err
+		}
+		list.Items = append(list.Items, views...)
+	}
+	return rest.Answer(list), nil
+}
+
+func (s *Service) fill(ctx context.Context, in *documentInput) (*document.File, error) {
+	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{Cases: in.numbers(), IDs: in.IDs, Current: in.Current})
+}
+
+func (s *Service) documentPage(ctx context.Context, in *documentInput) (*rest.Stream, error) {
+	return asPage(s.fill(ctx, in))
+}
+
+func (s *Service) documentFile(ctx context.Context, in *documentInput) (*rest.Stream, error) {
+	return asWord(s.fill(ctx, in))
+}
+
+func asPage(file *document.File, err error) (*rest.Stream, error) {
+	if err != nil {
+		return nil, err
+	}
+	return streamed("text/html; charset=utf-8", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'", file.WriteHTML), nil
+}
+
+func asWord(file *document.File, err error) (*rest.Stream, error) {
+	if err != nil {
+		return nil, err
+	}
+	return streamed(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
+}
+
+// streamed sends what write produces. If that fails, the connection is broken off, so that nobody prints half of a register as the whole.
+func streamed(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
+	return &rest.Stream{Body: func(hc huma.Context) {
+		hc.SetHeader("Content-Type", mediaType)
+		hc.SetHeader(header, value)
+		hc.SetStatus(http.StatusOK)
+		if err := write(hc.BodyWriter()); err != nil {
+			panic(http.ErrAbortHandler)
+		}
+	}}
+}

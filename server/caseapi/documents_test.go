@@ -1,0 +1,204 @@
+package caseapi_test
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/archive"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/document/markup"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/caseapi"
+	"gongzhi/server/servertest"
+)
+
+const (
+	admissionCase = "XW-ZR-2026-014"
+	approvalFile  = "/documents/approval/docx?case=" + admissionCase
+	approvalPath  = "/districts/XW/document-templates/approval"
+)
+
+func wordText(t *testing.T, r *httptest.ResponseRecorder) string {
+	t.Helper()
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	return documenttest.TextOf(t, r.Body.Bytes())
+}
+
+func wordFile(t *testing.T, source string) []byte {
+	t.Helper()
+	file, err := markup.Compile(source)
+	require.NoError(t, err)
+	return file.Bytes()
+}
+
+func TestBuiltinTemplates(t *testing.T) {
+	t.Parallel()
+	documenttest.Check(t, servertest.New(t).App.Cases.DocumentKinds...)
+}
+
+func TestApprovalFormShowsWhatTheReaderMayRead(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Kind.Schema = []byte(`{"properties":{"phone":{"title":"联系电话"},"fee":{"title":"经费"},"day":{"title":"开始","format":"date"},"where":{"title":"社区"},
+		"how":{"title":"方式","oneOf":[{"const":"door","title":"入户"}]},"staff":{"title":"人员","items":{"properties":{"name":{"title":"姓名"},"paid":{"title":"有补贴","type":"boolean"}}}}}}`)
+	w.Kind.UI = []byte(`{"only":{"phone":["file"]},"sections":[{"fields":["fee"]}],"widgets":{"fee":"money","where":"units:community"}}`)
+	const rest = `"phone":"13800138000","day":"2026-11-22","where":["0101"],"how":"door","staff":[{"name":"{{表名}}<b>"}]}`
+	form := []byte(`{"fee":960000,` + rest)
+	w.Filed = record.Filing{Form: form, Versions: []record.FormVersion{{Version: 1, Form: []byte(`{"fee":800000,` + rest)}, {Version: 2, Form: form, By: "示例-孙一", At: w.Now}}}
+	text := wordText(t, w.As("clerk").Do(http.MethodGet, approvalFile, nil))
+	require.Contains(t, text, "经费 | 9,600.00 元\n联系电话 | 13800138000\n开始 | 2026年11月22日（周日）\n社区 | 槐荫社区\n方式 | 入户\n人员 | 1. 姓名：{{表名}}<b>；有补贴：否\n附件 | 无")
+	require.Contains(t, text, "当前环节：会审")
+	require.Contains(t, text, "经费 | 8,000.00 元 | 9,600.00 元")
+	require.Contains(t, text, "补正 | 区统计局 | 提交 | 示例-孙一")
+
+	text = wordText(t, w.As("member").Do(http.MethodGet, approvalFile, nil))
+	require.Contains(t, text, "9,600.00 元")
+	require.NotContains(t, text, "13800138000")
+	page := w.As("member").Do(http.MethodGet, "/documents/approval/html?case="+admissionCase, nil).Body.String()
+	require.Contains(t, page, "{{表名}}&lt;b&gt;")
+	require.NotContains(t, page, "13800138000")
+	require.Equal(t, http.StatusNotFound, w.As("stranger").Do(http.MethodGet, approvalFile, nil).Code)
+}
+
+type slip struct {
+	Text string `doc:"内容" help:"内容"`
+}
+
+// slips is a kind that prints the form. Its second document never exists, and operators may not read it.
+func slips() document.Kind {
+	return document.Define(document.Spec[slip]{Key: "slip", Title: "便条", Template: "{{办件编号}} {{成文日期}} {{内容}}",
+		MayRead: func(ctx context.Context, _ document.Case) error {
+			if access.From(ctx).Has(procedure.Operator) {
+				return procedure.Errorf(procedure.Forbidden, "slip.reader", "不能看。")
+			}
+			return nil
+		},
+		List: func(_ context.Context, c document.Case) ([]document.Document[slip], error) {
+			return []document.Document[slip]{{ID: "1", At: servertest.Monday.AddDate(0, 0, -3), Data: func(context.Context) (slip, error) { return slip{string(c.Form)}, nil }},
+				{ID: "2", Title: "第二张便条", WaitsFor: "办结以后"}}, nil
+		}})
+}
+
+func TestDocumentsOfAKind(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.App.Cases.DocumentKinds = []document.Kind{slips()}
+	w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"phone":{}}}`), []byte(`{"only":{"phone":["file"]}}`)
+	w.Filed = record.Filing{Form: []byte(`{"phone":"1"}`)}
+	const second, file = "XW-ZR-2026-015", "/documents/slip/docx?case=" + admissionCase
+	other := w.CaseRows[admissionCase]
+	other.Number = second
+	w.CaseRows[second], w.Paths[second] = other, w.Paths[admissionCase]
+	clerk := w.As("clerk")
+
+	list := servertest.Read[caseapi.DocumentList](t, clerk.Do(http.MethodGet, "/cases/"+admissionCase+"/documents", nil)).Items
+	require.Len(t, list, 2)
+	require.Equal(t, []any{"便条", false, "办结以后", true}, []any{list[0].Title, list[0].At.IsZero(), list[1].WaitsFor, list[1].At.IsZero()})
+	require.Equal(t, admissionCase+` 2026年9月18日 {"phone":"1"}`+"\n"+second+` 2026年9月18日 {"phone":"1"}`,
+		wordText(t, clerk.Do(http.MethodGet, file+","+second+","+second, nil)))
+	require.Equal(t, admissionCase+" 2026年9月18日 {}", wordText(t, w.As("member").Do(http.MethodGet, file, nil)), "a kind never gets a hidden field")
+
+	servertest.RefusedWith(t, clerk.Do(http.MethodGet, file+"&id=2", nil), 409, "document.not_yet")
+	servertest.RefusedWith(t, clerk.Do(http.MethodGet, file+"&id=3", nil), 404, "document.not_found")
+	servertest.RefusedWith(t, clerk.Do(http.MethodGet, "/documents/guess/docx?case="+admissionCase, nil), 404, "document.kind")
+	require.Equal(t, http.StatusNotFound, w.As("member").Do(http.MethodGet, file+","+second, nil).Code, "one case that he may not see refuses all")
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodGet, file, nil), 403, "slip.reader")
+	require.Empty(t, servertest.Read[caseapi.DocumentList](t, w.As("operator").Do(http.MethodGet, "/documents?case="+admissionCase, nil)).Items)
+}
+
+func TestADistrictReplacesATemplate(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	admin, clerk := w.As("admin"), w.As("clerk")
+	changed := func(after time.Duration) {
+		defer w.Lock()()
+		w.Now = w.Now.Add(time.Minute)
+		c := w.CaseRows[admissionCase]
+		c.ChangedAt = w.Now.Add(after)
+		w.CaseRows[admissionCase] = c
+	}
+	changed(-time.Second)
+	kind := func() caseapi.DocumentKind {
+		return servertest.Read[caseapi.DocumentTemplates](t, admin.Do(http.MethodGet, "/document-templates", nil)).Kinds[0]
+	}
+	const body = "本区式样 {{办理情况}}{{#栏目}}{{内容}}{{/栏目}}{{#意见}}{{内容}}{{/意见}}"
+	own := wordFile(t, body)
+
+	r := admin.Roll(approvalPath, "表.docx", wordFile(t, body+"{{申请人}}"), nil)
+	servertest.RefusedWith(t, r, 422, "template.unknown")
+	require.Contains(t, r.Body.String(), "{{申请人}}")
+	servertest.RefusedWith(t, admin.Roll(approvalPath, "表.docx", wordFile(t, "{{表名}}"), nil), 422, "template.missing")
+	servertest.RefusedWith(t, admin.Roll("/districts/HC/document-templates/approval", "表.docx", own, nil), 404, "template.no_district")
+	servertest.RefusedWith(t, admin.Do(http.MethodDelete, approvalPath, nil), 409, "template.builtin")
+	servertest.RefusedWith(t, admin.Do(http.MethodGet, approvalPath+"/docx?version=1", nil), 404, "template.version")
+	require.Contains(t, servertest.Read[caseapi.DocumentSample](t, admin.Roll(approvalPath+"/check", "表.docx", own, nil)).HTML, "9,600.00 元")
+	require.Empty(t, kind().Versions, "neither a refusal nor a check stores anything")
+
+	issued := wordText(t, clerk.Do(http.MethodGet, approvalFile, nil))
+	require.Equal(t, http.StatusOK, admin.Roll(approvalPath, "表.docx", own, nil).Code)
+	require.Equal(t, body, wordText(t, admin.Do(http.MethodGet, approvalPath+"/docx?version=1", nil)))
+	require.Equal(t, issued, wordText(t, clerk.Do(http.MethodGet, approvalFile, nil)), "what was issued stays")
+	require.True(t, servertest.Read[caseapi.DocumentList](t, clerk.Do(http.MethodGet, "/documents?case="+admissionCase, nil)).Items[0].NewerTemplate)
+	require.Contains(t, wordText(t, clerk.Do(http.MethodGet, approvalFile+"&current=true", nil)), "本区式样")
+
+	changed(-time.Second)
+	require.Equal(t, http.StatusOK, admin.Do(http.MethodDelete, approvalPath, nil).Code)
+	require.Contains(t, wordText(t, clerk.Do(http.MethodGet, approvalFile, nil)), "本区式样", "it was in force at the act")
+	changed(0)
+	require.Contains(t, wordText(t, clerk.Do(http.MethodGet, approvalFile, nil)), "各方意见")
+	require.Len(t, kind().Versions, 2)
+
+	log := w.As("auditor").Do(http.MethodGet, "/deeds?kind=template", nil).Body.String()
+	require.Equal(t, []int{1, 1}, []int{strings.Count(log, "更换文书模板"), strings.Count(log, "恢复内置的文书模板")})
+	err := w.AddDocumentTemplate(t.Context(), document.TemplateVersion{District: "XW", Kind: "approval", Version: 2}, nil, record.AuditEntry{})
+	require.Equal(t, "template.moved", procedure.AsError(err).Code)
+}
+
+// emptyForm gives the stored case of the fixture a form.
+type emptyForm struct{ servertest.Reader }
+
+func (emptyForm) CaseFiling(context.Context, string) (record.Filing, error) {
+	return record.Filing{Form: []byte(`{}`)}, nil
+}
+
+func withFiling(c *servertest.Config) { c.Reader = emptyForm{c.Reader} }
+
+func TestDocumentsJoinTheArchive(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t, withFiling)
+	bulk := slips()
+	bulk.NoArchive = true
+	w.App.Cases.DocumentKinds = append(w.App.Cases.DocumentKinds, bulk)
+	export := func(body string) *archive.Archive {
+		r := w.As("auditor").Do(http.MethodPost, "/cases/"+servertest.PollNumber+"/archive.zip", body)
+		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+		a, err := archive.Open(r.Body.Bytes(), "")
+		require.NoError(t, err)
+		return a
+	}
+	const name = archive.Papers + "001.docx"
+	whole := export(`{}`)
+	require.Contains(t, documenttest.TextOf(t, whole.Files[name]), "示例-郑八")
+	require.Contains(t, string(whole.Files["目录.txt"]), "审批表.docx")
+	require.NotContains(t, string(whole.Files["目录.txt"]), "便条")
+	require.Equal(t, []string{name}, export(`{"black_out":true}`).TakenOut(), "a Word file cannot be redacted")
+}
+
+func TestIssuedPapersKeepTheNameOfTheirDay(t *testing.T) {
+	t.Parallel()
+	w := servertest.NewStored(t, withFiling)
+	w.Happens(procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
+	w.Later(time.Hour)
+	r := w.As("admin").Do(http.MethodPut, "/units/0101", `{"name":"书香社区"}`)
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	require.Contains(t, wordText(t, w.As("director").Do(http.MethodGet, "/documents/receipt/docx?case="+servertest.PollNumber, nil)), "槐荫社区居民委员会（盖章）")
+}

@@ -1,0 +1,257 @@
+package caseapi
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/document"
+	"gongzhi/internal/document/docx"
+	"gongzhi/internal/document/fill"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Templates stores the versions of districts' document templates.
+type Templates interface {
+	AddDocumentTemplate(ctx context.Context, t document.TemplateVersion, content []byte, entry record.AuditEntry) error
+}
+
+// DocumentTemplates are the templates of one district.
+type DocumentTemplates struct {
+	District  string             `json:"district"`
+	Districts []TemplateDistrict `json:"districts" doc:"all that the session administers"`
+	Kinds     []DocumentKind     `json:"kinds"`
+}
+
+// TemplateDistrict is a district that has templates.
+type TemplateDistrict struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// DocumentKind is a kind of document with a district's templates for it.
+type DocumentKind struct {
+	Key          string                     `json:"key"`
+	Title        string                     `json:"title"`
+	Procedures   []string                   `json:"procedures" doc:"their names; empty: any"`
+	Placeholders []Placeholder              `json:"placeholders"`
+	Versions     []document.TemplateVersion `json:"versions" doc:"newest first; the first is in force. Empty: the built-in template"`
+}
+
+// Placeholder is a placeholder of a template. Those inside a list or a group follow it, one level deeper.
+type Placeholder struct {
+	Name     string `json:"name"`
+	Help     string `json:"help"`
+	Type     string `json:"type" enum:"text,flag,picture,texts,list,group"`
+	Required bool   `json:"required"`
+	Depth    int    `json:"depth"`
+}
+
+// DocumentSample is a template filled with sample data.
+type DocumentSample struct {
+	HTML string `json:"html"`
+}
+
+// TemplatePath names a district's template.
+type TemplatePath struct {
+	DistrictPath
+	Kind string `path:"kind" maxLength:"80"`
+}
+
+type templatesInput struct {
+	District string `query:"district" maxLength:"40" doc:"default: the first"`
+}
+
+type templateVersionInput struct {
+	TemplatePath
+	Version int `query:"version" minimum:"0" doc:"0: the built-in template"`
+}
+
+type templateUploadInput struct {
+	TemplatePath
+	RawBody huma.MultipartFormFiles[struct {
+		File huma.FormFile `form:"file" required:"true"`
+	}]
+}
+
+// administered returns the districts of the session's area, and the one with a code; without a code, the first.
+func (s *Service) administered(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, found, err
+	}
+	who := access.From(ctx)
+	for _, u := range units {
+		if u.IsDistrict() && (u.Code == who.District || who.District == "" && access.InArea(u, who.Area)) {
+			all = append(all, TemplateDistrict{u.Code, u.Name})
+		}
+	}
+	slices.SortFunc(all, func(a, b TemplateDistrict) int { return cmp.Compare(a.Code, b.Code) })
+	i := slices.IndexFunc(all, func(d TemplateDistrict) bool { return code == "" || d.Code == code })
+	if i < 0 {
+		return nil, found, procedure.Errorf(procedure.NotFound, "template.no_district", "您管理的范围里没有这个区。文书模板是每个区自己的，还没有区的请先在「单位」里新建。")
+	}
+	return all, units[all[i].Code], nil
+}
+
+func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.Reply[DocumentTemplates], error) {
+	districts, district, err := s.administered(ctx, in.District)
+	if err != nil {
+		return nil, err
+	}
+	versions, err := s.Cases.Reader.DocumentTemplates(ctx, district.Code)
+	if err != nil {
+		return nil, err
+	}
+	out := DocumentTemplates{District: district.Code, Districts: districts}
+	for _, k := range s.Cases.DocumentKinds {
+		own, common, err := k.Placeholders()
+		if err != nil {
+			return nil, err
+		}
+		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: placeholders(append(own, common...), 0), Versions: []document.TemplateVersion{}}
+		for _, kind := range k.Procedures {
+			if p, offered := s.Cases.Procedure(kind); offered {
+				v.Procedures = append(v.Procedures, p.Name)
+			}
+		}
+		for _, t := range slices.Backward(versions) {
+			if t.Kind == k.Key {
+				v.Versions = append(v.Versions, t)
+			}
+		}
+		out.Kinds = append(out.Kinds, v)
+	}
+	return rest.Answer(out), nil
+}
+
+func placeholders(fields []*fill.Field, depth int) (all []Placeholder) {
+	for _, f := range fields {
+		all = append(all, Placeholder{Name: f.Name, Help: f.Help, Type: string(f.Type), Required: f.Required, Depth: depth})
+		all = append(all, placeholders(f.Fields, depth+1)...)
+	}
+	return all
+}
+
+// districtTemplate is a kind of document in a district that the session administers.
+type districtTemplate struct {
+	district record.Unit
+	kind     document.Kind
+	versions document.Versions
+}
+
+func (s *Service) districtTemplate(ctx context.Context, path TemplatePath) (t districtTemplate, err error) {
+	if _, t.district, err = s.administered(ctx, path.District); err != nil {
+		return t, err
+	}
+	if t.kind, err = s.Cases.DocumentKind(path.Kind); err != nil {
+		return t, err
+	}
+	t.versions, err = s.Cases.Reader.DocumentTemplates(ctx, t.district.Code)
+	return t, err
+}
+
+// version returns the Word file of a version.
+func (s *Service) version(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
+	t, err := s.districtTemplate(ctx, in.TemplatePath)
+	if err != nil {
+		return t.kind, nil, err
+	}
+	i := slices.IndexFunc(t.versions, func(v document.TemplateVersion) bool { return v.Kind == in.Kind && v.Version == in.Version })
+	var content []byte
+	switch {
+	case i < 0 && in.Version > 0:
+		err = procedure.Errorf(procedure.NotFound, "template.version", "没有这一版模板。")
+	case i < 0 || t.versions[i].Builtin():
+		content, err = t.kind.Builtin()
+	default:
+		content, err = s.Cases.Reader.DocumentTemplateFile(ctx, t.versions[i])
+	}
+	return t.kind, content, err
+}
+
+func (s *Service) templateFile(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
+	kind, content, err := s.version(ctx, in)
+	return rest.File(kind.Title+"模板.docx", rest.DOCX, content), err
+}
+
+func (s *Service) templatePage(ctx context.Context, in *templateVersionInput) (*rest.Stream, error) {
+	kind, content, err := s.version(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	return asPage(s.sample(kind, content))
+}
+
+func (s *Service) sample(kind document.Kind, content []byte) (*document.File, error) {
+	template, err := kind.Open(content)
+	if err != nil {
+		return nil, err
+	}
+	file := &document.File{Title: kind.Title + "（示例）"}
+	file.Add(template, document.Head{Number: "示例-2026-001", Day: s.Clock.Now()}, kind.Sample)
+	return file, nil
+}
+
+// accepted returns an upload as it would be stored.
+func (s *Service) accepted(ctx context.Context, in *templateUploadInput) (t districtTemplate, file rest.FormFile, err error) {
+	if t, err = s.districtTemplate(ctx, in.TemplatePath); err != nil {
+		return t, file, err
+	}
+	if file, err = rest.NamedUpload(in.RawBody.Data().File, docx.MaxBytes); err != nil {
+		return t, file, err
+	}
+	file.Content, err = t.kind.Accept(file.Content)
+	return t, file, err
+}
+
+func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[DocumentSample], error) {
+	t, file, err := s.accepted(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	filled, err := s.sample(t.kind, file.Content)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(DocumentSample{filled.HTML()}), nil
+}
+
+func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[document.TemplateVersion], error) {
+	t, file, err := s.accepted(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	return s.addVersion(ctx, t, "更换文书模板", file)
+}
+
+func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Reply[document.TemplateVersion], error) {
+	t, err := s.districtTemplate(ctx, *in)
+	if err != nil {
+		return nil, err
+	}
+	if t.versions.InForce(t.kind.Key, time.Time{}).Builtin() {
+		return nil, rest.Conflict("template.builtin", "现在用的就是内置模板。")
+	}
+	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
+}
+
+// addVersion puts a file in force; the zero file is the built-in template.
+func (s *Service) addVersion(ctx context.Context, t districtTemplate, what string, file rest.FormFile) (*rest.Reply[document.TemplateVersion], error) {
+	old := t.versions.InForce(t.kind.Key, time.Time{})
+	v := document.TemplateVersion{District: t.district.Code, Kind: t.kind.Key, Version: old.Version + 1, Name: file.Name, By: access.From(ctx).User.Name, At: s.Clock.Now()}
+	changes := []record.AuditChange{{Name: "模板", Before: cmp.Or(old.Name, "内置模板"), After: cmp.Or(v.Name, "内置模板")}}
+	if !v.Builtin() {
+		changes = append(changes, record.AuditChange{Name: "文件摘要", After: fmt.Sprintf("%x", sha256.Sum256(file.Content))})
+	}
+	return rest.Answer(v), s.Templates.AddDocumentTemplate(ctx, v, file.Content,
+		record.AuditEntry{Kind: record.AuditTemplate, What: what, Thing: t.kind.Key, Name: t.kind.Title, Area: t.district.Path, Changes: changes})
+}

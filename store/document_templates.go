@@ -1,0 +1,73 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/document"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+type documentTemplateRow struct {
+	District string `gorm:"primaryKey"`
+	Kind     string `gorm:"primaryKey"`
+	Version  int    `gorm:"primaryKey;autoIncrement:false"`
+	Name     string
+	ByName   string
+	At       int64
+	Content  []byte
+}
+
+func (documentTemplateRow) TableName() string { return "document_templates" }
+
+// DocumentTemplates returns all versions of a district's templates, oldest first.
+func (r *Reader) DocumentTemplates(ctx context.Context, district string) (document.Versions, error) {
+	var rows []documentTemplateRow
+	if err := r.db.Read(ctx).Omit("content").Where("district = ?", district).Order("kind, version").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the templates of %s: %w", district, err)
+	}
+	return db.Convert(rows, func(r documentTemplateRow) (document.TemplateVersion, error) {
+		return document.TemplateVersion{District: r.District, Kind: r.Kind, Version: r.Version, Name: r.Name, By: r.ByName, At: db.Moment(r.At)}, nil
+	})
+}
+
+// DocumentTemplateFile returns the Word file of a version, or nil for the built-in template.
+func (r *Reader) DocumentTemplateFile(ctx context.Context, t document.TemplateVersion) ([]byte, error) {
+	if t.Builtin() {
+		return nil, nil
+	}
+	var row documentTemplateRow
+	if err := r.db.Read(ctx).Where("district = ? AND kind = ? AND version = ?", t.District, t.Kind, t.Version).Take(&row).Error; err != nil {
+		return nil, fmt.Errorf("read the template %s of %s: %w", t.Kind, t.District, err)
+	}
+	return row.Content, nil
+}
+
+// AddDocumentTemplate stores a version with its audit entry. It refuses if somebody else has taken the version's number.
+func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVersion, content []byte, entry record.AuditEntry) error {
+	row := documentTemplateRow{District: t.District, Kind: t.Kind, Version: t.Version, Name: t.Name, ByName: t.By, At: db.Micros(t.At), Content: content}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		made := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+		if made.Error != nil {
+			return fmt.Errorf("store the template %s of %s: %w", t.Kind, t.District, made.Error)
+		}
+		if made.RowsAffected == 0 {
+			return db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
+		}
+		return audit(tx, entry)
+	})
+}
+
+// joinDocumentTemplates says what becomes of the templates of a street that joins a district.
+func (o *reorganiser) joinDocumentTemplates() error {
+	var own int64
+	err := o.tx.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
+	if own > 0 {
+		o.say("以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。")
+	}
+	return err
+}

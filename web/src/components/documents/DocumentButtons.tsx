@@ -1,0 +1,36 @@
+import { useMutation } from "@tanstack/react-query";
+import { App, Button } from "antd";
+import { Link } from "react-router";
+import { errorMessage } from "../../api/errors";
+import { downloadDocuments } from "./api";
+import { type DocumentChoice, documentPrintPath } from "./choice";
+import "./documents.css";
+
+/** Preview, print and download of some documents. */
+export function DocumentButtons(choice: DocumentChoice) {
+  return (
+    <span className="document-buttons">
+      <Link to={documentPrintPath(choice)}>
+        <Button tabIndex={-1}>预览</Button>
+      </Link>
+      <Link to={documentPrintPath(choice, true)}>
+        <Button tabIndex={-1}>打印</Button>
+      </Link>
+      <DownloadButton {...choice} />
+    </span>
+  );
+}
+
+/** Unlike a link, it shows why the server refused. */
+export function DownloadButton(choice: DocumentChoice) {
+  const { message } = App.useApp();
+  const download = useMutation({
+    mutationFn: () => downloadDocuments(choice),
+    onError: (error) => message.warning(errorMessage(error), 8),
+  });
+  return (
+    <Button loading={download.isPending} onClick={() => download.mutate()}>
+      下载 Word 文件
+    </Button>
+  );
+}

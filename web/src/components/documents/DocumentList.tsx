@@ -1,0 +1,74 @@
+import { dayOf, paperDay } from "../../lib/dates";
+import { EmptyState, Loaded } from "../Loaded";
+import { useDocuments } from "./api";
+import { batchesOf } from "./choice";
+import { DocumentButtons } from "./DocumentButtons";
+
+/** Notices are many and have a tab of their own, so they come last. */
+const last = (d: { kind: string }) => Number(d.kind === "notice");
+
+/** The documents of a case, with what the missing ones wait for. `kinds` limits the list. */
+export function DocumentList({ number, kinds }: { number: string; kinds?: string[] }) {
+  return (
+    <Loaded query={useDocuments([number])}>
+      {(all) => {
+        const shown = all.filter((d) => !kinds || kinds.includes(d.kind)).sort((a, b) => last(a) - last(b));
+        return shown.length === 0 ? (
+          <EmptyState title="还没有文书" />
+        ) : (
+          <ul className="documents" aria-label="文书">
+            {shown.map((d) => (
+              <li key={`${d.kind} ${d.id} ${d.title}`}>
+                <span className="grow">
+                  <strong className={d.at ? undefined : "muted"}>{d.title}</strong>
+                  <span className="muted">{d.at ? paperDay(dayOf(d.at)) : `还没有，要等到：${d.waits_for}`}</span>
+                </span>
+                {d.at && <DocumentButtons kind={d.kind} cases={[number]} id={d.id} />}
+              </li>
+            ))}
+          </ul>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+/** The documents of several cases by kind, to print each kind at once. `kinds` limits the list. */
+export function BatchDocuments({ cases, kinds }: { cases: string[]; kinds?: string[] }) {
+  const query = useDocuments(cases);
+  if (cases.length === 0) {
+    return <EmptyState title="还没有办件" />;
+  }
+  return (
+    <Loaded query={query}>
+      {(all) => (
+        <ul className="documents" aria-label="文书">
+          {batchesOf(all.filter((d) => !kinds || kinds.includes(d.kind)))
+            .sort((a, b) => last(a) - last(b))
+            .map(({ kind, title, ready, waiting }) => {
+              const numbers = [...new Set(ready.map((d) => d.case))];
+              return (
+                <li key={kind}>
+                  <span className="grow">
+                    <strong>{title}</strong>
+                    {ready.length > 0 && (
+                      <span className="muted">
+                        {numbers.length} 件办件，共 {ready.length} 份
+                      </span>
+                    )}
+                    {[...new Set(waiting.map((d) => d.waits_for))].map((what) => (
+                      <span key={what} className="muted">
+                        {waiting.flatMap((d) => (d.waits_for === what ? d.unit_name : [])).join("、")}
+                        还没有，要等到：{what}
+                      </span>
+                    ))}
+                  </span>
+                  {ready.length > 0 && <DocumentButtons kind={kind} cases={numbers} />}
+                </li>
+              );
+            })}
+        </ul>
+      )}
+    </Loaded>
+  );
+}

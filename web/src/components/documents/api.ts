@@ -1,0 +1,37 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data } from "../../api/client";
+import { keys } from "../../api/keys";
+import { saveBlob } from "../../lib/files";
+import { type DocumentChoice, fileNameOf } from "./choice";
+
+/** Lists the documents of some cases, with those that do not exist yet. */
+export function useDocuments(cases: string[]) {
+  return useQuery({
+    queryKey: keys.documents(cases),
+    enabled: cases.length > 0,
+    queryFn: async () =>
+      (await data(api.GET("/api/v1/documents", { params: { query: { case: cases } }, querySerializer }))).items,
+  });
+}
+
+const querySerializer = { array: { style: "form", explode: false } } as const;
+
+function request({ kind, cases, id, current }: DocumentChoice) {
+  const query = { case: cases, ...(id ? { id: [id] } : {}), ...(current ? { current } : {}) };
+  return { params: { path: { kind }, query }, querySerializer };
+}
+
+/** Reads documents as HTML, once for each visit: a reading of a voters' roll is audited, and may be large. */
+export function useDocumentPage(choice: DocumentChoice) {
+  return useQuery({
+    queryKey: keys.documentPage(choice),
+    queryFn: () => data(api.GET("/api/v1/documents/{kind}/html", { ...request(choice), parseAs: "text" })),
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+  });
+}
+
+export async function downloadDocuments(choice: DocumentChoice): Promise<void> {
+  const answer = await api.GET("/api/v1/documents/{kind}/docx", { ...request(choice), parseAs: "blob" });
+  saveBlob(fileNameOf(answer.response.headers.get("Content-Disposition")), answer.data as Blob);
+}

@@ -1,0 +1,52 @@
+import type { CaseDocument } from "../../api/types";
+
+/** Documents of one kind: one of a case, or without an id all of some cases. */
+export interface DocumentChoice {
+  kind: string;
+  cases: string[];
+  id?: string | undefined;
+  /** Fill today's template in place of the one that was in force at the act. */
+  current?: boolean | undefined;
+}
+
+/** The page that shows documents for printing. With `print` it opens the browser's dialog. */
+export function documentPrintPath({ kind, cases, id, current }: DocumentChoice, print = false): string {
+  const query = new URLSearchParams({ kind, case: cases.join(",") });
+  for (const [name, value] of Object.entries({ id, current: current && "1", print: print && "1" })) {
+    if (value) {
+      query.set(name, value);
+    }
+  }
+  return `/print/documents?${query}`;
+}
+
+export function choiceOf(query: URLSearchParams): DocumentChoice {
+  return {
+    kind: query.get("kind") ?? "",
+    cases: query.get("case")?.split(",") ?? [],
+    id: query.get("id") ?? undefined,
+    current: query.has("current"),
+  };
+}
+
+export function fileNameOf(disposition: string | null): string {
+  return decodeURIComponent(disposition?.match(/filename\*=UTF-8''(.+)$/)?.[1] ?? "文书.docx");
+}
+
+/** The documents of one kind in several cases. */
+export interface Batch {
+  kind: string;
+  title: string;
+  ready: CaseDocument[];
+  /** The first awaited document of each case that has none yet. */
+  waiting: CaseDocument[];
+}
+
+export function batchesOf(documents: CaseDocument[]): Batch[] {
+  return [...new Set(documents.map((d) => d.kind))].map((kind) => {
+    const own = documents.filter((d) => d.kind === kind);
+    const ready = own.filter((d) => d.at);
+    const waiting = own.filter((d) => own.find((o) => o.case === d.case) === d && !ready.some((r) => r.case === d.case));
+    return { kind, title: own[0]?.kind_title ?? "", ready, waiting };
+  });
+}

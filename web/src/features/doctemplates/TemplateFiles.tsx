@@ -1,0 +1,95 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Popconfirm, Upload } from "antd";
+import { errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import type { DocumentKind } from "../../api/types";
+import { DocumentView } from "../../components/documents/DocumentView";
+import { Loaded } from "../../components/Loaded";
+import { moment } from "../../lib/dates";
+import { checkTemplate, resetTemplate, saveTemplate, templateLink, useSample } from "./api";
+
+/** The template in force with its preview. A chosen file is checked and previewed before it is saved. */
+export function TemplateFiles({ district, kind }: { district: string; kind: DocumentKind }) {
+  const path = { district, kind: kind.key };
+  const [now] = kind.versions;
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const sample = useSample(path, now?.version ?? 0);
+  const check = useMutation({ mutationFn: (file: File) => checkTemplate(path, file) });
+  const change = useMutation({
+    mutationFn: (file?: File) => (file ? saveTemplate(path, file) : resetTemplate(path)),
+    onSuccess: (version) => {
+      check.reset();
+      message.success(version.name ? "已换成新模板" : "已恢复内置模板");
+    },
+    onSettled: () => client.invalidateQueries({ queryKey: keys.documentTemplates() }),
+  });
+  const error = check.error ?? change.error;
+  return (
+    <div className="stack">
+      <p>
+        现在用的是<strong>{now?.name ? `“${now.name}”` : "内置模板"}</strong>
+      </p>
+      <div className="document-buttons">
+        <Button href={templateLink(path, now?.version ?? 0)} download>
+          下载模板
+        </Button>
+        <Upload
+          showUploadList={false}
+          beforeUpload={(file) => {
+            change.reset();
+            check.mutate(file);
+            return false;
+          }}
+        >
+          <Button loading={check.isPending}>上传模板</Button>
+        </Upload>
+        {now?.name && (
+          <Popconfirm title="此后成文的文书改用内置模板？" okText="恢复" onConfirm={() => change.mutate(undefined)}>
+            <Button>恢复内置模板</Button>
+          </Popconfirm>
+        )}
+      </div>
+      {error && <Alert type="error" showIcon title="模板没有换" description={errorMessage(error)} />}
+      {check.data && (
+        <Alert
+          type="info"
+          showIcon
+          title={`“${check.variables.name}”可以用，还没有保存。请看下面的预览。`}
+          description={
+            <span className="document-buttons">
+              <Button type="primary" loading={change.isPending} onClick={() => change.mutate(check.variables)}>
+                启用这份模板
+              </Button>
+              <Button onClick={() => check.reset()}>不用</Button>
+            </span>
+          }
+        />
+      )}
+      <h2>用示例数据预览</h2>
+      {check.data ? (
+        <DocumentView html={check.data.html} small />
+      ) : (
+        <Loaded query={sample}>{(html) => <DocumentView html={html} small />}</Loaded>
+      )}
+      {now && (
+        <details>
+          <summary>历次版本</summary>
+          <ul>
+            {kind.versions.map((v) => (
+              <li key={v.version}>
+                <a href={templateLink(path, v.version)}>{v.name || "内置模板"}</a>{" "}
+                <span className="muted">
+                  {v.by} {moment(v.at)} 起
+                </span>
+              </li>
+            ))}
+            <li>
+              <a href={templateLink(path, 0)}>内置模板</a>
+            </li>
+          </ul>
+        </details>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+import { useQuery } from "@tanstack/react-query";
+import { api, data, once } from "../../api/client";
+import { keys } from "../../api/keys";
+import { formOf } from "../../api/upload";
+
+/** Names a district's template. */
+export interface TemplatePath {
+  district: string;
+  kind: string;
+}
+
+const route = "/api/v1/districts/{district}/document-templates/{kind}";
+
+export function useTemplates(district: string | undefined) {
+  return useQuery({
+    queryKey: keys.documentTemplates(district ?? ""),
+    queryFn: () => data(api.GET("/api/v1/document-templates", { params: { query: district ? { district } : {} } })),
+  });
+}
+
+/** A version filled with sample data. Version 0 is the built-in template. */
+export function useSample(path: TemplatePath, version: number) {
+  return useQuery({
+    queryKey: keys.documentTemplates(path.district, path.kind, version),
+    queryFn: () => data(api.GET(`${route}/html`, { params: { path, query: { version } }, parseAs: "text" })),
+  });
+}
+
+export const templateLink = ({ district, kind }: TemplatePath, version: number) =>
+  `/api/v1/districts/${encodeURIComponent(district)}/document-templates/${kind}/docx?version=${version}`;
+
+const upload = (file: File) => ({ body: { file } as never, bodySerializer: () => formOf({ file }) });
+
+export const checkTemplate = (path: TemplatePath, file: File) =>
+  data(api.POST(`${route}/check`, { params: { path }, ...upload(file) }));
+
+export const saveTemplate = (path: TemplatePath, file: File) =>
+  data(api.POST(route, { params: { path, header: once() }, ...upload(file) }));
+
+export const resetTemplate = (path: TemplatePath) => data(api.DELETE(route, { params: { path, header: once() } }));

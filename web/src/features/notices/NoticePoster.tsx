@@ -1,0 +1,33 @@
+import type { Notice } from "../../api/types";
+import { Slot } from "../../app/Slot";
+import { Qr } from "../../components/Qr";
+import { dayOf, paperDay } from "../../lib/dates";
+import { signPlace } from "./layout";
+import { NoticeBody } from "./NoticeBody";
+import "../../components/notice.css";
+
+/** A notice with a feature's charts above its text, which a Word template cannot draw. */
+export function NoticePoster({ notice: n }: { notice: Notice }) {
+  const signed = n.signed || n.district_name;
+  const day = paperDay(dayOf(n.from));
+  return (
+    <article className="notice-paper">
+      <h1>{n.subject || n.title}</h1>
+      <Slot name="noticeFigures" props={{ notice: n }} />
+      <NoticeBody body={n.body} />
+      <footer className="notice-foot">
+        {n.public_link && (
+          <p className="notice-qr">
+            <Qr text={n.public_link} label="全部公告的二维码" />
+            扫码看全部公告
+          </p>
+        )}
+        <p className="notice-sign" style={{ marginRight: `${signPlace(signed, day)}em` }}>
+          {signed}
+          <br />
+          {day}
+        </p>
+      </footer>
+    </article>
+  );
+}

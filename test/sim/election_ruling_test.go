@@ -240,6 +240,9 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 		e.to("2026-11-23")
 		complaint.do(e.street, "decide", "object", nil)
 		require.Contains(t, complaint.lastNotice("申诉处理结果"), "申诉不成立")
+		answer := "/documents/election.complaint_answer/html?case=" + complaint.Number
+		require.Contains(t, string(e.street.Get(answer).Must().Body), complainant)
+		require.False(t, accused.Get(answer).OK())
 
 		appeal := func(by *Actor, received string) (*Case, *Response) {
 			return e.W.File(by, "election-complaint", e.about(Object{"round": "appeal", "appeals": complaint.Number, "received": received}))

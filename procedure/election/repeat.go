@@ -144,7 +144,7 @@ func (h Held) voters(ctx context.Context, r Records) (int64, error) {
 
 // eligible returns those of a void election's people who can stand for the seats of the form.
 func (f Form) eligible(void Held, people []Person) []Person {
-	gone := slices.Concat(void.history.withdrawn, void.Asked.Barred)
+	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred)
 	for _, m := range f.Sitting {
 		gone = append(gone, m.Name)
 	}

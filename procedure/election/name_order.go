@@ -1,6 +1,27 @@
 package election
 
-import "gongzhi/internal/identity/strokes"
+import (
+	"strings"
+
+	"gongzhi/internal/identity/strokes"
+)
 
 // ordered returns the candidates for an office in the order of notices and ballots (四川 arts. 21, 22).
 func (f Form) ordered(names []string) []string { return f.byVotes(strokes.Sorted(names)) }
+
+// orderNote says in a notice how the candidates are arranged.
+func (f Form) orderNote() string {
+	var byVotes []string
+	for _, c := range f.offices() {
+		if f.Preselected(c.Office) {
+			byVotes = append(byVotes, c.Office.Label())
+		}
+	}
+	switch len(byVotes) {
+	case 0:
+		return "按姓氏笔画排列。"
+	case len(f.offices()):
+		return "按预选得票多少排列。"
+	}
+	return strings.Join(byVotes, "、") + "候选人按预选得票多少排列，其他按姓氏笔画排列。"
+}

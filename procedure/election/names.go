@@ -60,8 +60,11 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 			return "不再担任：" + left + "\n递补：" + strings.Join(next, "、"), nil
 		}
 		return left, nil
-	case PaperNominees, PaperFinal:
+	case PaperNominees:
+		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
 		return strings.TrimSpace(f.listed() + "\n" + f.quota()), nil
+	case PaperFinal:
+		return f.listed() + "\n" + f.orderNote() + f.quota(), nil
 	case PaperPreselected:
 		return strings.TrimSpace(strings.TrimSpace(f.listed()+"\n"+f.quota()) + "\n" + f.preselectionResult()), nil
 	case PaperDay:

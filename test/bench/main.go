@@ -120,6 +120,7 @@ func figures() []figure {
 		{"pages", "Pages over a full database", pages},
 		{"district", "Desk, overview and search in a district of real size", district},
 		{"elections", "The board of very many elections", elections},
+		{"cards", "The voter cards of the largest roll", voterCards},
 		{"people", "The choice of a person among very many accounts", people},
 		{"votes", "Ballots through the API against bare commits, and a vote of very many", votes},
 		{"reports", "A day of residents' reports", reports},

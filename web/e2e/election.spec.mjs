@@ -194,10 +194,10 @@ it("lists the communities whose terms end soon, and opens their renewal", async 
 it("has a count sheet entered by two people, and says where they differ", async () => {
   await at.visit("wide", async (page) => {
     await enter(page, organiser, board());
-    await page.getByRole("button", { name: "打印计票单" }).click();
-    await page.getByText("监票人").waitFor(); // signs the paper from which both read
+    await page.getByRole("region", { name: /^选举 / }).getByRole("button", { name: "预览" }).click();
+    await page.getByText("唱票人：").first().waitFor(); // signs the paper from which both read
     await shot(page, "election-sheet-print-wide");
-    await page.getByRole("link", { name: "回到选举" }).click();
+    await page.goBack();
     await page.getByRole("button", { name: /第一投票站：录入/ }).click();
     await page.getByRole("button", { name: "提交计票单" }).click();
     await page.getByText("请填写发出和收回的选票数").waitFor();
@@ -230,19 +230,23 @@ it("has a count sheet entered by two people, and says where they differ", async 
 });
 
 it("has the result confirmed and filed, and the certificates printed", async () => {
+  const certificates = (page) => page.getByRole("list", { name: "文书" }).getByRole("listitem").filter({ hasText: "当选证书" });
   const act = taking(new Play(at.url), { number, form: {} });
   await act(organiser, "count", "submit");
   await act(witness, "witness", "agree", { opinion: "已当面核对封存的选票。" });
   await at.visit("wide", async (page) => {
     await enter(page, street, board());
     await page.getByText("示例-沈安当选").first().waitFor();
-    await page.getByRole("button", { name: "打印当选证书" }).click();
-    await page.getByText("您当选为居民委员会主任").waitFor();
+    await certificates(page).getByText("街道备案以后").waitFor();
+    await act(street, "review", "agree", { opinion: "已核实。" });
+    await certificates(page).getByRole("button", { name: "预览" }).click();
+    await page.getByText("任期五年").first().waitFor();
     await shot(page, "election-certificates-wide");
   });
   await at.visit("phone", async (page) => {
     await enter(page, street, `${board()}/certificates`);
-    await page.getByText("您当选为居民委员会主任").waitFor();
+    await certificates(page).getByRole("button", { name: "预览" }).click();
+    await page.getByText("任期五年").first().waitFor();
     await shot(page, "election-certificates-phone");
   });
 });

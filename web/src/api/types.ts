@@ -93,7 +93,6 @@ export type StreetTotal = S["StreetTotal"];
 export type RollFound = S["Found"];
 export type RollPick = S["Pick"];
 export type ElectionPart = S["ElectionPart"];
-export type Seat = S["SeatView"];
 export type ElectionRow = S["ElectionRow"];
 export type CommitteeFigures = S["CommitteeFigures"];
 export type ElectionTrial = S["ElectionTrial"];

@@ -47,7 +47,7 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "elections", Routes: s.routes(),
+	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documents(),
 		Pages:   []rest.Page{rest.PublicPages(s.Access.Proxies, s.noticeBoard, s.isNoticeBoard)},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{

@@ -78,6 +78,11 @@ func (s *Service) franchise(ctx context.Context, number string) (f franchise, er
 		return f, errNoElectorate
 	}
 	f.at = electorate.Place{District: f.kase.District, Community: f.of.Community, Day: f.of.Day.String()}
+	return s.withRights(ctx, f)
+}
+
+// withRights adds what the session may do with the roll of f.kase, which is that of the community f.of.Community.
+func (s *Service) withRights(ctx context.Context, f franchise) (franchise, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return f, err

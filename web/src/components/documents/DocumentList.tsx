@@ -33,8 +33,16 @@ export function DocumentList({ number, kinds }: { number: string; kinds?: string
   );
 }
 
-/** The documents of several cases by kind, to print each kind at once. `kinds` limits the list. */
-export function BatchDocuments({ cases, kinds }: { cases: string[]; kinds?: string[] }) {
+interface BatchProps {
+  /** What each case is called, by its number. */
+  names: Record<string, string>;
+  /** Limits the list. */
+  kinds?: string[];
+}
+
+/** The documents of several cases by kind, to print each kind at once. Every case that a kind leaves out is named, with the reason. */
+export function BatchDocuments({ names, kinds }: BatchProps) {
+  const cases = Object.keys(names);
   const query = useDocuments(cases);
   if (cases.length === 0) {
     return <EmptyState title="还没有办件" />;
@@ -47,6 +55,7 @@ export function BatchDocuments({ cases, kinds }: { cases: string[]; kinds?: stri
             .sort((a, b) => last(a) - last(b))
             .map(({ kind, title, ready, waiting }) => {
               const numbers = [...new Set(ready.map((d) => d.case))];
+              const without = cases.filter((n) => !numbers.includes(n) && !waiting.some((d) => d.case === n));
               return (
                 <li key={kind}>
                   <span className="grow">
@@ -58,10 +67,15 @@ export function BatchDocuments({ cases, kinds }: { cases: string[]; kinds?: stri
                     )}
                     {[...new Set(waiting.map((d) => d.waits_for))].map((what) => (
                       <span key={what} className="muted">
-                        {waiting.flatMap((d) => (d.waits_for === what ? d.unit_name : [])).join("、")}
+                        {waiting.flatMap((d) => (d.waits_for === what ? (names[d.case] ?? d.case) : [])).join("、")}
                         还没有，要等到：{what}
                       </span>
                     ))}
+                    {without.length > 0 && (
+                      <span className="muted">
+                        {without.map((n) => names[n]).join("、")}没有这一种：用不着，已经用过，或者您不能查看
+                      </span>
+                    )}
                   </span>
                   {ready.length > 0 && <DocumentButtons kind={kind} cases={numbers} />}
                 </li>

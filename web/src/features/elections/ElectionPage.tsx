@@ -12,9 +12,9 @@ import { BallotResult } from "./BallotResult";
 import { CountReadings } from "./CountReadings";
 import { CountSheets } from "./CountSheets";
 import { Days } from "./Days";
-import { seatedOf, votedOn } from "./days";
 import { Incidents } from "./Incidents";
 import { BallotQuorum, OutcomeTag } from "./Outcome";
+import { BallotPapers, Papers } from "./Papers";
 import { Rulings } from "./Rulings";
 import { StationTotals } from "./StationTotals";
 import { VotingDay } from "./VotingDay";
@@ -59,16 +59,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
               <Button>选民名单</Button>
             </Link>
           )}
-          {votedOn(board).length > 0 && (
-            <Link to={`/elections/${encodeURIComponent(c.number)}/sheets`}>
-              <Button>打印计票单</Button>
-            </Link>
-          )}
-          {seatedOf(board).length > 0 && (
-            <Link to={`/elections/${encodeURIComponent(c.number)}/certificates`}>
-              <Button>打印当选证书</Button>
-            </Link>
-          )}
+          <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
         </div>
       </div>
       <Rulings board={board} />
@@ -97,6 +88,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
           <Contests of={board.contests} />
         </section>
       </div>
+      <Papers number={c.number} />
     </>
   );
 }
@@ -140,6 +132,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       ) : (
         <CountSheets number={board.case.number} ballot={b} may={board.may.enter} />
       )}
+      <BallotPapers number={board.case.number} ballot={b.n} />
       <CountReadings ballot={b} />
     </section>
   );

@@ -30,6 +30,9 @@ export function Component() {
           <Link to="/elections/terms">
             <Button>各社区任期</Button>
           </Link>
+          <Link to={`/elections/papers?${new URLSearchParams({ ...filter })}`}>
+            <Button>批量打印</Button>
+          </Link>
           <Button icon={<DownloadOutlined aria-hidden />} href={workbookLink(filter)} download>
             导出 Excel
           </Button>

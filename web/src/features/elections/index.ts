@@ -11,15 +11,14 @@ export const elections: Feature = {
   routes: [
     { path: "/elections", lazy: () => import("./ElectionsPage") },
     { path: "/elections/terms", lazy: () => import("./TermsPage") },
+    { path: "/elections/papers", lazy: () => import("./StreetPapersPage") },
+    { path: "/elections/:number/certificates", lazy: () => import("./PapersRedirect") },
+    { path: "/elections/:number/sheets", lazy: () => import("./PapersRedirect") },
     { path: "/elections/:number", lazy: () => import("./ElectionPage") },
     { path: "/elections/:number/ballots/:ballot/voters", lazy: () => import("./attendance/CheckInPage") },
     { path: "/elections/:number/roll", lazy: () => import("./roll/RollPage") },
   ],
-  printRoutes: [
-    { path: "/elections/:number/certificates", lazy: () => import("./CertificatesPage") },
-    { path: "/elections/:number/sheets", lazy: () => import("./SheetsPrintPage") },
-    { path: "/elections/:number/roll/print", lazy: () => import("./roll/RollPrintPage") },
-  ],
+  printRoutes: [{ path: "/elections/:number/roll/print", lazy: () => import("./roll/RollPrintPage") }],
   menu: [{ key: "elections", to: "/elections", label: "换届", Icon: TeamOutlined }],
   caseLinks: (detail) =>
     hasElection(detail)
@@ -36,6 +35,10 @@ export const elections: Feature = {
     answerBrief: {
       when: ({ detail, stage }) => hasElection(detail) && stage === "witness",
       Component: lazy(() => import("./WitnessBrief")),
+    },
+    casePanels: {
+      when: ({ detail }) => detail.case.kind === "election-programme" && Boolean(detail.family?.children.length),
+      Component: lazy(() => import("./ProgrammePapers")),
     },
     caseNotices: { when: ({ detail }) => hasElection(detail), Component: lazy(() => import("./NoticeSeries")) },
   },

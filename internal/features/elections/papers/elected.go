@@ -1,0 +1,185 @@
+package papers
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/document"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Elected is somebody whom the case has elected.
+type Elected struct {
+	Name      string    `doc:"姓名,required" help:"当选的人"`
+	Office    string    `doc:"职务,required" help:"主任、副主任或者委员"`
+	Serial    string    `doc:"证书编号" help:"办件编号加顺序号"`
+	Day       time.Time `doc:"当选日期" help:"他当选的那次投票的日期"`
+	Round     string    `doc:"当选轮次" help:"如：选举、另行选举"`
+	Votes     int64     `doc:"得票" help:"那次投票的赞成票"`
+	WriteIn   bool      `doc:"另选他人" help:"他不是那次投票的候选人"`
+	Sex       string    `doc:"性别" help:"没有登记的是空的"`
+	Born      string    `doc:"出生年月" help:"没有登记的是空的"`
+	Education string    `doc:"文化程度" help:"没有登记的是空的"`
+	Party     string    `doc:"政治面貌" help:"没有登记的是空的"`
+}
+
+// NewCommittee is the outcome of an election, as certificates, the filing form and the handover list state it.
+type NewCommittee struct {
+	Heading
+	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选的不写第几届"`
+	Term    string    `doc:"任期" help:"如：任期五年；补选的是任期至本届居民委员会任期届满为止"`
+	Street  string    `doc:"街道" help:"备案和发证的街道，用当时的名称；备案以前是社区所在的街道"`
+	Filed   time.Time `doc:"备案日期" help:"街道备案的日期；备案以前是空的"`
+	Mode    string    `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
+	Seats   int64     `doc:"应选人数" help:"各职务合计"`
+	Count   int       `doc:"当选人数" help:"各职务合计"`
+	Ballots []string  `doc:"各次投票" help:"每次投票一句话：日期、人数和选票"`
+	Remarks []string  `doc:"说明" help:"如：谁的当选已经无效"`
+	Members []Elected `doc:"当选人" help:"从主任到委员"`
+	// HandoverDays is the period for the handover (art. 25).
+	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
+}
+
+// settled is that the last result leaves nothing to vote on.
+func settled(all []announced) electing.Fact {
+	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
+		return electing.Fact{At: all[n-1].At}
+	}
+	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
+}
+
+// committee returns the outcome. all is not empty.
+func (e election) committee(all []announced, rulings electing.Rulings, at time.Time) NewCommittee {
+	c := NewCommittee{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}
+	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+years(e.Figures["term"])
+	if e.kase.Kind == kindByElection {
+		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
+	}
+	street := e.FiledBy
+	if street == "" {
+		street = e.kase.Units[e.Community].Parent
+	}
+	if c.Street = e.kase.UnitName(street, at); strings.HasSuffix(c.Street, "街道") {
+		c.Street += "办事处"
+	}
+	for _, contest := range e.Election.Contests {
+		c.Seats += contest.Seats
+	}
+	for i, a := range all {
+		if i+1 == len(all) || all[i+1].Ballot != a.Ballot {
+			c.Ballots = append(c.Ballots, a.summary())
+		}
+	}
+	last := all[len(all)-1]
+	for i, seat := range last.elected() {
+		if rulings.Unseats(seat.Name) { // the others keep their numbers
+			continue
+		}
+		m := e.member(all, seat)
+		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
+		c.Members = append(c.Members, m)
+	}
+	if len(last.result.Barred) > 0 {
+		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
+	}
+	if open := last.open(); open != "" {
+		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
+	}
+	c.Count, c.Remarks = len(c.Members), append(c.Remarks, annulments(rulings)...)
+	return c
+}
+
+func years(n int64) string {
+	if digits := []rune("一两三四五六七八九十"); n >= 1 && n <= int64(len(digits)) {
+		return string(digits[n-1]) + "年"
+	}
+	return fmt.Sprintf(" %d 年", n)
+}
+
+func (a announced) summary() string {
+	state := map[rules.ElectionState]string{rules.ElectionValid: "有效", rules.ElectionTooFew: "参加的人数不够，不成立", rules.ElectionVoid: "无效"}[a.State]
+	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
+}
+
+// member finds the ballot that gave somebody a seat: the last one that has him elected and has his votes on its own sheet.
+func (e election) member(all []announced, seat rules.Seated) Elected {
+	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
+	if at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) }); at >= 0 {
+		p := e.People[at]
+		m.Sex, m.Born, m.Education, m.Party = p.Sex, p.Born, p.Education, p.Party
+	} else if hasName(all[len(all)-1].result.Women, seat.Name) {
+		m.Sex = "女"
+	}
+	decided := false // by this ballot or by a later vote among equals
+	for _, a := range slices.Backward(all) {
+		decided = decided || slices.ContainsFunc(a.result.Result.Offices, func(o rules.OfficeResult) bool { return o.Office == seat.Office && hasName(o.Elected, seat.Name) })
+		if !decided || a.State != rules.ElectionValid {
+			continue
+		}
+		for _, o := range a.result.Sheet.Offices {
+			if at := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return identity.SameName(v.Name, seat.Name) }); o.Office == seat.Office && at >= 0 {
+				m.Day, m.Round, m.Votes = a.ballot.Day.Start(), a.ballot.Kind.Title(), o.Votes[at].For
+				m.WriteIn = !slices.ContainsFunc(a.ballot.Election.Contests, func(c rules.Contest) bool { return c.Office == seat.Office && hasName(c.Candidates, seat.Name) })
+				return m
+			}
+		}
+	}
+	return m
+}
+
+// outcome defines a paper that states the outcome. fact says when it exists.
+func (s Source) outcome(key, title string, procedures []procedure.Kind, fact func(election, []announced) electing.Fact) document.Kind {
+	return document.Define(document.Spec[NewCommittee]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: sampleCommittee(),
+		List: list(s, func(ctx context.Context, e election) ([]document.Document[NewCommittee], error) {
+			all, err := s.announced(ctx, e)
+			if err != nil {
+				return nil, err
+			}
+			ready := fact(e, all)
+			if !ready.Known() {
+				return after(e.kase, ready, document.Document[NewCommittee]{}), nil
+			}
+			rulings, err := s.rulings(ctx, e)
+			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].elected(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
+				return nil, err
+			}
+			return after(e.kase, ready, filled("", "", func() NewCommittee { return e.committee(all, rulings, ready.At) })), nil
+		})})
+}
+
+func filed(e election, _ []announced) electing.Fact { return e.Filed }
+
+// filing is the form with which the result goes to the street (备案表, 四川 art. 37).
+func (s Source) filing() document.Kind {
+	return s.outcome("filing", "备案表", elects(), func(e election, all []announced) electing.Fact {
+		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
+			return electing.Fact{}
+		}
+		if e.Counting {
+			return settled(nil)
+		}
+		return settled(all)
+	})
+}
+
+// certificates (当选证书) are issued by the street once it has filed the result (四川 art. 37).
+func (s Source) certificates() document.Kind {
+	return s.outcome("certificates", "当选证书", elects(), filed)
+}
+
+// handover is the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
+func (s Source) handover() document.Kind {
+	return s.outcome("handover", "移交清单", []procedure.Kind{kindElection}, filed)
+}
+
+func sampleCommittee() NewCommittee {
+	return NewCommittee{Heading: sampleHeading(), Body: "示例社区第 7 届居民委员会", Term: "任期五年", Street: "示例街道办事处", Filed: sampleDay(), Mode: rules.AllVoters.Label(),
+		Seats: 1, Count: 1, HandoverDays: 10, Ballots: []string{"2026年11月22日（周日）选举：有选举权 1000 人，发出选票 850 张，收回 850 张，有效。"},
+		Members: []Elected{{Name: "示例-丁一", Office: "主任", Serial: "XW-XJ-2026-001-01", Day: sampleDay(), Round: "选举", Votes: 600, Sex: "女", Party: "中共党员"}}}
+}

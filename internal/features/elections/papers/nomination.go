@@ -1,0 +1,90 @@
+package papers
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"gongzhi/internal/document"
+	"gongzhi/procedure/election/electing"
+)
+
+// Nominations are nomination forms (提名表), one for each nominee.
+type Nominations struct {
+	Heading
+	Seats    string    `doc:"应选名额" help:"如：主任 1 人、委员 4 人"`
+	Least    int64     `doc:"最少联名人数" help:"选民联合提名至少几人"`
+	Nominees []Nominee `doc:"被提名人,required" help:"每人一项；空白表只有一项，内容都是空的"`
+}
+
+// Nominee is one form. In the blank form all fields are empty.
+type Nominee struct {
+	Name       string    `doc:"姓名,required" help:"被提名人"`
+	No         string    `doc:"编号" help:"选民名单上的编号"`
+	Office     string    `doc:"职务" help:"被提名的职务"`
+	Sex        string    `doc:"性别" help:"男或者女"`
+	Born       string    `doc:"出生年月" help:"没有登记的是空的"`
+	Education  string    `doc:"文化程度" help:"没有登记的是空的"`
+	Party      string    `doc:"政治面貌" help:"没有登记的是空的"`
+	Nominator  string    `doc:"提名方式" help:"社区党组织或者选民联合"`
+	Signed     int64     `doc:"联名人数" help:"社区党组织提名的是 0"`
+	Reason     string    `doc:"提名理由" help:"没有登记的是空的"`
+	Nominators []string  `doc:"联名人" help:"每位联名人一项；没有登记姓名的是空白项"`
+	Entered    time.Time `doc:"登记日期" help:"选举委员会登记这项提名的日期"`
+}
+
+// signatureLines is how many nominators sign on a blank form, and the most empty lines on a filled one.
+const signatureLines = 15
+
+func (e election) nominations(at time.Time, nominees ...Nominee) Nominations {
+	var seats []string
+	for _, c := range e.Election.Contests {
+		seats = append(seats, fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats))
+	}
+	return Nominations{e.heading(at), strings.Join(seats, "、"), e.Figures["nominators"], nominees}
+}
+
+func nominee(p electing.Person) Nominee {
+	n := Nominee{Name: p.Name, No: p.No, Office: p.Office.Label(), Sex: p.Sex, Born: p.Born, Education: p.Education, Party: p.Party,
+		Nominator: p.Nominator, Signed: p.Signed, Reason: p.Reason, Nominators: p.Nominators, Entered: p.At}
+	if len(n.Nominators) == 0 {
+		n.Nominators = blanks(min(p.Signed, signatureLines))
+	}
+	return n
+}
+
+func sampleNominations(n Nominee) Nominations {
+	return Nominations{sampleHeading(), "主任 1 人、副主任 1 人、委员 3 人", 10, []Nominee{n}}
+}
+
+func (s Source) blankNomination() document.Kind {
+	blank := Nominee{Nominators: blanks(signatureLines)}
+	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: elects(), Template: template("nomination"),
+		NoArchive: true, Sample: sampleNominations(blank),
+		List: list(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
+			if !e.kase.State.Open() || e.Filed.Known() {
+				return nil, nil
+			}
+			return after(e.kase, e.Seats, filled("", "", func() Nominations { return e.nominations(e.Seats.At, blank) })), nil
+		})})
+}
+
+// nominations name the voters who signed, so they are guarded like the roll.
+func (s Source) nominations() document.Kind {
+	const title = "提名表"
+	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: elects(), Template: template("nomination"), MayRead: s.namesVoters,
+		Sample: sampleNominations(Nominee{Name: "示例-丁一", No: "00012", Office: "主任", Sex: "女", Party: "中共党员", Nominator: "选民联合", Signed: 10,
+			Nominators: blanks(10), Entered: sampleDay()}),
+		List: list(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
+			return after(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
+				var all []Nominee
+				for _, p := range e.People {
+					if !p.At.IsZero() {
+						all = append(all, nominee(p))
+					}
+				}
+				return e.nominations(e.Nominated.At, all...), s.Readings.Print(ctx, e.kase.Case, title, "")
+			}}), nil
+		})})
+}

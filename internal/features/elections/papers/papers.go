@@ -1,0 +1,134 @@
+// Package papers defines the printed papers of elections, by-elections, recalls and Party elections as kinds of document. Each paper is
+// filled from the record, and exists only once its facts do.
+package papers
+
+import (
+	"context"
+	"embed"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"gongzhi/internal/document"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/internal/record"
+	"gongzhi/internal/roll"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+//go:embed templates
+var templates embed.FS
+
+// The procedures that have papers.
+const (
+	kindElection   procedure.Kind = "election"
+	kindByElection procedure.Kind = "by-election"
+	kindRecall     procedure.Kind = "recall"
+	kindParty      procedure.Kind = "party"
+)
+
+// Source is where the papers read what the case's form and events do not hold. All fields are required.
+type Source struct {
+	Intake   func(procedure.Kind) procedure.Intake
+	Counts   count.Reader
+	Rolls    electorate.Reader
+	Readings roll.Readings
+	Rulings  func(context.Context) (electing.Rulings, error)
+	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.
+	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
+}
+
+// Kinds returns the kinds of paper in the order in which an election needs them. It calls nothing of the source.
+func Kinds(s Source) []document.Kind {
+	return []document.Kind{
+		s.blankNomination(), s.nominations(), s.preselectionBallot(), s.voterCards(), s.proxyForm(), s.proxyCards(),
+		s.ballot(), s.ballotByOffice(), s.recallBallot(), s.register(), s.countSheet(), s.report(), s.filing(), s.certificates(), s.handover(),
+		s.partyBallot(), s.partyCountSheet(), s.partyReport(),
+	}
+}
+
+func elects() []procedure.Kind { return []procedure.Kind{kindElection, kindByElection} }
+func votes() []procedure.Kind  { return append(elects(), kindRecall) }
+
+func template(name string) string {
+	text, err := templates.ReadFile("templates/" + name + ".txt")
+	if err != nil {
+		panic(err) // the files are embedded, and a test reads them all
+	}
+	return string(text)
+}
+
+// Heading holds the placeholders that all papers of a residents' committee have.
+type Heading struct {
+	Election  string `doc:"选举名称" help:"如：槐荫社区第 7 届居民委员会换届选举"`
+	Community string `doc:"社区" help:"社区当时的名称"`
+	Organiser string `doc:"选举委员会" help:"如：槐荫社区居民选举委员会"`
+}
+
+func heading(community, subject string) Heading {
+	return Heading{Election: community + subject, Community: community, Organiser: community + "居民选举委员会"}
+}
+
+func sampleHeading() Heading { return heading("示例社区", "第 7 届居民委员会换届选举") }
+
+// election is a case with its record.
+type election struct {
+	electing.Record
+	kase document.Case
+}
+
+// heading names the community as it was called at a time.
+func (e election) heading(at time.Time) Heading {
+	return heading(e.kase.UnitName(e.Community, at), e.Subject)
+}
+
+func (e election) isRecall() bool { return e.kase.Kind == kindRecall }
+
+// list adapts a function of the election's record to document.Spec.List.
+func list[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
+	return func(ctx context.Context, c document.Case) ([]document.Document[T], error) {
+		intake, ok := s.Intake(c.Kind).(electing.Documenter)
+		if !ok {
+			return nil, nil
+		}
+		r, err := intake.Record(c.Form, c.Events)
+		if err != nil {
+			return nil, fmt.Errorf("the papers of %s: %w", c.Number, err)
+		}
+		return of(ctx, election{r, c})
+	}
+}
+
+// namesVoters guards a paper that names voters. A recall has no roll, so its papers name none.
+func (s Source) namesVoters(ctx context.Context, c document.Case) error {
+	if c.Kind == kindRecall {
+		return nil
+	}
+	var form struct{ Community string }
+	if err := json.Unmarshal(c.Form, &form); err != nil {
+		return fmt.Errorf("the form of %s: %w", c.Number, err)
+	}
+	return s.MayReadRoll(ctx, c.Case, form.Community)
+}
+
+// after returns the document that a fact brings about. Until then it returns what the fact waits for, unless the case has ended.
+func after[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
+	switch {
+	case f.Known():
+		d.At = f.At
+		return []document.Document[T]{d}
+	case f.WaitsFor != "" && c.State.Open():
+		return []document.Document[T]{{Title: d.Title, WaitsFor: f.WaitsFor}}
+	}
+	return nil
+}
+
+// filled returns a document whose data need no further reads.
+func filled[T any](id, title string, data func() T) document.Document[T] {
+	return document.Document[T]{ID: id, Title: title, Data: func(context.Context) (T, error) { return data(), nil }}
+}
+
+// blanks returns n empty lines for a template to repeat.
+func blanks(n int64) []string { return make([]string, max(n, 0)) }

@@ -1,0 +1,83 @@
+package papers
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+func TestTemplates(t *testing.T) {
+	t.Parallel()
+	documenttest.Check(t, Kinds(Source{})...)
+}
+
+func TestBallotHasAsManyWriteInSpacesAsSeats(t *testing.T) {
+	t.Parallel()
+	for seats := range int64(8) {
+		c := rules.Contest{Office: rules.Member, Seats: seats + 1, Candidates: blanks(seats + 4)}
+		boxes := map[string]int64{}
+		for _, line := range (election{}).ballotPaper(round{}, "", []rules.Contest{c}).Offices[0].Rows {
+			require.LessOrEqual(t, len(line.Boxes), boxesInLine)
+			for _, b := range line.Boxes {
+				boxes[b.Role]++
+			}
+		}
+		require.Equal(t, map[string]int64{"候选人": seats + 4, "另选他人": seats + 1}, boxes)
+	}
+}
+
+func TestInstructionsFollowTheRuleAndTheBallot(t *testing.T) {
+	t.Parallel()
+	all, women := sampleContests(), []rules.Contest{{Office: rules.WomanMember, Seats: 1}}
+	strict := count.Ballot{Election: rules.Election{Rule: rules.ElectionRule{OvermarkVoidsAll: true, DualVoidsAll: true}}}
+	for _, c := range []struct {
+		ballot    count.Ballot
+		contests  []rules.Contest
+		says, not string
+	}{
+		{count.Ballot{}, all, "这个职务的部分无效", "整张"},
+		{strict, all, "有一个职务多于应选名额的，整张选票无效", "照计"},
+		{strict, all, "把同一人选为两个职务的", "妇女"},
+		{strict, all[:1], "这张选票无效", "两个职务"},
+		{count.Ballot{}, women, "只有妇女能够当选", "得票相同"},
+		{count.Ballot{Tie: &rules.Revote{}}, all[:1], "不能另选他人", "写上姓名"},
+	} {
+		text := strings.Join(election{}.ballotPaper(round{Ballot: c.ballot}, "", c.contests).Instructions, "")
+		require.Contains(t, text, c.says)
+		require.NotContains(t, text, c.not)
+	}
+}
+
+// A ballot that an earlier release opened keeps the order in which its names were typed.
+func TestBallotClaimsNoOrderThatItLacks(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, election{}.order(round{}, rules.Contest{Candidates: []string{"潘明", "丁明"}}))
+	require.Equal(t, byStrokes, election{}.order(round{}, rules.Contest{Candidates: []string{"丁明", "潘明"}}))
+}
+
+func TestCardNamesTheStationsAsFarAsTheyFit(t *testing.T) {
+	t.Parallel()
+	stations := func(n int) []electing.Place {
+		places := []electing.Place{{Station: electing.Station{Name: "流动票箱", Mobile: 9}}}
+		for i := range n {
+			places = append(places, electing.Place{Station: electing.Station{Name: fmt.Sprintf("第%d站", i+1)}, Address: "党群服务中心一楼大厅"})
+		}
+		return places
+	}
+	require.Equal(t, "第1站（党群服务中心一楼大厅）", placesOn(stations(1)))
+	require.Equal(t, "第1站、第2站、第3站、第4站、第5站，地点见公告", placesOn(stations(5)))
+	require.Equal(t, "见投票时间和地点公告", placesOn(stations(30)))
+}
+
+func TestVotersWhoWereAddedLaterStayWithTheirGroup(t *testing.T) {
+	t.Parallel()
+	one, two, late := Voter{No: "1", Group: "1组"}, Voter{No: "2", Group: "2组"}, Voter{No: "3", Group: "1组"}
+	require.Equal(t, []VoterGroup{{"1组", []Voter{one, late}}, {"2组", []Voter{two}}}, byGroup([]Voter{one, two, late}))
+}

@@ -1,0 +1,91 @@
+package papers
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/internal/document"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// ProxyForm is the blank form with which a voter names an agent (委托书).
+type ProxyForm struct {
+	Heading
+	Day  time.Time `doc:"选举日" help:"现在定的选举日"`
+	Most int64     `doc:"最多受托人数" help:"一人最多接受几人的委托"`
+}
+
+func (s Source) proxyForm() document.Kind {
+	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: elects(), Template: template("proxy_form"),
+		NoArchive: true, Sample: ProxyForm{sampleHeading(), sampleDay(), 3},
+		List: list(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
+			if e.ProxyList == (electing.Fact{}) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
+				return nil, nil
+			}
+			return after(e.kase, e.Seats, filled("", "", func() ProxyForm {
+				return ProxyForm{e.heading(e.Seats.At), e.Day.Start(), e.Figures["proxies_most"]}
+			})), nil
+		})})
+}
+
+// ProxyCards are the cards that agents show at the polling station (委托投票证), each with its stub.
+type ProxyCards struct {
+	Heading
+	Day   time.Time   `doc:"选举日" help:"现在定的选举日"`
+	Cards []ProxyCard `doc:"委托,required" help:"公布的委托名单上每人一项"`
+}
+
+// ProxyCard is one checked proxy.
+type ProxyCard struct {
+	Serial  string `doc:"证号" help:"按公布的名单顺序编号，如 001"`
+	Voter   string `doc:"委托人,required" help:"外出的选民"`
+	VoterNo string `doc:"委托人编号" help:"选民名单上的编号"`
+	Agent   string `doc:"受托人,required" help:"替他投票的选民"`
+	AgentNo string `doc:"受托人编号" help:"选民名单上的编号"`
+}
+
+// numbered returns the proxies with the numbers of the roll, where it has one line for a name.
+func (s Source) numbered(ctx context.Context, e election) ([]electing.Proxy, error) {
+	var names []string
+	for _, p := range e.Proxies {
+		names = append(names, p.Voter, p.Agent)
+	}
+	lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, names)
+	index := procedure.IndexRoll(lines)
+	number := func(name, no string) string {
+		if meant := index.Find(name, no); len(meant) == 1 {
+			return meant[0].No
+		}
+		return procedure.RollNumber(no)
+	}
+	proxies := make([]electing.Proxy, len(e.Proxies))
+	for i, p := range e.Proxies {
+		proxies[i] = electing.Proxy{Voter: p.Voter, VoterNo: number(p.Voter, p.VoterNo), Agent: p.Agent, AgentNo: number(p.Agent, p.AgentNo)}
+	}
+	return proxies, err
+}
+
+func (s Source) proxyCards() document.Kind {
+	const title = "委托投票证"
+	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: elects(), Template: template("proxy_cards"),
+		NoArchive: true, MayRead: s.namesVoters,
+		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001"}}},
+		List: list(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {
+			if e.ProxyList.Known() && len(e.Proxies) == 0 || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
+				return nil, nil
+			}
+			return after(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
+				cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
+				proxies, err := s.numbered(ctx, e)
+				if err != nil {
+					return cards, err
+				}
+				for i, p := range proxies {
+					cards.Cards = append(cards.Cards, ProxyCard{fmt.Sprintf("%03d", i+1), p.Voter, p.VoterNo, p.Agent, p.AgentNo})
+				}
+				return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
+			}}), nil
+		})})
+}

@@ -1,0 +1,300 @@
+package papers
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/document"
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Report is the report of a ballot's result (选举结果报告单).
+type Report struct {
+	Heading
+	Title    string          `doc:"单名" help:"选举结果报告单，或者罢免投票结果报告单"`
+	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
+	Day      time.Time       `doc:"投票日" help:"这次投票的日期"`
+	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
+	Voters   int64           `doc:"名单人数" help:"有权投票的人数"`
+	Issued   int64           `doc:"发出选票" help:"计入结果的各站合计"`
+	Returned int64           `doc:"收回选票" help:"计入结果的各站合计"`
+	Turnout  string          `doc:"参加投票" help:"参加的人数、比例和法定的最少人数"`
+	Stations []ReportStation `doc:"投票站" help:"每个投票站、流动票箱一项"`
+	Offices  []ReportOffice  `doc:"职务,required" help:"各职务的得票"`
+	Outcome  string          `doc:"结果,required" help:"谁当选，接下来怎样"`
+	Seated   string          `doc:"已经当选" help:"连同以前各次投票当选的人"`
+	Open     string          `doc:"缺额" help:"还没有选出的名额"`
+	Remarks  []string        `doc:"说明" help:"没有计入的票箱、有疑点的计票单、后来的更正"`
+}
+
+// ReportStation is the ballots of one station.
+type ReportStation struct {
+	Name     string `doc:"站名" help:"投票站或者流动票箱的名称"`
+	Issued   string `doc:"本站发出" help:"没有计票单的是“—”"`
+	Returned string `doc:"本站收回" help:"没有计票单的是“—”"`
+	Note     string `doc:"情况" help:"没有计入的原因，或者中止、重新投票的决定"`
+}
+
+// ReportOffice is the votes for one office.
+type ReportOffice struct {
+	Label string       `doc:"名称" help:"如：主任（应选 1 人）"`
+	Need  string       `doc:"所需票数" help:"如：当选至少须 601 票"`
+	Void  int64        `doc:"无效票" help:"这个职务的无效票"`
+	Blank int64        `doc:"弃权票" help:"这个职务没有选任何人的票"`
+	Votes []ReportLine `doc:"得票,required" help:"每个得票的人一项，票多的在前"`
+}
+
+// ReportLine is one person's votes.
+type ReportLine struct {
+	Name    string `doc:"姓名,required" help:"候选人或者另选的人"`
+	For     int64  `doc:"赞成,required" help:"赞成票"`
+	Against int64  `doc:"反对" help:"反对票"`
+	Abstain int64  `doc:"弃权" help:"弃权票"`
+	Note    string `doc:"备注" help:"如：另选他人，当选"`
+}
+
+// announced is a result as the event log has it, with its ballot.
+type announced struct {
+	electing.Confirmed
+	ballot round
+	result count.Result
+}
+
+// announced returns the results in order. The event holds what the witness confirmed; the stored ballot may have been counted again.
+func (s Source) announced(ctx context.Context, e election) (all []announced, err error) {
+	rounds, err := s.rounds(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range e.Counts {
+		at := slices.IndexFunc(rounds, func(r round) bool { return r.N == c.Ballot })
+		if at < 0 || len(c.Result) == 0 {
+			continue
+		}
+		a := announced{Confirmed: c, ballot: rounds[at]}
+		if err := json.Unmarshal(c.Result, &a.result); err != nil {
+			return nil, fmt.Errorf("the result of ballot %d of %s: %w", c.Ballot, e.kase.Number, err)
+		}
+		all = append(all, a)
+	}
+	return all, nil
+}
+
+func (s Source) report() document.Kind {
+	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: votes(), Template: template("report"), Sample: sampleReport(),
+		List: list(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
+			title := "选举结果报告单"
+			if e.isRecall() {
+				title = "罢免投票结果报告单"
+			}
+			all, err := s.announced(ctx, e)
+			times := map[int]int{}
+			for i, a := range all {
+				d := document.Document[Report]{ID: a.ballot.id(), Title: a.ballot.title(title), At: a.At, Data: func(ctx context.Context) (Report, error) {
+					return s.fillReport(ctx, e, title, a, all[i+1:])
+				}}
+				if times[a.Ballot]++; times[a.Ballot] > 1 {
+					d.ID, d.Title = fmt.Sprintf("%s-%d", d.ID, times[a.Ballot]), d.Title+"，重新确定的结果"
+				}
+				docs = append(docs, d)
+			}
+			if err != nil || e.Coming.Fact == (electing.Fact{}) {
+				return docs, err
+			}
+			return append(docs, after(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"}, document.Document[Report]{Title: title})...), nil
+		})})
+}
+
+func (s Source) fillReport(ctx context.Context, e election, title string, a announced, later []announced) (Report, error) {
+	b, result := a.ballot, a.result.Result
+	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
+		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.turnout(), Outcome: result.String(), Remarks: a.remarks(later)}
+	rulings, err := s.rulings(ctx, e)
+	if err != nil {
+		return r, err
+	}
+	r.Remarks = append(r.Remarks, annulments(rulings)...)
+	if e.Counting && b.Result == nil && len(later) == 0 {
+		r.Remarks = append(r.Remarks, "这次投票正在重新清点，以清点以后的报告单为准。")
+	}
+	for _, o := range a.result.Sheet.Offices {
+		r.Offices = append(r.Offices, a.office(o))
+	}
+	if !e.isRecall() {
+		r.Seated, r.Open = a.seated(), a.open()
+	}
+	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
+		return r, nil
+	}
+	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, b.N)
+	for _, station := range b.Stations {
+		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
+		if b.BoxNote(station.Name) != "" {
+			line.Note = map[procedure.BoxState]string{procedure.BoxVoid: "票箱作废，", procedure.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
+		}
+		if at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() }); at >= 0 {
+			line.Issued, line.Returned = fmt.Sprint(sheets[at].First.Count.Issued), fmt.Sprint(sheets[at].First.Count.Returned)
+			line.Note = cmp.Or(line.Note, b.LeftOut(sheets[at]))
+		}
+		r.Stations = append(r.Stations, line)
+	}
+	return r, err
+}
+
+// turnout states the test of the turnout. A vote among equals has none, and its result repeats that of the tied ballot.
+func (a announced) turnout() string {
+	for _, t := range a.result.Result.Tests {
+		if a.ballot.Tie != nil || !strings.Contains(t.Rule, "turnout") || t.Whole == 0 {
+			continue
+		}
+		verdict := "没有达到"
+		if t.Pass {
+			verdict = "已经达到"
+		}
+		hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
+		return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
+	}
+	return ""
+}
+
+func (a announced) office(o rules.OfficeCount) ReportOffice {
+	var contest rules.Contest
+	if at := slices.IndexFunc(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); at >= 0 {
+		contest = a.ballot.Contests()[at]
+	}
+	var decided rules.OfficeResult
+	if at := slices.IndexFunc(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office }); at >= 0 {
+		decided = a.result.Result.Offices[at]
+	}
+	out, wins := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}, "当选"
+	if o.Office == rules.Recalled {
+		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
+	}
+	switch {
+	case a.State != rules.ElectionValid:
+	case a.ballot.Tie != nil:
+		out.Need = "得票多的当选"
+	case decided.Need != rules.Unreachable:
+		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
+	}
+	for _, v := range o.Votes {
+		var notes []string
+		note := func(holds bool, text string) {
+			if holds {
+				notes = append(notes, text)
+			}
+		}
+		tie := a.result.Result.Revote
+		note(!hasName(contest.Candidates, v.Name), "另选他人")
+		note(hasName(decided.Elected, v.Name), wins)
+		note(hasName(decided.GaveWay, v.Name), "不能任职")
+		note(tie != nil && tie.Office == o.Office && hasName(tie.Names, v.Name), "得票相同")
+		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
+	}
+	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
+	return out
+}
+
+// elected returns those whom the case has elected so far.
+func (a announced) elected() []rules.Seated {
+	return slices.DeleteFunc(slices.Clone(a.result.Result.Seated), func(s rules.Seated) bool { return s.Sitting })
+}
+
+func (a announced) seated() string {
+	var names []string
+	for _, s := range a.elected() {
+		names = append(names, officeLabel(s.Office)+s.Name)
+	}
+	return strings.Join(names, "、")
+}
+
+// open returns the seats that a valid ballot has left open. While a vote among equals is due, they are not known.
+func (a announced) open() string {
+	var open []string
+	switch result := a.result.Result; {
+	case result.State != rules.ElectionValid || result.Revote != nil:
+	case len(a.result.Open) > 0:
+		for _, c := range a.result.Open {
+			open = append(open, fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats))
+		}
+	default:
+		for _, o := range result.Offices {
+			if o.Open > 0 {
+				open = append(open, fmt.Sprintf("%s %d 人", o.Office.Label(), o.Open))
+			}
+		}
+	}
+	return strings.Join(open, "、")
+}
+
+func (a announced) remarks(later []announced) (remarks []string) {
+	r := a.result
+	remarks = slices.Clone(r.Incidents)
+	if len(r.Void) > 0 {
+		remarks = append(remarks, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
+	}
+	if len(r.Excess) > 0 && a.State != rules.ElectionVoid {
+		remarks = append(remarks, strings.Join(r.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
+	}
+	for _, doubt := range r.Doubts {
+		remarks = append(remarks, doubt.String())
+	}
+	if len(r.Unlisted) > 0 {
+		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
+	}
+	for _, s := range a.elected() {
+		if slices.ContainsFunc(later, func(l announced) bool { return hasName(l.result.Barred, s.Name) }) {
+			remarks = append(remarks, s.Name+"的当选后来公告无效。")
+		}
+	}
+	if len(later) > 0 && later[0].Ballot == a.Ballot {
+		remarks = append(remarks, fmt.Sprintf("本报告单已由%s的报告单代替。", calendar.DateOf(later[0].At).Long()))
+	}
+	return remarks
+}
+
+// rulings returns the complaints and annulments about an election.
+func (s Source) rulings(ctx context.Context, e election) (electing.Rulings, error) {
+	all, err := s.Rulings(ctx)
+	return all.About(e.kase.Number), err
+}
+
+// annulments returns a sentence for each ruling that has declared something void.
+func annulments(rulings electing.Rulings) (sentences []string) {
+	for _, r := range rulings {
+		if r.Scope != "" {
+			sentences = append(sentences, r.Text)
+		}
+	}
+	return sentences
+}
+
+// officeLabel names an office as its holder has it: the seat for a woman is a member's.
+func officeLabel(o rules.Office) string {
+	if o == rules.WomanMember {
+		o = rules.Member
+	}
+	return o.Label()
+}
+
+func hasName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return identity.SameName(name, other) })
+}
+
+func sampleReport() Report {
+	return Report{Heading: sampleHeading(), Title: "选举结果报告单", Day: sampleDay(), Mode: rules.AllVoters.Label(), Voters: 1000, Issued: 850, Returned: 850,
+		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{"第一投票站", "850", "850", ""}},
+		Offices: []ReportOffice{{"主任（应选 1 人）", "当选至少须 426 票", 4, 6, []ReportLine{{"示例-丁一", 600, 200, 40, "当选"}, {"示例-王槐", 240, 560, 40, ""}}}},
+		Outcome: "主任应选 1 人：示例-丁一当选。", Seated: "主任示例-丁一"}
+}

@@ -1,0 +1,211 @@
+package papers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"gongzhi/internal/document"
+	"gongzhi/internal/features/elections/electorate"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Voter is a line of the roll. In a blank form all fields are empty.
+type Voter struct {
+	No    string `doc:"编号" help:"选民名单上的编号"`
+	Name  string `doc:"姓名,required" help:"没有导入名单的是空的，留给手填"`
+	Group string `doc:"小组" help:"居民小组"`
+	Home  string `doc:"房号" help:"如：3-1-201"`
+	Agent string `doc:"受托人" help:"公布的委托名单上替他投票的人；只用于发票登记册"`
+}
+
+// VoterGroup is the voters of one group of residents.
+type VoterGroup struct {
+	Name   string  `doc:"组名" help:"居民小组的名称"`
+	Voters []Voter `doc:"选民,required" help:"按编号排列"`
+}
+
+// VoterCards are the voter cards (选民证) of an election.
+type VoterCards struct {
+	Heading
+	Title  string       `doc:"证名" help:"选民证；由户代表、居民代表选举的加以注明"`
+	Day    time.Time    `doc:"选举日" help:"现在定的选举日"`
+	Hours  string       `doc:"投票时间" help:"如：8:00 至 17:00"`
+	Places string       `doc:"投票地点" help:"各投票站和地点；一张证上写不下的，只写站名，或者请看公告"`
+	Groups []VoterGroup `doc:"居民小组,required" help:"每个居民小组一项"`
+}
+
+const (
+	// placesOnCard is how many characters a card has room for.
+	placesOnCard = 64
+	// cardsOnPage and linesOnPage fill one page of a blank form.
+	cardsOnPage = 8
+	linesOnPage = 18
+)
+
+// placesOn returns the polling stations as briefly as a card needs. A voter may go to any of them.
+func placesOn(places []electing.Place) string {
+	var full, names []string
+	for _, p := range places {
+		if p.Mobile == 0 {
+			full, names = append(full, p.Name+"（"+p.Address+"）"), append(names, p.Name)
+		}
+	}
+	for _, text := range []string{strings.Join(full, "、"), strings.Join(names, "、") + "，地点见公告"} {
+		if len(names) > 0 && utf8.RuneCountInString(text) <= placesOnCard {
+			return text
+		}
+	}
+	return "见投票时间和地点公告"
+}
+
+// rollFact is that the roll may be printed. A community that has imported none gets blank forms.
+func (s Source) rollFact(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
+	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
+	switch {
+	case err != nil || r.Anonymous:
+		return electing.Fact{}, err
+	case then.Known() && r.Version > 0 && !r.Settled:
+		return electing.Fact{WaitsFor: "选民名单确定以后"}, nil
+	}
+	return then, nil
+}
+
+// voters reads the whole roll for a paper, and puts that on record.
+func (s Source) voters(ctx context.Context, e election, paper string) (all []Voter, err error) {
+	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range page {
+			all = append(all, Voter{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
+		}
+	}
+	if len(all) == 0 {
+		return nil, nil
+	}
+	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
+}
+
+// byGroup keeps each group together: voters who were added later have the last numbers of the roll.
+func byGroup(voters []Voter) (groups []VoterGroup) {
+	at := map[string]int{}
+	for _, v := range voters {
+		if _, seen := at[v.Group]; !seen {
+			at[v.Group], groups = len(groups), append(groups, VoterGroup{Name: v.Group})
+		}
+		groups[at[v.Group]].Voters = append(groups[at[v.Group]].Voters, v)
+	}
+	return groups
+}
+
+func (s Source) voterCards() document.Kind {
+	const title = "选民证"
+	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: elects(), Template: template("voter_cards"),
+		NoArchive: true, MayRead: s.namesVoters,
+		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", byGroup(sampleVoters())},
+		List: list(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
+			ready, err := s.rollFact(ctx, e, e.Arranged)
+			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
+				return nil, err
+			}
+			day := cmp.Or(e.Coming.Day, e.Day)
+			if len(e.Counts) > 0 {
+				ready = ready.And(e.Coming.Fact)
+			}
+			return after(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
+				voters, err := s.voters(ctx, e, title)
+				if len(voters) == 0 {
+					voters = make([]Voter, cardsOnPage)
+				}
+				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
+				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, placesOn(e.Places), byGroup(voters)}, err
+			}}), err
+		})})
+}
+
+// Register is the list in which voters sign for their ballot papers at one station (发票登记册).
+type Register struct {
+	Heading
+	Round   string    `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
+	Station string    `doc:"投票站" help:"投票站或者流动票箱的名称"`
+	Day     time.Time `doc:"投票日" help:"这个投票站投票的日期"`
+	Note    string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
+	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
+	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
+	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
+	Voters  []Voter   `doc:"选民,required" help:"全部选民，按居民小组排列；流动票箱和没有导入名单的是空行"`
+}
+
+func (s Source) register() document.Kind {
+	const title = "发票登记册"
+	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votes(), Template: template("register"),
+		NoArchive: true, MayRead: s.namesVoters,
+		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, Voters: sampleVoters()},
+		List: list(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
+			r, err := s.current(ctx, e)
+			if err != nil {
+				return nil, err
+			}
+			ready := r.And(e.Arranged)
+			if e.ProxyList != (electing.Fact{}) {
+				ready = ready.And(e.ProxyList)
+			}
+			if ready, err = s.rollFact(ctx, e, ready); !ready.Known() {
+				return after(e.kase, ready, document.Document[Register]{}), err
+			}
+			for i, station := range r.Stations {
+				if r.Box(station.Name).State == procedure.BoxVoid {
+					continue
+				}
+				docs = append(docs, document.Document[Register]{ID: fmt.Sprintf("%d-%d", r.N, i+1), Title: r.title(title) + "：" + station.Name, At: ready.At,
+					Data: func(ctx context.Context) (Register, error) { return s.registerAt(ctx, e, r, station, ready.At) }})
+			}
+			return docs, nil
+		})})
+}
+
+// registerAt lists the whole roll at a polling station, because no voter is assigned to one. A mobile box gets empty lines.
+func (s Source) registerAt(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
+	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
+		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies)}
+	if station.Mobile > 0 {
+		reg.Voters = make([]Voter, station.Mobile)
+		return reg, nil
+	}
+	voters, err := s.voters(ctx, e, "发票登记册")
+	if err != nil {
+		return reg, err
+	}
+	if len(voters) == 0 {
+		for _, p := range e.Proxies {
+			reg.Voters = append(reg.Voters, Voter{No: procedure.RollNumber(p.VoterNo), Name: p.Voter, Agent: procedure.WithRollNumber(p.Agent, p.AgentNo)})
+		}
+		if reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...); len(e.Proxies) > 0 {
+			err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
+		}
+		return reg, err
+	}
+	proxies, err := s.numbered(ctx, e)
+	agents := map[string]string{}
+	for _, p := range proxies {
+		agents[p.VoterNo] = procedure.WithRollNumber(p.Agent, p.AgentNo)
+	}
+	for i := range voters {
+		voters[i].Agent = agents[voters[i].No]
+	}
+	reg.OnRoll = int64(len(voters))
+	for _, g := range byGroup(voters) {
+		reg.Voters = append(reg.Voters, g.Voters...)
+	}
+	return reg, err
+}
+
+func sampleVoters() []Voter {
+	return []Voter{{"00001", "示例-陈一", "1组", "3-1-201", ""}, {"00002", "示例-林二", "1组", "3-1-202", "示例-陈一（00001）"}, {"00003", "示例-吴四", "2组", "5-2-102", ""}}
+}

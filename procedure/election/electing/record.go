@@ -1,0 +1,160 @@
+package electing
+
+import (
+	"encoding/json"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// Documenter is an Elector whose cases have printed papers, such as ballots and certificates.
+type Documenter interface {
+	// Record returns what the papers state, from the current form and all events.
+	Record(form []byte, events []procedure.Event) (Record, error)
+}
+
+// Fact is something that a paper depends on: the time at which it came on record, or what it still waits for. The zero value means that
+// the case will not have it.
+type Fact struct {
+	At       time.Time
+	WaitsFor string
+}
+
+// Known reports whether the fact is on record.
+func (f Fact) Known() bool { return !f.At.IsZero() }
+
+// And returns the fact that both are on record.
+func (f Fact) And(other Fact) Fact {
+	if !f.Known() || other.Known() && f.At.After(other.At) {
+		return f
+	}
+	return other
+}
+
+// Record is an election, a by-election or a recall, as its papers state it.
+type Record struct {
+	Community string // unit code
+	Subject   string // follows the community's name in a title: 第 7 届居民委员会换届选举
+	Term      int64  // 第几届; 0 in a by-election and a recall
+	Figures   map[string]int64
+	// Election has the seats and the candidates in force.
+	Election rules.Election
+	// Quota says how the seat for a woman binds a by-election; empty: it does not.
+	Quota string
+	// Preselected are the offices whose candidates stand in the order of a preselection's votes.
+	Preselected []rules.Office
+	Day         calendar.Date // election day
+	Hours       string
+	Places      []Place
+	// People are everybody who was nominated, or the members whom a recall is about.
+	People  []Person
+	Proxies []Proxy
+
+	Seats        Fact // mode and seats are decided
+	Nominated    Fact
+	Preselection Preselection
+	Coming       Coming
+	Arranged     Fact // hours and places are published
+	ProxyList    Fact
+	Counts       []Confirmed
+	Counting     bool   // a count is being entered or awaits the witness
+	Filed        Fact   // the street has filed the result
+	FiledBy      string // unit code
+}
+
+// Place is a polling station with its address.
+type Place struct {
+	Station
+	Address string
+}
+
+// Person is somebody who was nominated for an office. All texts are in Chinese, and empty if unknown.
+type Person struct {
+	Name      string // as on the ballot
+	No        string // on the roll
+	Office    rules.Office
+	Sex       string
+	Party     string // 政治面貌
+	Born      string // 1978年5月
+	Education string
+	Reason    string // for the nomination
+	Nominator string
+	// Nominators are the voters who signed, as far as their names were entered.
+	Nominators []string
+	Signed     int64     // voters who nominated together
+	At         time.Time // when the nomination was entered
+}
+
+// Is reports whether two entries are the same nomination.
+func (p Person) Is(other Person) bool { return p.Name == other.Name && p.Office == other.Office }
+
+// Preselection is the vote that reduces too many nominees (预选). The Seats of a contest are how many stay.
+type Preselection struct {
+	Fact
+	Contests []rules.Contest
+	Held     bool
+}
+
+// Coming is the ballot that follows the last confirmed count. Its Fact is that the day and the candidates are published.
+type Coming struct {
+	Fact
+	Day    calendar.Date
+	NewDay bool // another election day was set for it
+}
+
+// Confirmed is a result as it was announced. A ballot has several if somebody's election was voided afterwards.
+type Confirmed struct {
+	procedure.Counted
+	At     time.Time
+	Result json.RawMessage // with names, as the count stored it
+	// Listed is when the candidates of the ballot were published.
+	Listed time.Time
+}
+
+// PartyDocumenter is an Intake whose cases elect the committee of a Party organisation.
+type PartyDocumenter interface {
+	// PartyRecord returns what the papers state, from the current form and all events.
+	PartyRecord(form []byte, events []procedure.Event) (PartyRecord, error)
+}
+
+// PartyRecord is the election of a Party organisation, as its papers state it.
+type PartyRecord struct {
+	Community string // unit code
+	Term      int64
+	Seats     int64
+	// Candidates are in stroke order. Approved is that the street has approved them.
+	Candidates []string
+	Approved   Fact
+	Superior   string // code of the unit that approved them
+	// Runoff is the later vote among those whom the street's ruling has left tied; RunoffDue is known while it is awaited.
+	Runoff    rules.Contest
+	RunoffDue Fact
+	// Elected is that the members of the committee are settled.
+	Elected  Fact
+	Meetings []PartyMeeting
+	Members  []string
+	// Ruling says what the street has ruled on those with a majority of the members present only; empty: there were none.
+	Ruling string
+	// Fewer is how many agreed to leave seats open.
+	Fewer int64
+	// Explanation says why implausible counts are right.
+	Explanation string
+	// Secretary and Deputies are empty until they are reported.
+	Secretary string
+	Deputies  []string
+}
+
+// PartyMeeting is a meeting of members with its votes.
+type PartyMeeting struct {
+	Held                           calendar.Date
+	Due, Present, Issued, Returned int64
+	Rounds                         []PartyRound
+}
+
+// PartyRound is one vote of a meeting.
+type PartyRound struct {
+	Title string
+	Votes []rules.Votes
+}

@@ -1,0 +1,79 @@
+package party
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity/strokes"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+var _ electing.PartyDocumenter = intake{}
+
+// PartyRecord implements electing.PartyDocumenter.
+func (intake) PartyRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
+	f, err := Parse(raw)
+	if err != nil {
+		return r, err
+	}
+	acts, err := electing.ReadActs(events)
+	if err != nil {
+		return r, err
+	}
+	history, err := historyOf(events)
+	if err != nil {
+		return r, err
+	}
+	figures := acts.Filing.Figures
+	r = electing.PartyRecord{Community: f.home(acts.Filing.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: strokes.Sorted(f.People),
+		Superior: acts.Last(procedure.Agree, Approve.Name).Unit,
+		Approved: acts.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
+	t := f.count(figures, f.Due)
+	if acts.Open(Runoff.Name) {
+		r.RunoffDue.At = acts.Latest(Base.Name)
+		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
+	}
+	if acts.Open(Assembly.Name, Base.Name, Runoff.Name) || !acts.Open(Session.Name) && acts.Latest(Session.Name).IsZero() {
+		return r, nil
+	}
+	r.Elected = electing.Fact{At: acts.Latest(Assembly.Name, Base.Name, Runoff.Name, Session.Name)}
+	r.Meetings, r.Members, r.Explanation = f.meetings(), f.members(figures, history.Ruling), f.Explanation
+	if int64(len(r.Members)) < f.Seats && f.Fewer > 0 && rules.FewerSeats(f.Fewer, f.Present).Pass {
+		r.Fewer = f.Fewer
+	}
+	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
+	case doubtful == "":
+	case history.Ruling == procedure.Agree:
+		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定当选。"
+	case history.Ruling == procedure.Object:
+		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
+	}
+	if !acts.Open(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
+		r.Secretary = spelled(r.Members, f.Secretary)
+		for _, name := range f.Deputies {
+			r.Deputies = append(r.Deputies, spelled(r.Members, name))
+		}
+	}
+	return r, nil
+}
+
+// meetings returns the meeting that elected, and the later one that settled a tie.
+func (f Form) meetings() []electing.PartyMeeting {
+	round := func(title string, votes []Vote) []electing.PartyRound {
+		if len(votes) == 0 {
+			return nil
+		}
+		return []electing.PartyRound{{Title: title, Votes: f.sheet(votes).Offices[0].Votes}}
+	}
+	first := electing.PartyMeeting{Held: f.Held, Due: f.Due, Present: f.Present, Issued: f.Issued, Returned: f.Returned,
+		Rounds: slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More))}
+	if f.RunoffHeld.IsZero() {
+		first.Rounds = append(first.Rounds, round("得票相同的再次投票", f.Again)...)
+		return []electing.PartyMeeting{first}
+	}
+	// The form keeps all votes among equals in one list, whichever meeting held them.
+	return []electing.PartyMeeting{first, {Held: f.RunoffHeld, Due: f.Due, Present: f.RunoffPresent, Issued: f.RunoffIssued,
+		Returned: f.RunoffReturned, Rounds: round("得票相同的再次投票（历次）", f.Again)}}
+}

@@ -1,0 +1,64 @@
+import { Alert } from "antd";
+import { useEffect } from "react";
+import { Link } from "react-router";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { UnitSelect } from "../../components/UnitSelect";
+import { useFilters } from "../../components/useFilters";
+import { compact } from "../../lib/filters";
+import { useElections } from "./api";
+import { StreetPapers } from "./StreetPapers";
+
+/** The API prints at most so many cases in one request. */
+const mostCases = 200;
+
+/** Prints the papers of all running elections of a street. */
+export function Component() {
+  const [search, set] = useFilters();
+  const filter = compact({ unit: search.get("unit") ?? undefined });
+  const pages = useElections(filter);
+  const { hasNextPage, isFetching, isError, fetchNextPage } = pages;
+  const tooMany = (pages.data?.length ?? 0) > mostCases;
+  useEffect(() => {
+    if (hasNextPage && !isFetching && !isError && !tooMany) {
+      void fetchNextPage();
+    }
+  }, [hasNextPage, isFetching, isError, tooMany, fetchNextPage]);
+  return (
+    <div className="page">
+      <div className="page-head">
+        <div className="grow">
+          <p className="muted">
+            <Link to="/elections">换届选举</Link>
+          </p>
+          <h1>批量打印</h1>
+          <p className="muted">
+            一次打印各社区的同一种票证，每个社区另起一页。已经办结的和党组织的，在「换届工作」的办件里打印。
+          </p>
+        </div>
+      </div>
+      <search className="filters" aria-label="筛选社区">
+        <UnitSelect
+          label="街道或社区"
+          placeholder="街道或社区"
+          value={filter.unit}
+          onChange={(unit) => set({ unit })}
+          width={200}
+        />
+      </search>
+      <div className="panel panel-pad stack">
+        <Loaded query={pages} rows={8}>
+          {(rows) => {
+            const cases = rows.map((r) => r.case).filter((c) => c.kind !== "recall");
+            if (tooMany) {
+              return <Alert type="info" showIcon title={`一次最多打印 ${mostCases} 个社区，请先选一个街道。`} />;
+            }
+            if (hasNextPage) {
+              return <p className="muted">正在读取各社区…</p>;
+            }
+            return cases.length === 0 ? <EmptyState title="没有正在办的选举" /> : <StreetPapers cases={cases} />;
+          }}
+        </Loaded>
+      </div>
+    </div>
+  );
+}

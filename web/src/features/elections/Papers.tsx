@@ -16,7 +16,8 @@ export function Papers({ number }: { number: string }) {
 /** The papers that the count of one ballot needs: blank count sheets until the result is confirmed, then its report. */
 export function BallotPapers({ number, ballot }: { number: string; ballot: number }) {
   const own = useDocuments([number]).data?.filter((d) => d.at && d.id?.split("-")[0] === String(ballot)) ?? [];
-  const paper = own.find((d) => d.kind === "election.count_sheet") ?? own.findLast((d) => d.kind === "election.report");
+  const paper =
+    own.find((d) => d.kind === "election.count_sheet") ?? own.filter((d) => d.kind === "election.report").at(-1);
   return paper ? (
     <div className="row">
       <span>{paper.title}</span>

@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Popconfirm, Upload } from "antd";
+import { Alert, App, Button, Popconfirm } from "antd";
+import { useRef } from "react";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { DocumentKind } from "../../api/types";
@@ -12,6 +13,7 @@ import { checkTemplate, resetTemplate, saveTemplate, templateLink, useSample } f
 export function TemplateFiles({ district, kind }: { district: string; kind: DocumentKind }) {
   const path = { district, kind: kind.key };
   const [now] = kind.versions;
+  const input = useRef<HTMLInputElement>(null);
   const client = useQueryClient();
   const { message } = App.useApp();
   const sample = useSample(path, now?.version ?? 0);
@@ -34,16 +36,23 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
         <Button href={templateLink(path, now?.version ?? 0)} download>
           下载模板
         </Button>
-        <Upload
-          showUploadList={false}
-          beforeUpload={(file) => {
-            change.reset();
-            check.mutate(file);
-            return false;
+        <input
+          ref={input}
+          type="file"
+          hidden
+          aria-label="模板文件"
+          onChange={(e) => {
+            const file = e.target.files?.[0];
+            if (file) {
+              change.reset();
+              check.mutate(file);
+            }
+            e.target.value = "";
           }}
-        >
-          <Button loading={check.isPending}>上传模板</Button>
-        </Upload>
+        />
+        <Button loading={check.isPending} onClick={() => input.current?.click()}>
+          上传模板
+        </Button>
         {now?.name && (
           <Popconfirm title="此后成文的文书改用内置模板？" okText="恢复" onConfirm={() => change.mutate(undefined)}>
             <Button>恢复内置模板</Button>

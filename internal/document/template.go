@@ -48,12 +48,12 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	if err != nil {
 		return nil, err
 	}
-	var file *docx.File
 	if content == nil {
-		file, err = markup.Compile(k.Template)
-	} else {
-		file, err = docx.Open(content)
+		if content, err = k.Builtin(); err != nil {
+			return nil, err
+		}
 	}
+	file, err := docx.Open(content)
 	if err != nil {
 		return nil, err
 	}

@@ -165,7 +165,7 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 
 // FuzzUpload: a body is refused with a cause, or gives a well-formed Word file and a harmless page.
 func FuzzUpload(f *testing.F) {
-	for _, seed := range []string{edited, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
+	for _, seed := range []string{edited, `<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
 		row("{{#职务}}{{名称}}", "{{/职务}}") + para("{{^主任}}无{{/主任}}"), `<w:tr><w:tc>` + para("{{#监票人}}字") + `</w:tc><w:tc>` + para("{{/监票人}}") + `</w:tc></w:tr>`} {
 		f.Add(seed)
 	}

@@ -169,9 +169,10 @@ func (p *packer) encode(out io.Writer, root *Node) (targets, error) {
 
 type encoder struct {
 	*packer
-	w    *bufio.Writer
-	rels targets
-	err  error
+	w          *bufio.Writer
+	rels       targets
+	afterTable bool
+	err        error
 }
 
 func (e *encoder) put(texts ...string) {
@@ -181,9 +182,15 @@ func (e *encoder) put(texts ...string) {
 }
 
 func (e *encoder) node(n *Node) {
-	if n.Name == "w:tbl" && n.Find("w:tr") == nil { // Word refuses a table without rows
-		return
+	if n.Name == "w:tbl" {
+		if n.Find("w:tr") == nil { // Word refuses a table without rows
+			return
+		}
+		if e.afterTable { // tables that touch become one, with the borders of one of them
+			e.node(Hairline())
+		}
 	}
+	e.afterTable = false
 	e.put("<", n.Name)
 	for _, a := range n.Attrs {
 		if n.Name == "wp:docPr" && a.Name == "id" { // unique within the file
@@ -211,6 +218,7 @@ func (e *encoder) node(n *Node) {
 		e.more(n)
 	}
 	e.put("</", n.Name, ">")
+	e.afterTable = n.Name == "w:tbl"
 }
 
 func (e *encoder) more(n *Node) {

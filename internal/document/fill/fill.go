@@ -116,8 +116,8 @@ func (f *filler) element(s *step, sc *scope) *docx.Node {
 func numbered(s *step) bool { return s.item != nil || slices.ContainsFunc(s.kids, numbered) }
 
 func (f *filler) paragraph(s *step, p *docx.Node) *docx.Node {
-	props := p.Kids[0]
-	if len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
+	props := p.Child("w:pPr")
+	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
 		return nil
 	}
 	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing") != nil }) {

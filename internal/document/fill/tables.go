@@ -24,7 +24,9 @@ func (f *filler) flow(s *step, sc *scope, list reflect.Value, yield func(*docx.N
 		for _, k := range pattern.kids {
 			switch {
 			case !isCell(k):
-				row.Add(k.node)
+				if k.fixed {
+					row.Add(k.node)
+				}
 			case i < list.Len():
 				cell := docx.New("w:tc").Add(k.node.Child("w:tcPr"))
 				for _, content := range f.element(pattern.kids[first], sc.item(list, i)).Kids {

@@ -79,7 +79,7 @@ func (all tags) find(n *docx.Node) error {
 	}
 	var text strings.Builder
 	for _, k := range n.Kids {
-		if t := k.Child("w:t"); t != nil {
+		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
 			text.WriteString(t.Text)
 		}
 	}
@@ -94,7 +94,7 @@ func (all tags) find(n *docx.Node) error {
 	kids, at, end := n.Kids, 0, 0 // at is where the text that is neither kept nor in a tag begins
 	n.Kids = nil
 	for _, k := range kids {
-		if k.Child("w:t") == nil {
+		if k.Child("w:t") == nil || k.Name != "w:r" {
 			n.Add(k)
 			continue
 		}

@@ -42,10 +42,6 @@ func (c *compiler) startTable(words string) {
 	padding := []string{"w:w", "108", "w:type", "dxa"}
 	t.node = docx.New("w:tbl").Add(docx.New("w:tblPr").Add(docx.New("w:tblW", "w:w", strconv.Itoa(width), "w:type", "dxa"), docx.Val("w:jc", "center"),
 		borders, docx.New("w:tblLayout", "w:type", "fixed"), docx.New("w:tblCellMar").Add(docx.New("w:left", padding...), docx.New("w:right", padding...))), grid)
-	// Word joins tables that touch, and an editor would then give both one grid.
-	if n := len(c.body.Kids); n > 0 && c.body.Kids[n-1].Name == "w:tbl" {
-		c.body.Add(docx.Hairline())
-	}
 	c.table = t
 }
 

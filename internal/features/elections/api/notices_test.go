@@ -1,10 +1,7 @@
 package api_test
 
 import (
-	"archive/zip"
-	"bytes"
 	"context"
-	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -15,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/document/documenttest"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/record"
@@ -99,14 +97,9 @@ func TestNoticeIsAFileOfWord(t *testing.T) {
 	require.Equal(t, http.StatusOK, r.Code)
 	require.Equal(t, rest.DOCX, r.Header().Get("Content-Type"))
 	require.Contains(t, r.Header().Get("Content-Disposition"), ".docx")
-	z, err := zip.NewReader(bytes.NewReader(r.Body.Bytes()), int64(r.Body.Len()))
-	require.NoError(t, err)
-	f, err := z.Open("word/document.xml")
-	require.NoError(t, err)
-	text, err := io.ReadAll(f)
-	require.NoError(t, err)
-	require.Contains(t, string(text), "第9号")
-	require.Contains(t, string(text), "槐荫社区居民选举委员会")
+	text := documenttest.TextOf(t, r.Body.Bytes())
+	require.Contains(t, text, "第9号")
+	require.Contains(t, text, "槐荫社区居民选举委员会")
 }
 
 // place is what the judge of an election reads of this district.

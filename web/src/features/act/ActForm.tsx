@@ -9,6 +9,7 @@ import { useMe } from "../../app/session";
 import { Corrections } from "../../components/Corrections";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
+import { type ActInput, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
 import { ListPreview } from "../lists/ListPreview";
 import { SimilarCases } from "../lists/SimilarCases";
@@ -23,7 +24,6 @@ import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { useOpinionDraft } from "./opinionDraft";
 import { CaseFiles, OtherAnswers, TaskRequest } from "./TaskContext";
-import { type ActInput, useAct } from "./useAct";
 import { useCorrection } from "./useCorrection";
 import "./act.css";
 

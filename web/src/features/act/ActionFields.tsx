@@ -1,9 +1,9 @@
 import { InputNumber, Radio, Select } from "antd";
 import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
+import type { ActInput } from "../../components/useAct";
 import { addDays, shortDay } from "../../lib/dates";
 import { type TargetHints, TargetSelect } from "./TargetSelect";
-import type { ActInput } from "./useAct";
 
 /** What of an order is asked for here. */
 type Chosen = Pick<ActInput, "target" | "return_to" | "mode" | "ground" | "removed" | "notice" | "days">;

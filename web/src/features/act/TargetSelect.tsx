@@ -1,7 +1,7 @@
 import { Select } from "antd";
 import type { ActionOffer, Person } from "../../api/types";
+import type { ActInput } from "../../components/useAct";
 import { type Choice, choice, personChoice, usePeople } from "../../components/usePeople";
-import type { ActInput } from "./useAct";
 
 type Target = NonNullable<ActInput["target"]>;
 

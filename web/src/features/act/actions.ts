@@ -1,13 +1,8 @@
-import type { ActionOffer, CaseDetail } from "../../api/types";
+import type { ActionOffer } from "../../api/types";
 
 /** The answers to one task belong together: they are chosen in one drawer. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
   return actions.filter((a) => a.action === "answer" && a.task === task);
-}
-
-/** The id of the open task of a stage. */
-export function openTaskOf({ tasks }: Pick<CaseDetail, "tasks">, stage: string | null | undefined): string | undefined {
-  return tasks.find((t) => t.stage === stage && !t.added && !t.closed_at)?.id;
 }
 
 /** Actions that need nothing from the person and do not decide: they are done at once. */

@@ -1,5 +1,5 @@
 import type { ActionOffer } from "../../api/types";
-import type { ActInput } from "./useAct";
+import type { ActInput } from "../../components/useAct";
 
 /** Something that an action still needs: the id of its field, and what to do in a sentence. */
 interface Missing {

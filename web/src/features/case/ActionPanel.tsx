@@ -3,11 +3,11 @@ import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail } from "../../api/types";
+import { ActionButton } from "../../components/ActionButton";
+import { type ActInput, useAct } from "../../components/useAct";
 import { useFilters } from "../../components/useFilters";
 import { holderTitle } from "../../lib/names";
-import { ActionButton } from "../act/ActionButton";
 import { type ActionGroup, isQuick } from "../act/actions";
-import { type ActInput, useAct } from "../act/useAct";
 import { allowedOf, panelOf, type StageRow } from "./panel";
 
 interface Props {

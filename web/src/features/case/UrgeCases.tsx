@@ -3,7 +3,7 @@ import { App, Button } from "antd";
 import { api, dataAs, once } from "../../api/client";
 import type { CaseDetail } from "../../api/types";
 import { refresh } from "../../app/live";
-import { sendAction } from "../act/useAct";
+import { sendAction } from "../../components/useAct";
 import { urgeAll } from "./urgeAll";
 
 /** One button that reminds everybody whom some cases are waiting for. */

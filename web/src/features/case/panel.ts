@@ -1,6 +1,7 @@
 import type { ActionOffer, CaseDetail, Task } from "../../api/types";
 import { isOpen } from "../../lib/answers";
-import { type ActionGroup, groupActions, openTaskOf } from "../act/actions";
+import { openTaskOf } from "../../lib/tasks";
+import { type ActionGroup, groupActions } from "../act/actions";
 
 /** From this many tasks of one stage on, the panel shows one row for them all. */
 const many = 3;

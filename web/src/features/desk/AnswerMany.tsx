@@ -4,9 +4,9 @@ import { useRef, useState } from "react";
 import { idempotent } from "../../api/client";
 import type { ActionOffer, TaskRow } from "../../api/types";
 import { refresh } from "../../app/live";
+import { sendAction } from "../../components/useAct";
 import { newKey } from "../../lib/ids";
 import { OpinionBox } from "../act/OpinionBox";
-import { sendAction } from "../act/useAct";
 import { answerEach, type Refused, sharedAnswers } from "./tasks";
 
 interface Props {

@@ -2,10 +2,10 @@ import { Alert, App, Button } from "antd";
 import { Link, useNavigate } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { ActionOffer, CaseDetail, ElectionBoard } from "../../api/types";
+import { ActionButton } from "../../components/ActionButton";
+import { useAct } from "../../components/useAct";
 import { useCase } from "../../components/useCase";
-import { ActionButton } from "../act/ActionButton";
-import { openTaskOf } from "../act/actions";
-import { useAct } from "../act/useAct";
+import { openTaskOf } from "../../lib/tasks";
 
 const amendments = ["add_station", "suspend_poll", "void_box", "repoll", "revoke_box"];
 

@@ -1,6 +1,6 @@
 import { Button, Tooltip } from "antd";
 import { useId } from "react";
-import type { ActionOffer } from "../../api/types";
+import type { ActionOffer } from "../api/types";
 
 interface Props {
   offer: ActionOffer;

@@ -1,11 +1,11 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { App } from "antd";
-import { api, data, type idempotent, once } from "../../api/client";
-import { awaitCommand } from "../../api/command";
-import { ApiError } from "../../api/errors";
-import type { ActionOffer } from "../../api/types";
-import { useIdempotencyKey } from "../../api/useIdempotencyKey";
-import { refresh } from "../../app/live";
+import { api, data, type idempotent, once } from "../api/client";
+import { awaitCommand } from "../api/command";
+import { ApiError } from "../api/errors";
+import type { ActionOffer } from "../api/types";
+import { useIdempotencyKey } from "../api/useIdempotencyKey";
+import { refresh } from "../app/live";
 
 /** What a person says with an action, in the words of the API. */
 export interface ActInput {

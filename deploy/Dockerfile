@@ -23,6 +23,7 @@ RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/app.version=$VER
 FROM postgres:16.10-bookworm AS backup
 RUN useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongzhi
 COPY --from=build /out/gongzhi-server /usr/local/bin/
+COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001
 ENTRYPOINT ["gongzhi-server"]
 
@@ -33,6 +34,7 @@ RUN apt-get update \
  && useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongzhi \
  && install --directory --owner=gongzhi --group=gongzhi --mode=700 /var/lib/gongzhi-checkpoints
 COPY --from=build /out/ /usr/local/bin/
+COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001
 # Attachments, when GONGZHI_BLOB_URL names a folder and not an object store.
 VOLUME /var/lib/gongzhi

@@ -24,6 +24,7 @@ func TestPackages(t *testing.T) {
 		programs, out, root).CombinedOutput()
 	require.NoError(t, err, "%s", said)
 	for kind, prefix := range map[string]string{"tar": "usr/local", "deb": "usr"} {
+		require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/NOTICE"))
 		for _, name := range names {
 			unit, err := os.ReadFile(filepath.Join(root, kind, prefix, "lib/systemd/system", name+".service"))
 			require.NoError(t, err)

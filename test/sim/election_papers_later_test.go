@@ -73,3 +73,47 @@ func TestPapers_OfAVoidElectionAndItsRepetition(t *testing.T) {
 		again.paper("certificates", "", "您于2026年12月6日当选", "任期五年")
 	})
 }
+
+func TestPapers_OfAStationThatVotesAgainAfterARecount(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站")
+		e.sheet("二站", 0, 0, nil)
+		e.vote(850, scriptedWinners)
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+		e.to("2026-11-24")
+		e.do(e.street, "review", "recount", nil)
+		e.decided(e.street, stageRepoll, Object{"boxes": []string{"二站"}, "poll_day": "2026-11-26", "poll_hours": "8:00 至 9:00"})
+		e.paper("ballot", "&id=1", "票样", "2026年11月22日")
+		require.NotContains(t, e.paper("ballot", "&id=1-2", "（二站重新投票）", "2026年11月26日"), "票样")
+		e.paper("register", "&id=1-2", "二站", "2026年11月26日")
+		e.paper("count_sheet", "", "二站　2026年11月26日")
+		e.paperWaits("filing", "监票人确认")
+
+		e.to("2026-11-26")
+		e.sheet("二站", 0, 0, nil)
+		e.vote(850, scriptedWinners)
+		e.paper("ballot", "&id=1-2", "票样")
+		e.do(e.street, "review", "agree", nil)
+		e.paper("filing", "", "二站", "重新投票")
+		e.paper("certificates", "", "您于2026年11月26日当选")
+	})
+}
+
+func TestPapers_OfAWinnerWhoDiesBeforeTheFiling(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.leaves("late_leave", "withdrawn", "副乙").Must()
+		e.leaves("late_leave", "deceased", "主甲").Must()
+		e.paper("ballot", "&id=1", "主甲", "副乙")
+		e.paper("report", "&id=1", "主甲后来退出或者去世")
+		require.NotContains(t, e.paper("report", "&id=1-2", "| 已退出或者去世"), "不能任职")
+		e.submit("arrange", Object{"next": "2026-11-28"})
+		require.NotContains(t, e.paper("ballot", "&id=2", "主乙"), "主甲")
+		e.to("2026-11-28")
+		e.vote(600, map[string]int{"主乙": 500})
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("filing", "", "主任 | 主乙", "主甲得票过线，已经退出或者去世"), "副乙")
+		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
+	})
+}

@@ -84,7 +84,11 @@ const (
 
 // order says how the candidates of a contest are arranged. It claims only what holds for the names as they stand.
 func (e election) order(r round, c rules.Contest) string {
-	listed := slices.IndexFunc(e.Election.Contests, func(o rules.Contest) bool { return o.Office == c.Office && slices.Equal(o.Candidates, c.Candidates) })
+	// Somebody who has left after the ballot papers went out is still on them, and no longer on the list.
+	listed := slices.IndexFunc(e.Election.Contests, func(o rules.Contest) bool {
+		standing := slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return !slices.Contains(o.Candidates, name) })
+		return o.Office == c.Office && slices.Equal(o.Candidates, standing)
+	})
 	switch {
 	case len(c.Candidates) < 2:
 	case r.Tie == nil && r.Election.Second:
@@ -143,9 +147,11 @@ func (s Source) ballots(title string, papers func(election, round) []BallotPaper
 			if r.Known() && len(papers(e, r)) == 0 {
 				continue
 			}
-			docs = append(docs, after(e.kase, r.Fact, filled(r.id(), specimen(r.title(title), r.over), func() Ballots {
-				return Ballots{e.heading(r.At), r.name(), r.LastDay().Start(), r.Election.Mode.Label(), r.over, papers(e, r)}
-			}))...)
+			for _, p := range e.polls(r) {
+				docs = append(docs, after(e.kase, p.Fact, filled(p.id, p.title(title), func() Ballots {
+					return Ballots{e.heading(p.At), p.name, p.day.Start(), r.Election.Mode.Label(), p.over, papers(e, r)}
+				}))...)
+			}
 		}
 		return docs, err
 	})
@@ -221,13 +227,15 @@ func (s Source) recallBallot() document.Kind {
 		List: list(s, func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
 			rounds, err := s.rounds(ctx, e)
 			for _, r := range rounds {
-				docs = append(docs, after(e.kase, r.Fact, filled(r.id(), specimen(r.title(title), r.over), func() RecallBallot {
-					b := RecallBallot{Heading: e.heading(r.At), Round: r.name(), Day: r.LastDay().Start(), Voters: r.Election.Mode.Label(), Specimen: r.over}
-					for _, p := range e.People {
-						b.Members = append(b.Members, OfficeHolder{p.Name, p.Office.Label()})
-					}
-					return b
-				}))...)
+				for _, p := range e.polls(r) {
+					docs = append(docs, after(e.kase, p.Fact, filled(p.id, p.title(title), func() RecallBallot {
+						b := RecallBallot{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over}
+						for _, member := range e.People {
+							b.Members = append(b.Members, OfficeHolder{member.Name, member.Office.Label()})
+						}
+						return b
+					}))...)
+				}
 			}
 			return docs, err
 		})})

@@ -59,7 +59,7 @@ func (s Source) countSheet() document.Kind {
 					return CountSheets{e.heading(pre.At), "预选", []SheetHead{{}}, sheetOffices(pre.Contests, false)}
 				})), nil
 			}
-			r, err := s.toCount(ctx, e)
+			r, err := s.current(ctx, e)
 			ready := r.And(e.Arranged)
 			return after(e.kase, ready, filled(r.id(), r.title(title), func() CountSheets {
 				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}

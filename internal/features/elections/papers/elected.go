@@ -19,7 +19,7 @@ type Elected struct {
 	Name      string    `doc:"姓名,required" help:"当选的人"`
 	Office    string    `doc:"职务,required" help:"主任、副主任或者委员"`
 	Serial    string    `doc:"证书编号" help:"办件编号加顺序号"`
-	Day       time.Time `doc:"当选日期" help:"他当选的那次投票的日期"`
+	Day       time.Time `doc:"当选日期" help:"他当选的那次投票的日期；有投票站改日再投的，是最后一天"`
 	Round     string    `doc:"当选轮次" help:"如：选举、另行选举"`
 	Votes     int64     `doc:"得票" help:"那次投票的赞成票"`
 	WriteIn   bool      `doc:"另选他人" help:"他不是那次投票的候选人"`
@@ -39,7 +39,7 @@ type NewCommittee struct {
 	Mode    string    `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
 	Seats   int64     `doc:"应选人数" help:"各职务合计"`
 	Count   int       `doc:"当选人数" help:"各职务合计"`
-	Ballots []string  `doc:"各次投票" help:"每次投票一句话：日期、人数和选票"`
+	Ballots []string  `doc:"各次投票" help:"每次投票一段：日期、人数和选票，以及作废的票箱、重新投票的投票站"`
 	Remarks []string  `doc:"说明" help:"如：谁的当选已经无效"`
 	Members []Elected `doc:"当选人" help:"从主任到委员"`
 	// HandoverDays is the period for the handover (art. 25).
@@ -73,7 +73,7 @@ func (e election) committee(all []announced, rulings electing.Rulings, at time.T
 	}
 	for i, a := range all {
 		if i+1 == len(all) || all[i+1].Ballot != a.Ballot {
-			c.Ballots = append(c.Ballots, a.summary())
+			c.Ballots = append(c.Ballots, a.summary()+strings.Join(a.result.Incidents, ""))
 		}
 	}
 	last := all[len(all)-1]
@@ -88,11 +88,25 @@ func (e election) committee(all []announced, rulings electing.Rulings, at time.T
 	if len(last.result.Barred) > 0 {
 		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
 	}
+	if gone := e.retired(all); len(gone) > 0 {
+		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票过线，已经退出或者去世，不计入当选。")
+	}
 	if open := last.open(); open != "" {
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
 	}
 	c.Count, c.Remarks = len(c.Members), append(c.Remarks, annulments(rulings)...)
 	return c
+}
+
+// retired returns those who had enough votes, and have withdrawn or died since the ballot papers went out.
+func (e election) retired(all []announced) []string {
+	var passed []string
+	for _, a := range all {
+		for _, o := range a.result.Result.Offices {
+			passed = slices.Concat(passed, o.Elected, o.Retired)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !hasName(passed, name) })
 }
 
 func years(n int64) string {
@@ -124,7 +138,7 @@ func (e election) member(all []announced, seat rules.Seated) Elected {
 		}
 		for _, o := range a.result.Sheet.Offices {
 			if at := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return identity.SameName(v.Name, seat.Name) }); o.Office == seat.Office && at >= 0 {
-				m.Day, m.Round, m.Votes = a.ballot.Day.Start(), a.ballot.Kind.Title(), o.Votes[at].For
+				m.Day, m.Round, m.Votes = a.ballot.LastDay().Start(), a.ballot.Kind.Title(), o.Votes[at].For
 				m.WriteIn = !slices.ContainsFunc(a.ballot.Election.Contests, func(c rules.Contest) bool { return c.Office == seat.Office && hasName(c.Candidates, seat.Name) })
 				return m
 			}
@@ -161,7 +175,7 @@ func (s Source) filing() document.Kind {
 		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
 			return electing.Fact{}
 		}
-		if e.Counting {
+		if n := len(all); e.Counting || n > 0 && e.recounted(all[n-1].ballot) {
 			return settled(nil)
 		}
 		return settled(all)

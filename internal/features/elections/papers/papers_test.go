@@ -81,3 +81,11 @@ func TestVotersWhoWereAddedLaterStayWithTheirGroup(t *testing.T) {
 	one, two, late := Voter{No: "1", Group: "1组"}, Voter{No: "2", Group: "2组"}, Voter{No: "3", Group: "1组"}
 	require.Equal(t, []VoterGroup{{"1组", []Voter{one, late}}, {"2组", []Voter{two}}}, byGroup([]Voter{one, two, late}))
 }
+
+func TestBallotKeepsItsOrderWhenSomebodyOnItRetires(t *testing.T) {
+	t.Parallel()
+	e := election{Record: electing.Record{Preselected: []rules.Office{rules.Chair},
+		Election: rules.Election{Contests: []rules.Contest{{Office: rules.Chair, Candidates: []string{"潘明", "丁明"}}}}}}
+	require.Equal(t, "按预选得票多少排列", e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"潘明", "王明", "丁明"}}))
+	require.Equal(t, byStrokes, e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"丁明", "王明", "潘明"}}))
+}

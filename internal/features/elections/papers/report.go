@@ -119,13 +119,13 @@ func (s Source) report() document.Kind {
 func (s Source) fillReport(ctx context.Context, e election, title string, a announced, later []announced) (Report, error) {
 	b, result := a.ballot, a.result.Result
 	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
-		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.turnout(), Outcome: result.String(), Remarks: a.remarks(later)}
+		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.turnout(), Outcome: result.String(), Remarks: a.remarks(later, e.Election.Retired)}
 	rulings, err := s.rulings(ctx, e)
 	if err != nil {
 		return r, err
 	}
 	r.Remarks = append(r.Remarks, annulments(rulings)...)
-	if e.Counting && b.Result == nil && len(later) == 0 {
+	if e.recounted(b) && len(later) == 0 {
 		r.Remarks = append(r.Remarks, "这次投票正在重新清点，以清点以后的报告单为准。")
 	}
 	for _, o := range a.result.Sheet.Offices {
@@ -198,7 +198,8 @@ func (a announced) office(o rules.OfficeCount) ReportOffice {
 		tie := a.result.Result.Revote
 		note(!hasName(contest.Candidates, v.Name), "另选他人")
 		note(hasName(decided.Elected, v.Name), wins)
-		note(hasName(decided.GaveWay, v.Name), "不能任职")
+		note(hasName(decided.GaveWay, v.Name) && !hasName(decided.Retired, v.Name), "不能任职")
+		note(hasName(decided.Retired, v.Name), "已退出或者去世")
 		note(tie != nil && tie.Office == o.Office && hasName(tie.Names, v.Name), "得票相同")
 		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, v.Against, v.Abstain, strings.Join(notes, "，")})
 	}
@@ -238,7 +239,7 @@ func (a announced) open() string {
 	return strings.Join(open, "、")
 }
 
-func (a announced) remarks(later []announced) (remarks []string) {
+func (a announced) remarks(later []announced, retired []string) (remarks []string) {
 	r := a.result
 	remarks = slices.Clone(r.Incidents)
 	if len(r.Void) > 0 {
@@ -256,6 +257,8 @@ func (a announced) remarks(later []announced) (remarks []string) {
 	for _, s := range a.elected() {
 		if slices.ContainsFunc(later, func(l announced) bool { return hasName(l.result.Barred, s.Name) }) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
+		} else if hasName(retired, s.Name) {
+			remarks = append(remarks, s.Name+"后来退出或者去世，不计入当选。")
 		}
 	}
 	if len(later) > 0 && later[0].Ballot == a.Ballot {

@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -34,6 +37,39 @@ func (r round) title(paper string) string {
 		return paper
 	}
 	return paper + "（" + r.name() + "）"
+}
+
+// recounted reports whether the round's announced result has been taken back, and its sheets are being entered again.
+func (e election) recounted(r round) bool { return r.over && r.Result == nil && e.kase.State.Open() }
+
+// poll is an occasion for which ballot papers are printed: the day of a round, or a day on which some of its stations vote again.
+type poll struct {
+	electing.Fact
+	id, name string
+	day      calendar.Date
+	over     bool
+}
+
+// title is the title of the poll's ballot paper in a list.
+func (p poll) title(paper string) string {
+	if p.name != "" {
+		paper += "（" + p.name + "）"
+	}
+	return specimen(paper, p.over)
+}
+
+// polls returns the round's own poll and its repeated ones. These get papers of their own, so that the discarded ones can be told apart.
+func (e election) polls(r round) []poll {
+	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
+	for i, station := range r.Stations {
+		if r.Box(station.Name).State != procedure.BoxRepolled {
+			continue
+		}
+		decided := r.Latest(station.Name, electing.Repoll)
+		all = append(all, poll{electing.Fact{At: decided.At}, fmt.Sprintf("%d-%d", r.N, i+1), strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
+			decided.Day, r.over && !e.recounted(r)})
+	}
+	return all
 }
 
 // rounds returns the ballots of a case in order. The last may be one that is only announced, or that still waits for that.
@@ -68,27 +104,18 @@ func (s Source) rounds(ctx context.Context, e election) ([]round, error) {
 	return append(all, next), err
 }
 
-// current returns the ballot that is being held or comes next. Its Fact is zero if there is none.
+// current returns the ballot that is being held, is counted again or comes next. Its Fact is zero if there is none.
 func (s Source) current(ctx context.Context, e election) (round, error) {
 	all, err := s.rounds(ctx, e)
+	for _, r := range slices.Backward(all) {
+		if r.N > 0 && (e.Counting && e.kase.State.Open() || e.recounted(r)) {
+			return r, err
+		}
+	}
 	if err != nil || len(all) == 0 || all[len(all)-1].over {
 		return round{}, err
 	}
 	return all[len(all)-1], nil
-}
-
-// toCount returns the ballot that needs count sheets: the current one, or the last if the street has it counted again.
-func (s Source) toCount(ctx context.Context, e election) (round, error) {
-	if !e.Counting || !e.kase.State.Open() {
-		return s.current(ctx, e)
-	}
-	all, err := s.rounds(ctx, e)
-	for _, r := range slices.Backward(all) {
-		if r.N > 0 {
-			return r, err
-		}
-	}
-	return round{}, err
 }
 
 // comingKind returns the kind with which the workflow will open the next ballot.

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -10,24 +11,55 @@ import (
 	"gongzhi/procedure"
 )
 
-// Exportable returns a case and the names of its private fields, if the session may read them all. Erasure does not lift the refusal:
-// an archive has the hashes, and those of earlier releases can confirm a guess of an erased value.
-func (s *Service) Exportable(ctx context.Context, number string) (record.Case, []string, error) {
+// Export is what a session may export of a case.
+type Export struct {
+	Case    record.Case
+	Private []string // the form's private fields
+	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
+	Omitted []string
+	hidden  []string
+}
+
+// Exportable returns what the session may export of a case. It must be allowed to read every private field that somebody entered; computed
+// ones that it may not read are left out. Erasure does not lift the refusal: an archive has the hashes, and those of earlier releases can
+// confirm a guess of an erased value.
+func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
 	m, err := s.loadForReading(ctx, number)
 	if err != nil {
-		return record.Case{}, nil, err
+		return Export{}, err
 	}
-	hidden, err := m.hidden()
-	if err != nil {
-		return record.Case{}, nil, err
+	x := Export{Case: m.Case}
+	if x.hidden, err = m.hidden(); err != nil {
+		return Export{}, err
 	}
-	if len(hidden) > 0 {
-		return record.Case{}, nil, procedure.Errorf(procedure.Forbidden, "archive.hidden",
-			"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(m.exporters(), "、"))
+	titles, _ := m.proc.Fields()
+	for _, field := range x.hidden {
+		if !slices.Contains(m.proc.Computed, field) {
+			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
+				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(m.exporters(), "、"))
+		}
+		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
 	private, err := m.proc.Private()
-	return m.Case, slices.Sorted(maps.Keys(private)), err
+	x.Private = slices.Sorted(maps.Keys(private))
+	return x, err
 }
+
+// Filing returns the application as the archive has it.
+func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
+	if len(x.hidden) == 0 {
+		return f, nil
+	}
+	if f.Form, err = omit(f.Form, x.hidden); err != nil {
+		return f, err
+	}
+	f.FormHash = ""
+	f.Versions, err = versionsWithout(f.Versions, x.hidden)
+	return f, err
+}
+
+// Event returns an event as the archive has it.
+func (x Export) Event(e procedure.Event) (procedure.Event, error) { return eventWithout(e, x.hidden) }
 
 // exporters names those who read every private field of the case.
 func (m Loaded) exporters() (names []string) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"gongzhi/internal/access"
@@ -92,11 +93,17 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	if m, err = s.pinned(ctx, m); err != nil {
 		return m, err
 	}
-	if m.uncomputed, err = s.uncomputed(ctx, m.proc, desk.Case.Number); err != nil {
+	filing := s.lazyFiling(ctx, desk.Case.Number)
+	if m.uncomputed, err = uncomputed(m.proc, filing); err != nil {
 		return m, err
 	}
-	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number)
+	m.parties, err = s.parties(ctx, m.proc, filing)
 	return m, err
+}
+
+// lazyFiling returns a function that reads a case's filing at its first call. Most procedures do not need it to load a case.
+func (s *Service) lazyFiling(ctx context.Context, number string) func() (record.Filing, error) {
+	return sync.OnceValues(func() (record.Filing, error) { return s.Reader.CaseFiling(ctx, number) })
 }
 
 // taskOnly returns a Loaded built from one task alone. Its case counts as open while the task is.

@@ -53,11 +53,11 @@ func (m Loaded) hidden() ([]string, error) {
 }
 
 // uncomputed returns the computed fields of a case's form that have no value yet.
-func (s *Service) uncomputed(ctx context.Context, p procedure.Procedure, number string) ([]string, error) {
+func uncomputed(p procedure.Procedure, read func() (record.Filing, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
 		return nil, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, number)
+	filing, err := read()
 	if err != nil {
 		return nil, err
 	}
@@ -156,15 +156,22 @@ func (v FilingView) without(fields []string) (FilingView, error) {
 	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
 		return v, err
 	}
-	v.FormHash, v.Versions = "", slices.Clone(v.Versions)
-	for i := range v.Versions {
-		old := &v.Versions[i]
+	v.FormHash = ""
+	v.Versions, err = versionsWithout(v.Versions, fields)
+	return v, err
+}
+
+// versionsWithout takes fields and the hash out of each version of a form.
+func versionsWithout(versions []record.FormVersion, fields []string) (_ []record.FormVersion, err error) {
+	versions = slices.Clone(versions)
+	for i := range versions {
+		old := &versions[i]
 		old.FormHash = ""
 		if old.Form, err = omit(old.Form, fields); err != nil {
-			return v, err
+			return nil, err
 		}
 	}
-	return v, nil
+	return versions, nil
 }
 
 // schemaWithout takes fields out of the schema of a form: whoever fills in the rest is not asked for them.

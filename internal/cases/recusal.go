@@ -26,7 +26,7 @@ type HandedTask struct {
 // seating.go reassigns the tasks.
 
 // parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
-func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string) ([]procedure.Party, error) {
+func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read func() (record.Filing, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -35,13 +35,13 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number 
 	if err != nil || !names {
 		return nil, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, number)
+	filing, err := read()
 	if err != nil {
 		return nil, err
 	}
 	parties, err := namer.Parties(ctx, filing.Form)
 	if err != nil {
-		return nil, fmt.Errorf("parties of %s: %w", number, err)
+		return nil, fmt.Errorf("parties of %s: %w", filing.Case, err)
 	}
 	return parties, nil
 }

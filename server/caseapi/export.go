@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/archive"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -47,15 +48,15 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 	return rest.Answer(ArchiveKey{key}), err
 }
 
-// exportCase gives a case as one signed archive to somebody who may read all of it.
+// exportCase gives a case as one signed archive, without what the session may not read.
 func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream, error) {
-	kase, private, err := s.Cases.Exportable(ctx, in.Number)
+	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
-	a, err := s.signedArchive(ctx, kase, private)
+	a, err := s.signedArchive(ctx, export)
 	if errors.Is(err, archive.ErrTooLarge) {
 		err = rest.Invalid("archive.size", "%v。请逐份下载材料。", err)
 	}
@@ -76,8 +77,8 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream
 		s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
-func (s *Service) signedArchive(ctx context.Context, kase record.Case, private []string) (*archive.Archive, error) {
-	number := kase.Number
+func (s *Service) signedArchive(ctx context.Context, export cases.Export) (*archive.Archive, error) {
+	number := export.Case.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)
 	if err != nil {
 		return nil, err
@@ -85,14 +86,14 @@ func (s *Service) signedArchive(ctx context.Context, kase record.Case, private [
 	if !checked.Whole() {
 		return nil, rest.Conflict("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
 	}
-	files, err := s.recordFiles(ctx, checked)
+	files, err := s.recordFiles(ctx, export, checked)
 	if err != nil {
 		return nil, err
 	}
-	if len(private) > 0 {
-		files[archive.Private] = []byte(strings.Join(private, "\n") + "\n")
+	if len(export.Private) > 0 {
+		files[archive.Private] = []byte(strings.Join(export.Private, "\n") + "\n")
 	}
-	if err := s.attachmentFiles(ctx, kase, checked, files); err != nil {
+	if err := s.attachmentFiles(ctx, export, checked, files); err != nil {
 		return nil, err
 	}
 	secret, err := s.ArchiveKeys(ctx, number)
@@ -113,9 +114,12 @@ func archiveTime(t time.Time) string { return t.In(calendar.Zone).Format("2006-0
 var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
 
 // recordFiles are the application and the record as far as it was checked, for programs and in words.
-func (s *Service) recordFiles(ctx context.Context, checked record.Verification) (map[string][]byte, error) {
+func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
 	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
 	if err != nil {
+		return nil, err
+	}
+	if filing, err = export.Filing(filing); err != nil {
 		return nil, err
 	}
 	events, err := s.Reader.Events(ctx, checked.Case, 0, 0)
@@ -128,6 +132,9 @@ func (s *Service) recordFiles(ctx context.Context, checked record.Verification) 
 	}
 	var lines, words bytes.Buffer
 	for _, e := range events[:checked.Events] {
+		if e, err = export.Event(e); err != nil {
+			return nil, err
+		}
 		if err := json.NewEncoder(&lines).Encode(e); err != nil {
 			return nil, err
 		}
@@ -155,13 +162,17 @@ func (s *Service) recordFiles(ctx context.Context, checked record.Verification) 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // attachmentFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
-func (s *Service) attachmentFiles(ctx context.Context, kase record.Case, checked record.Verification, files map[string][]byte) error {
+func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte) error {
+	kase, head := export.Case, "末条摘要 "+checked.Head
+	if len(export.Omitted) > 0 {
+		head = "\n导出的人不能看「" + strings.Join(export.Omitted, "」「") + "」，档案里没有这些栏目和各条记录的摘要。"
+	}
 	parts, err := s.Cases.Archive(ctx, kase.Number)
 	if err != nil {
 		return err
 	}
-	index := fmt.Appendf(nil, "%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。末条摘要 %s\n"+
-		"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n", kase.Number, kase.KindName, oneLine(kase.Title), checked.Head)
+	index := fmt.Appendf(nil, "%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。%s\n"+
+		"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n", kase.Number, kase.KindName, oneLine(kase.Title), head)
 	periods, _, err := s.Retention.Erasures(ctx, kase.Number)
 	if err != nil {
 		return err

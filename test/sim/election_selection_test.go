@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"encoding/json"
 	"maps"
 	"net/http"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/archive"
 	"gongzhi/procedure"
 )
 
@@ -116,6 +118,29 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 		vet(Object{"checks": []Object{{"name": "主乙", "result": "fit", "reason": "经复查是同名的另一人"}}}).Must()
 		e.do(e.organiser, "nominees", "publish", nil)
 		require.Contains(t, e.lastNotice("被提名人名单"), "主乙")
+	})
+}
+
+func TestSelection_TheCommitteeExportsAnArchiveWithoutTheReasons(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		exported := func(by *Actor) string {
+			a, err := archive.Open(by.Post("/cases/"+e.Number+"/archive.zip", Object{}).Must().Body, "")
+			require.NoError(t, err)
+			return string(bytes.Join(slices.Collect(maps.Values(a.Files)), nil))
+		}
+		const omitted = "导出的人不能看「审查的情形和理由」"
+		e.untilVetting(scriptedNames...)
+		require.Contains(t, exported(e.organiser), "末条摘要", "nothing is hidden yet")
+		e.send(e.street, "vetting", "agree", decisions(scriptedNames, "主乙", "convicted", unfitReason)).Must()
+
+		whole, part := exported(e.street), exported(e.organiser)
+		for _, private := range []string{unfitReason, "convicted", `"hash":"[0-9a-f]`, `"form_hash": "[0-9a-f]`, "末条摘要"} {
+			require.Regexp(t, private, whole)
+			require.NotRegexp(t, private, part)
+		}
+		require.NotContains(t, whole, omitted)
+		require.Contains(t, part, omitted)
+		require.Contains(t, part, "主甲")
 	})
 }
 

@@ -52,7 +52,9 @@ func (f Form) Record(events []procedure.Event) (r electing.Record, err error) {
 	if f.Mode != "" {
 		r.Seats = electing.Fact{At: cmp.Or(acts.Latest(Method.Name, SchemeStage), acts.Started)}
 	}
-	if f.Mode != rules.ResidentReps { // representatives vote themselves (art. 19)
+	if f.Mode == rules.ResidentReps { // they vote themselves (art. 19)
+		r.Representatives = f.Representatives
+	} else {
 		r.ProxyList = acts.Fact(Proxies.Name, procedure.Submit, "公布委托投票名单以后（没有人委托的，提交空的名单）")
 		if acts.Open(Place.Name) { // the day has moved, and the list is published again
 			r.ProxyList = r.Arranged

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,7 +22,7 @@ func TestPapers_StateAVoidBoxAndAnAddedStation(t *testing.T) {
 		e.submit("arrange", Object{"next": "2026-11-25"})
 		e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "四站", "place": "学校"}}})
 		e.paper("count_sheet", "", "三站", "四站")
-		e.paper("register", "&id=2-4", "四站")
+		e.paper("register", "&id=2-4", "四站", "| 受托人 |")
 		e.paper("voter_cards", "", "2026年11月25日", "四站（学校）")
 	})
 }
@@ -115,5 +116,19 @@ func TestPapers_OfAWinnerWhoDiesBeforeTheFiling(t *testing.T) {
 		e.do(e.street, "review", "agree", nil)
 		require.NotContains(t, e.paper("filing", "", "主任 | 主乙", "主甲得票过线，已经退出或者去世"), "副乙")
 		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
+	})
+}
+
+func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilMethod()
+		e.submit("method", Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3})
+		e.to("2026-10-28")
+		e.submit("roll", Object{"voters": 40, "representatives": []string{"代甲", "代乙"}})
+		e.untilFinal(scriptedPeople(scriptedNames...))
+		e.submit("final", Object{})
+		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "会场", "place": "服务中心"}}})
+		require.Equal(t, 38, strings.Count(e.paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
+		require.NotContains(t, e.paper("register", "", "| 代甲 |", "不能委托"), "受托人")
 	})
 }

@@ -51,6 +51,8 @@ type Record struct {
 	// People are everybody who was nominated, or the members whom a recall is about.
 	People  []Person
 	Proxies []Proxy
+	// Representatives are the 居民代表, as far as their names were entered, where they are the ones who vote.
+	Representatives []string
 
 	Seats        Fact // mode and seats are decided
 	Nominated    Fact

@@ -46,6 +46,8 @@ const (
 	// cardsOnPage and linesOnPage fill one page of a blank form.
 	cardsOnPage = 8
 	linesOnPage = 18
+	// mostRepresentatives limits the empty lines that a mistyped number of voters would print.
+	mostRepresentatives = 300
 )
 
 // placesOn returns the polling stations as briefly as a card needs. A voter may go to any of them.
@@ -76,7 +78,19 @@ func (s Source) rollFact(ctx context.Context, e election, then electing.Fact) (e
 	return then, nil
 }
 
-// voters reads the whole roll for a paper, and puts that on record.
+// representatives returns a line for each representative who votes. It is empty where the name was not entered.
+func (e election) representatives() []Voter {
+	if e.Election.Mode != rules.ResidentReps {
+		return nil
+	}
+	lines := make([]Voter, max(len(e.Representatives), int(min(e.Election.Voters, mostRepresentatives))))
+	for i, name := range e.Representatives {
+		lines[i].Name = name
+	}
+	return lines
+}
+
+// voters reads the whole roll for a paper, and puts that on record. Where none was imported, it returns the representatives who vote.
 func (s Source) voters(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {
@@ -87,7 +101,7 @@ func (s Source) voters(ctx context.Context, e election, paper string) (all []Vot
 		}
 	}
 	if len(all) == 0 {
-		return nil, nil
+		return e.representatives(), nil
 	}
 	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
 }
@@ -139,6 +153,7 @@ type Register struct {
 	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
 	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数；投票站是 0"`
 	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
+	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
 	Voters  []Voter   `doc:"选民,required" help:"全部选民，按居民小组排列；流动票箱和没有导入名单的是空行"`
 }
 
@@ -146,7 +161,7 @@ func (s Source) register() document.Kind {
 	const title = "发票登记册"
 	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votes(), Template: template("register"),
 		NoArchive: true, MayRead: s.namesVoters,
-		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, Voters: sampleVoters()},
+		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
 		List: list(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
 			r, err := s.current(ctx, e)
 			if err != nil {
@@ -173,7 +188,7 @@ func (s Source) register() document.Kind {
 // registerAt lists the whole roll at a polling station, because no voter is assigned to one. A mobile box gets empty lines.
 func (s Source) registerAt(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
 	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
-		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies)}
+		OnRoll: r.Election.Voters, Mobile: station.Mobile, Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
 	if station.Mobile > 0 {
 		reg.Voters = make([]Voter, station.Mobile)
 		return reg, nil

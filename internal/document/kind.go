@@ -16,7 +16,7 @@ import (
 )
 
 // Spec describes a kind of document. T is a struct whose fields are the placeholders: the tag doc holds a field's name in templates,
-// optionally followed by ",required", and the tag help explains it to the administrator.
+// optionally followed by ",required" or ",either", and the tag help explains it to the administrator.
 type Spec[T any] struct {
 	// Key identifies the kind in routes and in stored templates, so it never changes.
 	Key   string

@@ -74,7 +74,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 	t.Parallel()
 	const relsPart = "word/_rels/document.xml.rels"
 	body := func(xml string) []byte { return upload(t, xml, nil) }
-	good := body(para("{{社区}}"))
+	good := body(para("{{社区}}{别的字}"))
 	_, err := kindOf("").Accept(good)
 	require.NoError(t, err)
 	for _, c := range []struct {
@@ -87,6 +87,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{"unclosed", "{{#当选}} 没有结束", body(para("{{#选民}}{{#当选}}{{/选民}}{{/当选}}"))},
 		{"unopened", "{{/选民}}", body(para("{{/选民}}"))},
 		{"braces", "{{社区}", body(para("{{社区}"))},
+		{"braces", "请写成 {{社区}}", body(para("{社区}"))},
 		{"missing", "{{#选民}} 里的 {{姓名}}", body(para("{{#选民}}{{得票}}{{/选民}}"))},
 		{"missing", "{{姓名}}", body(`<w:p>` + run("{{#选民}}") + `<w:r><w:rPr><w:vanish/></w:rPr><w:t>{{姓名}}</w:t></w:r>` + run("{{/选民}}") + `</w:p>`)},
 		{"list", "{{选民}}", body(para("{{选民}}"))},

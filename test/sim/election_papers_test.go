@@ -96,6 +96,9 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		require.Equal(t, 5, strings.Count(certificates, "办事处（盖章）\n2026年11月30日"))
 		e.paper("filing", "", "予以备案")
 		e.paper("handover", "", "印章", "10 日内")
+		approval := documenttest.TextOf(t, e.street.Get("/documents/approval/docx?case="+e.Number).Must().Body)
+		require.Contains(t, approval, "候选人退出")
+		require.NotRegexp(t, "事项已结束|写明审计结果", approval)
 	})
 }
 

@@ -96,8 +96,8 @@ func (w *writer) position(anchor *docx.Node, width int) string {
 		return ";position:absolute;left:" + pt(left) + ";top:" + pt(top)
 	case anchor.Child("wp:wrapTopAndBottom") != nil:
 		return ";display:block;margin-left:" + pt(left)
-	case 2*left+width > w.page.TextWidth():
-		return ";float:right"
+	case 2*left+width+1 >= w.page.TextWidth(): // text flows on one side only, and starts at the left of a centred picture
+		return ";float:right;margin-right:" + pt(max(0, w.page.TextWidth()-left-width))
 	}
 	return ";float:left;margin-left:" + pt(left)
 }

@@ -65,7 +65,7 @@ func collect(n *docx.Node, boxes *[3]box, at int) {
 			case g != nil:
 				if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil {
 					width, height := extent(g)
-					boxes[i].picture = fmt.Sprintf(";min-width:%s;background:%s %s/%s %s no-repeat", pt(width), dataURL(picture.Image), places[i], pt(width), pt(height))
+					boxes[i].picture = fmt.Sprintf(";print-color-adjust:exact;-webkit-print-color-adjust:exact;min-width:%s;background:%s %s/%s %s no-repeat", pt(width), dataURL(picture.Image), places[i], pt(width), pt(height))
 				}
 			default:
 				text = quoted(docx.Text(r))

@@ -94,6 +94,11 @@ func (c *compiler) part(root *docx.Node) (*step, error) {
 }
 
 func (c *compiler) element(n *docx.Node) (s *step, err error) {
+	if n.Name == "w:p" {
+		if err := c.singleBraces(n); err != nil {
+			return nil, err
+		}
+	}
 	s = &step{node: n}
 	if s.kids, err = c.steps(n.Kids); err != nil {
 		return nil, err
@@ -209,17 +214,38 @@ func (c *compiler) block(t *tag, nodes []*docx.Node) (s *step, err error) {
 
 // missing names the required placeholders that the template does not print. Those inside a list count only if the list is used.
 func (c *compiler) missing(fields []*Field, within string) (names []string) {
+	var choices []string
 	for _, f := range fields {
 		switch {
 		case c.used[f]:
 			names = append(names, c.missing(f.Fields, "{{#"+f.Name+"}} 里的 ")...)
-		case f.Required && (f.Type == List || f.Type == Group):
-			names = append(names, within+"{{#"+f.Name+"}}…{{/"+f.Name+"}}")
 		case f.Required:
-			names = append(names, within+"{{"+f.Name+"}}")
+			names = append(names, within+f.written())
+		case f.Either:
+			choices = append(choices, f.written())
 		}
 	}
+	if len(choices) > 0 && !slices.ContainsFunc(fields, func(f *Field) bool { return f.Either && c.used[f] }) {
+		names = append(names, within+strings.Join(choices, " 或者 "))
+	}
 	return names
+}
+
+// singleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
+func (c *compiler) singleBraces(p *docx.Node) error {
+	var text strings.Builder
+	for _, k := range p.Kids {
+		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
+			text.WriteString(t.Text)
+		}
+	}
+	fields := slices.Concat(c.scopes...)
+	for _, m := range singlePattern.FindAllStringSubmatch(text.String(), -1) {
+		if t := parseTag(m[1]); named(fields, t.name) != nil || holderOf(fields, t.name) != nil {
+			return refuse("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
+		}
+	}
+	return nil
 }
 
 // isContainer reports whether Word requires an element to end in a paragraph.

@@ -35,6 +35,8 @@ type Field struct {
 	Name, Help string
 	Type       Type
 	Required   bool
+	// Either means that a template needs at least one of the fields of the struct that are so marked.
+	Either bool
 	// Fields are the placeholders inside a list or a group.
 	Fields []*Field
 	index  []int
@@ -53,7 +55,7 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if name == "" {
 			continue
 		}
-		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", index: f.Index}
+		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", Either: option == "either", index: f.Index}
 		if err := field.setType(f.Type); err != nil {
 			return nil, fmt.Errorf("%s.%s: %w", t, f.Name, err)
 		}
@@ -91,6 +93,14 @@ func (f *Field) setType(t reflect.Type) (err error) {
 }
 
 func (f *Field) repeats() bool { return f.Type == List || f.Type == Texts }
+
+// written returns the field as a template names it.
+func (f *Field) written() string {
+	if f.Type == List || f.Type == Group {
+		return "{{#" + f.Name + "}}…{{/" + f.Name + "}}"
+	}
+	return "{{" + f.Name + "}}"
+}
 
 func named(fields []*Field, name string) *Field {
 	for _, f := range fields {

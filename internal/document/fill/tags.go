@@ -44,8 +44,9 @@ func excerpt(text string) string {
 }
 
 var (
-	tagPattern  = regexp.MustCompile(`[{｛][\s\p{Zs}]*[{｛]([^{}｛｝]*)[}｝][\s\p{Zs}]*[}｝]`)
-	halfPattern = regexp.MustCompile(`[{｛]{2}.{0,12}|.{0,12}[}｝]{2}`)
+	tagPattern    = regexp.MustCompile(`[{｛][\s\p{Zs}]*[{｛]([^{}｛｝]*)[}｝][\s\p{Zs}]*[}｝]`)
+	singlePattern = regexp.MustCompile(`[{｛]([^{}｛｝]{1,30})[}｝]`)
+	halfPattern   = regexp.MustCompile(`[{｛]{2}.{0,12}|.{0,12}[}｝]{2}`)
 )
 
 // normal returns a name without spaces, and with signs and letters in their usual width.

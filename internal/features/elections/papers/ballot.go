@@ -36,20 +36,20 @@ type BallotOffice struct {
 	Label      string       `doc:"名称" help:"如：主任"`
 	Seats      int64        `doc:"名额,required" help:"应选几人"`
 	Order      string       `doc:"排列" help:"如：按姓氏笔画排列"`
-	Candidates []string     `doc:"候选人" help:"按选票上的顺序"`
+	Candidates []string     `doc:"候选人,either" help:"按选票上的顺序；它和“行”至少要有一个"`
 	WriteIns   []string     `doc:"另选栏" help:"空白项，与名额一样多；不能另选他人的没有"`
-	Rows       []BallotLine `doc:"行" help:"候选人和另选栏横排，每行至多 6 格"`
+	Rows       []BallotLine `doc:"行,either" help:"候选人和另选栏横排，每行至多 6 格"`
 }
 
 // BallotLine is a line of boxes.
 type BallotLine struct {
-	Boxes []BallotBox `doc:"格" help:"一位候选人或者一个另选栏"`
+	Boxes []BallotBox `doc:"格,required" help:"一位候选人或者一个另选栏"`
 }
 
 // BallotBox is the place of one name.
 type BallotBox struct {
 	Role string `doc:"类别" help:"候选人或者另选他人"`
-	Name string `doc:"姓名" help:"另选栏是空的"`
+	Name string `doc:"姓名,required" help:"另选栏是空的"`
 }
 
 const boxesInLine = 6

@@ -29,8 +29,20 @@ type Elected struct {
 	Party     string    `doc:"政治面貌" help:"没有登记的是空的"`
 }
 
-// NewCommittee is the outcome of an election, as certificates, the filing form and the handover list state it.
+// NewCommittee is the outcome of an election, as certificates and the filing form state it.
 type NewCommittee struct {
+	Succession
+	Members []Elected `doc:"当选人,required" help:"从主任到委员"`
+}
+
+// handoverList is a NewCommittee whose template need not name the people.
+type handoverList struct {
+	Succession
+	Members []Elected `doc:"当选人" help:"从主任到委员"`
+}
+
+// Succession is the outcome without the people.
+type Succession struct {
 	Heading
 	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选的不写第几届"`
 	Term    string    `doc:"任期" help:"如：任期五年；补选的是任期至本届居民委员会任期届满为止"`
@@ -41,7 +53,6 @@ type NewCommittee struct {
 	Count   int       `doc:"当选人数" help:"各职务合计"`
 	Ballots []string  `doc:"各次投票" help:"每次投票一段：日期、人数和选票，以及作废的票箱、重新投票的投票站"`
 	Remarks []string  `doc:"说明" help:"如：谁的当选已经无效"`
-	Members []Elected `doc:"当选人" help:"从主任到委员"`
 	// HandoverDays is the period for the handover (art. 25).
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
@@ -56,7 +67,7 @@ func settled(all []announced) electing.Fact {
 
 // committee returns the outcome. all is not empty.
 func (e election) committee(all []announced, rulings electing.Rulings, at time.Time) NewCommittee {
-	c := NewCommittee{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}
+	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
 	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+years(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
@@ -148,22 +159,22 @@ func (e election) member(all []announced, seat rules.Seated) Elected {
 }
 
 // outcome defines a paper that states the outcome. fact says when it exists.
-func (s Source) outcome(key, title string, procedures []procedure.Kind, fact func(election, []announced) electing.Fact) document.Kind {
-	return document.Define(document.Spec[NewCommittee]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: sampleCommittee(),
-		List: list(s, func(ctx context.Context, e election) ([]document.Document[NewCommittee], error) {
+func outcome[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []announced) electing.Fact) document.Kind {
+	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: template(key), Sample: T(sampleCommittee()),
+		List: list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 			all, err := s.announced(ctx, e)
 			if err != nil {
 				return nil, err
 			}
 			ready := fact(e, all)
 			if !ready.Known() {
-				return after(e.kase, ready, document.Document[NewCommittee]{}), nil
+				return after(e.kase, ready, document.Document[T]{}), nil
 			}
 			rulings, err := s.rulings(ctx, e)
 			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].elected(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
 				return nil, err
 			}
-			return after(e.kase, ready, filled("", "", func() NewCommittee { return e.committee(all, rulings, ready.At) })), nil
+			return after(e.kase, ready, filled("", "", func() T { return T(e.committee(all, rulings, ready.At)) })), nil
 		})})
 }
 
@@ -171,7 +182,7 @@ func filed(e election, _ []announced) electing.Fact { return e.Filed }
 
 // filing is the form with which the result goes to the street (备案表, 四川 art. 37).
 func (s Source) filing() document.Kind {
-	return s.outcome("filing", "备案表", elects(), func(e election, all []announced) electing.Fact {
+	return outcome[NewCommittee](s, "filing", "备案表", elects(), func(e election, all []announced) electing.Fact {
 		if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
 			return electing.Fact{}
 		}
@@ -184,16 +195,16 @@ func (s Source) filing() document.Kind {
 
 // certificates (当选证书) are issued by the street once it has filed the result (四川 art. 37).
 func (s Source) certificates() document.Kind {
-	return s.outcome("certificates", "当选证书", elects(), filed)
+	return outcome[NewCommittee](s, "certificates", "当选证书", elects(), filed)
 }
 
 // handover is the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
 func (s Source) handover() document.Kind {
-	return s.outcome("handover", "移交清单", []procedure.Kind{kindElection}, filed)
+	return outcome[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, filed)
 }
 
 func sampleCommittee() NewCommittee {
-	return NewCommittee{Heading: sampleHeading(), Body: "示例社区第 7 届居民委员会", Term: "任期五年", Street: "示例街道办事处", Filed: sampleDay(), Mode: rules.AllVoters.Label(),
-		Seats: 1, Count: 1, HandoverDays: 10, Ballots: []string{"2026年11月22日（周日）选举：有选举权 1000 人，发出选票 850 张，收回 850 张，有效。"},
+	return NewCommittee{Succession: Succession{Heading: sampleHeading(), Body: "示例社区第 7 届居民委员会", Term: "任期五年", Street: "示例街道办事处", Filed: sampleDay(), Mode: rules.AllVoters.Label(),
+		Seats: 1, Count: 1, HandoverDays: 10, Ballots: []string{"2026年11月22日（周日）选举：有选举权 1000 人，发出选票 850 张，收回 850 张，有效。"}},
 		Members: []Elected{{Name: "示例-丁一", Office: "主任", Serial: "XW-XJ-2026-001-01", Day: sampleDay(), Round: "选举", Votes: 600, Sex: "女", Party: "中共党员"}}}
 }

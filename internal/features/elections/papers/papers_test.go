@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/document"
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure/election/electing"
@@ -88,4 +89,34 @@ func TestBallotKeepsItsOrderWhenSomebodyOnItRetires(t *testing.T) {
 		Election: rules.Election{Contests: []rules.Contest{{Office: rules.Chair, Candidates: []string{"潘明", "丁明"}}}}}}
 	require.Equal(t, "按预选得票多少排列", e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"潘明", "王明", "丁明"}}))
 	require.Equal(t, byStrokes, e.order(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"丁明", "王明", "潘明"}}))
+}
+
+func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
+	t.Parallel()
+	inOffice := func(text string) string { return "{{#选票}}{{#职务}}{{名额}}" + text + "{{/职务}}{{/选票}}" }
+	for _, c := range []struct {
+		kind          document.Kind
+		markup, lacks string
+	}{
+		{Source{}.ballot(), inOffice("{{候选人}}"), ""},
+		{Source{}.ballot(), inOffice(""), "{{候选人}} 或者 {{#行}}"},
+		{Source{}.ballot(), inOffice("{{#行}}{{#格}}{{类别}}{{/格}}{{/行}}"), "{{姓名}}"},
+		{Source{}.partyBallot(), "{{名额}}", "{{候选人}} 或者 {{#行}}"},
+		{Source{}.certificates(), "{{本届}}", "{{#当选人}}"},
+		{Source{}.handover(), "{{本届}}", ""},
+	} {
+		c.kind.Template = c.markup
+		if _, err := c.kind.Open(nil); c.lacks == "" {
+			require.NoError(t, err)
+		} else {
+			require.ErrorContains(t, err, c.lacks)
+		}
+	}
+}
+
+func TestPartyReportListsVotesFromMostToFewest(t *testing.T) {
+	t.Parallel()
+	votes := []rules.Votes{{Name: "潘明", For: 6}, {Name: "王明", For: 8}, {Name: "丁明", For: 6}}
+	e := partyElection{PartyRecord: electing.PartyRecord{Meetings: []electing.PartyMeeting{{Rounds: []electing.PartyRound{{Votes: votes}}}}}}
+	require.Equal(t, []PartyLine{{"王明", 8, true}, {"丁明", 6, true}, {"潘明", 6, true}}, e.report().Meetings[0].Rounds[0].Votes)
 }

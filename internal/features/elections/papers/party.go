@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/document"
+	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -143,7 +144,7 @@ type PartyMeeting struct {
 // PartyRound is one vote of a meeting.
 type PartyRound struct {
 	Title string      `doc:"名称" help:"如：第一次投票"`
-	Votes []PartyLine `doc:"得票" help:"每人一项"`
+	Votes []PartyLine `doc:"得票" help:"每人一项，票多的在前"`
 }
 
 // PartyLine is one person's votes.
@@ -174,6 +175,7 @@ func (e partyElection) report() PartyReport {
 			for _, v := range vote.Votes {
 				round.Votes = append(round.Votes, PartyLine{v.Name, v.For, !slices.Contains(e.Candidates, v.Name)})
 			}
+			slices.SortStableFunc(round.Votes, func(a, b PartyLine) int { return cmp.Or(cmp.Compare(b.For, a.For), strokes.Compare(a.Name, b.Name)) })
 			meeting.Rounds = append(meeting.Rounds, round)
 		}
 		r.Meetings = append(r.Meetings, meeting)

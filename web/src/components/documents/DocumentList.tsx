@@ -60,11 +60,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                 <li key={kind}>
                   <span className="grow">
                     <strong>{title}</strong>
-                    {ready.length > 0 && (
-                      <span className="muted">
-                        {numbers.length} 件办件，共 {ready.length} 份
-                      </span>
-                    )}
+                    {ready.length > 0 && <span className="muted">{numbers.length} 件办件可以打印</span>}
                     {[...new Set(waiting.map((d) => d.waits_for))].map((what) => (
                       <span key={what} className="muted">
                         {waiting.flatMap((d) => (d.waits_for === what ? (names[d.case] ?? d.case) : [])).join("、")}
@@ -72,9 +68,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                       </span>
                     ))}
                     {without.length > 0 && (
-                      <span className="muted">
-                        {without.map((n) => names[n]).join("、")}没有这一种：用不着，已经用过，或者您不能查看
-                      </span>
+                      <span className="muted">{without.map((n) => names[n]).join("、")}没有这一种要打印</span>
                     )}
                   </span>
                   {ready.length > 0 && <DocumentButtons kind={kind} cases={numbers} />}

@@ -118,8 +118,8 @@ func (r *applying) Filed(ctx context.Context, number string) (*procedure.Filed, 
 	if f.Followers, err = r.Followers(ctx, number); err != nil {
 		return nil, err
 	}
-	filing, err := r.CaseFiling(ctx, number)
-	f.Form = filing.Form
+	current, err := r.CaseForm(ctx, number)
+	f.Form = current
 	return f, err
 }
 

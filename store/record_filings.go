@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -29,6 +30,16 @@ func (filingRow) TableName() string { return "filings" }
 // CaseFiling returns the application in force, with every wording where it was corrected (补正). The first is kept as it was filed,
 // each correction as the fields of the event that recorded it: both are covered by the hashes of the record.
 func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
+	return r.filing(ctx, number, true)
+}
+
+// CaseForm returns the form in force. Unlike CaseFiling it reads no earlier version, of which a long case has dozens.
+func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
+	filing, err := r.filing(ctx, number, false)
+	return filing.Form, err
+}
+
+func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
 	var row filingRow
 	err := r.db.Read(ctx).Where("case_number = ?", number).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
@@ -48,7 +59,7 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 	filing := record.Filing{
 		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At),
 	}
-	if err := r.corrections(ctx, &filing); err != nil {
+	if err := r.corrections(ctx, &filing, allVersions); err != nil {
 		return filing, err
 	}
 	return filing, r.asOf(ctx, &filing)
@@ -74,8 +85,8 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 	return err
 }
 
-// corrections adds what corrected an application, in order.
-func (r *Reader) corrections(ctx context.Context, f *record.Filing) error {
+// corrections adds what corrected an application, in order: every version, or only the last.
+func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) error {
 	var rows []caseRow
 	if err := r.db.Read(ctx).Select("body").Where("number = ?", f.Case).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the case: %w", err)
@@ -86,6 +97,9 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing) error {
 	c, err := db.Decode[caseDoc](rows[0].Body)
 	if err != nil || len(c.Amended) == 0 {
 		return err
+	}
+	if !all {
+		c.Amended = c.Amended[len(c.Amended)-1:]
 	}
 	var carriers []eventRow
 	if err := r.db.Read(ctx).Where("case_number = ? AND seq IN ?", f.Case, c.Amended).Order("seq").Find(&carriers).Error; err != nil {

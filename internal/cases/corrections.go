@@ -81,14 +81,14 @@ type correction struct {
 
 // written applies the form of an answer to the one in force.
 func (s *Service) written(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (procedure.Written, error) {
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return procedure.Written{}, err
 	}
-	if sent, err = m.keepHidden(filing.Form, sent); err != nil {
+	if sent, err = m.keepHidden(current, sent); err != nil {
 		return procedure.Written{}, err
 	}
-	return m.proc.Write(t.Stage, filing.Form, sent)
+	return m.proc.Write(t.Stage, current, sent)
 }
 
 // corrected judges a corrected application as a new one is judged. The applicant is the unit that filed it, whoever holds the task.
@@ -181,11 +181,11 @@ func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {
 		return nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return err
 	}
-	c, err := s.corrected(ctx, m, t, filing.Form)
+	c, err := s.corrected(ctx, m, t, current)
 	if err == nil && !c.check.OK {
 		err = blockedFiling(c.check)
 	}

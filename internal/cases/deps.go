@@ -4,6 +4,7 @@ package cases
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"log/slog"
 	"time"
@@ -57,6 +58,7 @@ type Reader interface {
 	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Command(ctx context.Context, id string) (record.Command, error)

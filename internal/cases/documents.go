@@ -40,11 +40,11 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 	if c.Hidden, err = m.hidden(); err != nil {
 		return c, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return c, err
 	}
-	if c.Form, err = omit(filing.Form, c.Hidden); err != nil {
+	if c.Form, err = omit(current, c.Hidden); err != nil {
 		return c, err
 	}
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)

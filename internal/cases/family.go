@@ -83,12 +83,12 @@ func (s *Service) childForm(ctx context.Context, o procedure.Opening) (json.RawM
 	if len(o.Take) == 0 && len(o.Kinds) == 0 {
 		return o.Form, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, o.Case)
+	current, err := s.Reader.CaseForm(ctx, o.Case)
 	if err != nil {
 		return nil, err
 	}
 	var form, from map[string]json.RawMessage
-	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(filing.Form, &from)); err != nil {
+	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(current, &from)); err != nil {
 		return nil, fmt.Errorf("form of %s.%s: %w", o.Case, o.Key, err)
 	}
 	if form == nil {

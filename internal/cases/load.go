@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
@@ -93,17 +94,17 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	if m, err = s.pinned(ctx, m); err != nil {
 		return m, err
 	}
-	filing := s.lazyFiling(ctx, desk.Case.Number)
-	if m.uncomputed, err = uncomputed(m.proc, filing); err != nil {
+	form := s.lazyForm(ctx, desk.Case.Number)
+	if m.uncomputed, err = uncomputed(m.proc, form); err != nil {
 		return m, err
 	}
-	m.parties, err = s.parties(ctx, m.proc, filing)
+	m.parties, err = s.parties(ctx, m.proc, form)
 	return m, err
 }
 
-// lazyFiling returns a function that reads a case's filing at its first call. Most procedures do not need it to load a case.
-func (s *Service) lazyFiling(ctx context.Context, number string) func() (record.Filing, error) {
-	return sync.OnceValues(func() (record.Filing, error) { return s.Reader.CaseFiling(ctx, number) })
+// lazyForm returns a function that reads a case's form at its first call. Most procedures do not need it to load a case.
+func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawMessage, error) {
+	return sync.OnceValues(func() (json.RawMessage, error) { return s.Reader.CaseForm(ctx, number) })
 }
 
 // taskOnly returns a Loaded built from one task alone. Its case counts as open while the task is.

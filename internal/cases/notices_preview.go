@@ -45,11 +45,10 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if !ok || t.Added != "" || t.Owner != nil {
 		return previews, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	form := filing.Form
 	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.corrects(t) {
 		written, err := m.proc.Write(t.Stage, form, sent)
 		if err != nil || len(written.Refused) > 0 { // the check says where

@@ -111,11 +111,11 @@ func (s *Service) withStoredHidden(ctx context.Context, m Loaded, form json.RawM
 	if len(form) == 0 {
 		return form, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	return m.keepHidden(filing.Form, form)
+	return m.keepHidden(current, form)
 }
 
 // PrepareAnswer validates an answer as if the task's holder gave it, and hands it over.
@@ -172,7 +172,7 @@ func (s *Service) preparedAnswer(ctx context.Context, m Loaded, t record.Task) (
 		return nil, err
 	}
 	if len(p.Content.Form) > 0 && len(p.Content.Hidden) > 0 {
-		filing, err := s.Reader.CaseFiling(ctx, t.Case)
+		current, err := s.Reader.CaseForm(ctx, t.Case)
 		if err != nil {
 			return nil, err
 		}
@@ -181,7 +181,7 @@ func (s *Service) preparedAnswer(ctx context.Context, m Loaded, t record.Task) (
 			return nil, err
 		}
 		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool { return slices.Contains(hidden, field) })
-		if p.Content.Form, err = copyFields(filing.Form, p.Content.Form, restored); err != nil {
+		if p.Content.Form, err = copyFields(current, p.Content.Form, restored); err != nil {
 			return nil, err
 		}
 	}

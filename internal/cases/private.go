@@ -53,16 +53,16 @@ func (m Loaded) hidden() ([]string, error) {
 }
 
 // uncomputed returns the computed fields of a case's form that have no value yet.
-func uncomputed(p procedure.Procedure, read func() (record.Filing, error)) ([]string, error) {
+func uncomputed(p procedure.Procedure, read func() (json.RawMessage, error)) ([]string, error) {
 	if len(p.Computed) == 0 {
 		return nil, nil
 	}
-	filing, err := read()
+	current, err := read()
 	if err != nil {
 		return nil, err
 	}
 	var form map[string]json.RawMessage
-	err = json.Unmarshal(filing.Form, &form)
+	err = json.Unmarshal(current, &form)
 	return slices.DeleteFunc(slices.Clone(p.Computed), func(field string) bool { return form[field] != nil }), err
 }
 

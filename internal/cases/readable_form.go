@@ -11,11 +11,11 @@ func (s *Service) ReadableForm(ctx context.Context, number string) (values map[s
 	if _, hidden, err = s.HiddenFields(ctx, number); err != nil {
 		return nil, nil, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, number)
+	current, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := json.Unmarshal(filing.Form, &values); err != nil {
+	if err := json.Unmarshal(current, &values); err != nil {
 		return nil, nil, fmt.Errorf("the application of %s: %w", number, err)
 	}
 	for _, field := range hidden {

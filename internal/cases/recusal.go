@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -26,7 +27,7 @@ type HandedTask struct {
 // seating.go reassigns the tasks.
 
 // parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
-func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read func() (record.Filing, error)) ([]procedure.Party, error) {
+func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -35,13 +36,13 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read fu
 	if err != nil || !names {
 		return nil, err
 	}
-	filing, err := read()
+	current, err := read()
 	if err != nil {
 		return nil, err
 	}
-	parties, err := namer.Parties(ctx, filing.Form)
+	parties, err := namer.Parties(ctx, current)
 	if err != nil {
-		return nil, fmt.Errorf("parties of %s: %w", filing.Case, err)
+		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
 	}
 	return parties, nil
 }

@@ -82,8 +82,8 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 	if err != nil {
 		return filed, nil, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, number)
-	return filed, filing.Form, err
+	current, err := s.Reader.CaseForm(ctx, number)
+	return filed, current, err
 }
 
 // marks say of each day of a plan whether it is over. What comes before a stage that is finished was not forgotten, and a day on which

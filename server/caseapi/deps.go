@@ -4,6 +4,7 @@ package caseapi
 
 import (
 	"context"
+	"encoding/json"
 	"log/slog"
 	"sync"
 
@@ -61,6 +62,7 @@ type Reader interface {
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)

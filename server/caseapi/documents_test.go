@@ -2,6 +2,7 @@ package caseapi_test
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -169,6 +170,8 @@ type emptyForm struct{ servertest.Reader }
 func (emptyForm) CaseFiling(context.Context, string) (record.Filing, error) {
 	return record.Filing{Form: []byte(`{}`)}, nil
 }
+
+func (emptyForm) CaseForm(context.Context, string) (json.RawMessage, error) { return []byte(`{}`), nil }
 
 func withFiling(c *servertest.Config) { c.Reader = emptyForm{c.Reader} }
 

@@ -151,11 +151,11 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 	}
 	var bound []string
 	for _, h := range hits {
-		filing, err := s.Reader.CaseFiling(ctx, h.Item.Case)
+		current, err := s.Reader.CaseForm(ctx, h.Item.Case)
 		if err != nil && !isNotFound(err) {
 			return yes, err
 		}
-		bound = append(bound, procedure.AdmittedFor(filing.Form)...)
+		bound = append(bound, procedure.AdmittedFor(current)...)
 	}
 	if bound = record.Tree(units).Successors(bound); len(bound) == 0 {
 		return yes, nil

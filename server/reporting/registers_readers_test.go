@@ -38,8 +38,8 @@ func (s storedCases) CaseDesk(ctx context.Context, scope record.Scope, number st
 	return s.Store.CaseDesk(ctx, scope, number)
 }
 
-func (s storedCases) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
-	return s.Store.CaseFiling(ctx, number)
+func (s storedCases) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
+	return s.Store.CaseForm(ctx, number)
 }
 
 func (s storedCases) Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error) {

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"context"
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -153,6 +154,11 @@ func (f *Fake) CaseFiling(_ context.Context, number string) (record.Filing, erro
 		return f.Filed, nil
 	}
 	return record.Filing{Case: number, Form: []byte(`{"title":"x"}`)}, nil
+}
+
+func (f *Fake) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
+	filing, err := f.CaseFiling(ctx, number)
+	return filing.Form, err
 }
 
 func (f *Fake) Events(_ context.Context, number string, after int64, limit int) ([]procedure.Event, error) {

@@ -165,11 +165,11 @@ func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error
 	for _, c := range cases {
 		p, known := s.elections.find(c.Number, c.Seq, calendar.Date{}, "") // nothing that has ended changes
 		if !known {
-			filing, err := s.Reader.CaseFiling(ctx, c.Number)
+			current, err := s.Reader.CaseForm(ctx, c.Number)
 			if err != nil {
 				return nil, err
 			}
-			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(electing.Leaver).Leaves(filing.Form); err != nil {
+			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(electing.Leaver).Leaves(current); err != nil {
 				return nil, err
 			}
 			s.elections.keep(c.Number, keptElection{seq: c.Seq, plannedElection: p})

@@ -272,11 +272,11 @@ func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestVi
 	if err != nil {
 		return nil, err
 	}
-	filing, err := s.Reader.CaseFiling(ctx, kase.Number)
+	current, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return nil, err
 	}
-	e, _, err := elector.Elect(filing.Form, filed.Figures)
+	e, _, err := elector.Elect(current, filed.Figures)
 	return contestViews(e.Contests), err
 }
 

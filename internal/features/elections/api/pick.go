@@ -50,10 +50,10 @@ func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if !ok {
 		return rest.Answer(FormChoices{Lists: map[string][]electing.Choice{}}), nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, kase.Number)
+	current, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return nil, err
 	}
-	lists, err := lister.Choices(ctx, kase.Number, filing.Form)
+	lists, err := lister.Choices(ctx, kase.Number, current)
 	return rest.Answer(FormChoices{Lists: lists}), err
 }

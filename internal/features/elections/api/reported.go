@@ -70,11 +70,11 @@ func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error
 		return all, err
 	}
 	for _, c := range cases {
-		filing, err := s.Reader.CaseFiling(ctx, c.Number)
+		current, err := s.Reader.CaseForm(ctx, c.Number)
 		if err != nil {
 			return all, err
 		}
-		held, err := s.Cases.Intakes[c.Kind].(electing.Convener).Meetings(filing.Form)
+		held, err := s.Cases.Intakes[c.Kind].(electing.Convener).Meetings(current)
 		if err != nil {
 			return all, err
 		}

@@ -17,7 +17,7 @@ func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 	}
 	all := make(electing.Rulings, len(rows))
 	for i, row := range rows {
-		filing, err := r.core.CaseFiling(ctx, row.Number)
+		current, err := r.core.CaseForm(ctx, row.Number)
 		if err != nil {
 			return nil, err
 		}
@@ -25,7 +25,7 @@ func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 		if err != nil {
 			return nil, err
 		}
-		filed := procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), State: procedure.CaseState(row.State), Form: filing.Form}
+		filed := procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), State: procedure.CaseState(row.State), Form: current}
 		if all[i], err = electing.ReadRuling(filed, events); err != nil {
 			return nil, err
 		}

@@ -81,7 +81,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t procedure.Tend
 	if known && kept.seq == c.Seq {
 		return kept.of, len(kept.of.Rounds) > 0, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, c.Number)
+	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return t, false, err
 	}
@@ -89,7 +89,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t procedure.Tend
 	if err != nil {
 		return t, false, err
 	}
-	if t, err = tenderer.Tender(filing.Form, events); err != nil {
+	if t, err = tenderer.Tender(current, events); err != nil {
 		return t, false, err
 	}
 	s.tenders.mu.Lock()

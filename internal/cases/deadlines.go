@@ -122,8 +122,17 @@ func (s *Service) left(unit calendar.Unit, day string, due *time.Time, provision
 	}
 	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || unit == calendar.Workday && !cal.Loaded(last.Year),
 		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
-	l := d.Left(cal, s.Clock.Now())
+	l := leftAt(d, cal, s.Clock.Now())
 	return &l
+}
+
+// leftAt counts in calendar days where only days off remain: a deadline on a Sunday is not due on the Friday.
+func leftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar.Left {
+	l := d.Left(cal, now)
+	if days := calendar.DateOf(now).DaysUntil(d.Day); l.Unit == calendar.Workday && l.N == 0 && days > 0 {
+		l.Unit, l.N = calendar.Day, days
+	}
+	return l
 }
 
 // SayLeft formats a remaining time for display. It returns nil for nil.

@@ -22,3 +22,13 @@ func TestWaitViews(t *testing.T) {
 	require.Nil(t, waits[2].Left)
 	require.Equal(t, "今天到期", procedure.DaysLeft(now.Add(time.Minute), now).Text)
 }
+
+func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
+	t.Parallel()
+	sunday := calendar.Date{Year: 2026, Month: 11, Day: 1}
+	d := calendar.Deadline{Day: sunday, Due: sunday.End(), Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Workday}}}
+	for before, want := range []string{"今天到期", "还剩 1 日", "还剩 2 日", "还剩 1 个工作日"} {
+		left := leftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
+		require.Equal(t, want, procedure.SayLeft(left, "").Text)
+	}
+}

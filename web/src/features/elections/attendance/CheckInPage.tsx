@@ -153,7 +153,7 @@ function Summary({ station, ballot, last, onTakeBack, busy }: SummaryProps) {
       {last && (
         <p className="table-last">
           <span className="grow">
-            <strong>{last.name}</strong> 已登记领票
+            <strong>{last.name}</strong> <span className="num muted">{last.no}</span> 已登记领票
           </span>
           <Button disabled={busy} onClick={() => onTakeBack(last)}>
             撤销

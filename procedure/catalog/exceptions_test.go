@@ -48,7 +48,7 @@ var names = []exception{
 	{"admission", "contact", "free text that is shown and compared with nothing"},
 	{elections, "people.name staff.name proxies.voter proxies.agent", "a line of the voters' roll, where one was imported"},
 	{elections, "checks.name pre_votes.name runners.name", "a row that the case's record proposes"},
-	{elections, "cleared grounds.name ranking.name retired unfit", "computed from the record"},
+	{elections, "cleared grounds.name namesakes ranking.name retired unfit", "computed from the record"},
 	{elections, "withdrawn deceased barred", "a candidate, and somebody elected, of the case's record"},
 	{"election", "organisers reserves representatives supervisors", "free text: residents without accounts"},
 	{"by-election", "sitting.name", "a member of the sitting committee"},

@@ -170,6 +170,7 @@ func (f Form) changedBallot(what string, before []procedure.Event) (string, erro
 		contests = last.next(list)
 	}
 	text := f.departures(before) + "\n" + listed(contests)
+	text += f.namesakeNote()
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
 		text += "\n候选人不多于应选名额，随即补充提名，名单另行公布。"
 		if what == PaperReprinted {

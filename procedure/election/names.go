@@ -108,7 +108,7 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 }
 
 // listed are the people of the ballot, by office.
-func (f Form) listed() string { return listed(f.contests()) }
+func (f Form) listed() string { return listed(f.contests()) + f.namesakeNote() }
 
 func listed(contests []rules.Contest) string {
 	lines := make([]string, len(contests))
@@ -174,7 +174,7 @@ func reason(before []procedure.Event) (text string) {
 func (f Form) with(d Duty) (names []string) {
 	for _, s := range f.Staff {
 		if s.Duty == d {
-			names = append(names, s.Name)
+			names = append(names, f.staffName(s.Name, s.No))
 		}
 	}
 	return names

@@ -1,0 +1,45 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// noteNamesakes records the nominees whose name is on the roll more than once.
+func (k *checker) noteNamesakes(roll procedure.RollIndex) {
+	all := k.form.Namesakes
+	for _, p := range k.form.People {
+		if p.No != "" && len(roll.Find(p.written(), "")) > 1 {
+			all = union(all, procedure.WithRollNumber(p.written(), p.No))
+		}
+	}
+	if len(all) > 0 {
+		k.derive("namesakes", all)
+	}
+}
+
+// namesakeNote is the line of a notice that says which of the voters of one name stands. It begins with a line break, or is empty.
+// Nominees who share their name with each other have the number in their name already.
+func (f Form) namesakeNote() string {
+	var notes []string
+	for _, p := range f.People {
+		if p.Typed == "" && p.No != "" && p.among(f.Namesakes) {
+			notes = append(notes, p.Name+"是选民名单第 "+procedure.RollNumber(p.No)+" 号")
+		}
+	}
+	if len(notes) == 0 {
+		return ""
+	}
+	return "\n本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
+}
+
+// staffName adds the number on the roll to the name of a staff member who could be taken for a candidate.
+func (f Form) staffName(name, no string) string {
+	if slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.written(), name) }) {
+		return procedure.WithRollNumber(name, no)
+	}
+	return name
+}

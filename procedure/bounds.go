@@ -6,13 +6,17 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
-// outOfBounds finds the days and sums of money in one field of a form that lie outside what people may type. A day is what the schema
-// gives the format date, a sum what the layout gives the widget money. What the field held before is not judged again.
+// CodeChoice is the code of a finding about a text that is none of its field's choices.
+const CodeChoice = "form.unknown_choice"
+
+// outOfBounds finds the days, sums of money and choices in one field of a form that lie outside what people may enter. A day is what the
+// schema gives the format date, a sum what the layout gives the widget money. What the field held before is not judged again.
 func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
 	_ = json.Unmarshal(p.UI, &ui) // one that cannot be read has no widgets
@@ -52,10 +56,26 @@ func bounds(f formField, widgets map[string]string, path, name string, value any
 		if f.Format == "date" {
 			refuse("form.date_range", calendar.CheckTyped(v))
 		}
+		refuse(CodeChoice, f.checkChoice(v))
 	case json.Number:
 		if fen, err := v.Int64(); err == nil && widgets[name] == "money" { // what is no integer the intake refuses
 			refuse("form.money_range", rules.CheckMoney("金额", fen))
 		}
 	}
 	return found
+}
+
+// checkChoice refuses a text that the field's oneOf does not list.
+func (f formField) checkChoice(text string) error {
+	var choices []string
+	for _, c := range f.OneOf {
+		if c.Const == text {
+			return nil
+		}
+		choices = append(choices, fmt.Sprintf("%v（%v）", c.Const, c.Title))
+	}
+	if len(choices) == 0 {
+		return nil
+	}
+	return fmt.Errorf("没有“%.30s”这个选项，请从 %s 中选择", text, strings.Join(choices, "、"))
 }

@@ -18,6 +18,7 @@ type formField struct {
 	Format     string
 	Properties map[string]formField
 	Items      *formField
+	OneOf      []struct{ Const, Title any }
 }
 
 // formSchema is what the shared rules read of a form's JSON Schema.

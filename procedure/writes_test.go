@@ -75,9 +75,10 @@ func TestBounds(t *testing.T) {
 	t.Parallel()
 	p := Procedure{UI: []byte(`{"widgets":{"parts.price":"money"}}`), Stages: []Stage{{Name: "correction", Corrects: true, Writes: []string{Application}}},
 		Schema: []byte(`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
-			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{}}}}}}`)}
+			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`)}
 	for form, want := range map[string]string{
 		`{"text":"9999-12-31","last":"2099-12-31","parts":[{"day":"1900-01-01","price":100000000000,"count":-1},{"price":0}]}`: "",
+		`{"parts":[{"duty":"caller"},{"duty":""},{"duty":"唱票人"}]}`:                                                             "parts.2.duty",
 		`{"last":"9999-12-31"}`:               "last",
 		`{"parts":[{},{"day":"0001-01-01"}]}`: "parts.1.day",
 		`{"parts":[{"price":100000000001}]}`:  "parts.0.price",

@@ -41,3 +41,15 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 	require.Empty(t, says("DG", `{"communities":["1"]}`))
 	require.Contains(t, says("DG", `{"communities":["1","3"]}`), "「胜利社区」不属于东关街道")
 }
+
+func TestAnIntakeKeepsItsCodeForAnUnknownChoice(t *testing.T) {
+	t.Parallel()
+	shared := []procedure.Finding{{Level: procedure.Block, Code: procedure.CodeChoice, Field: "mode"}}
+	own := []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "mode"}}
+	check, err := withRefused(procedure.Check{Findings: own}, nil, shared)
+	require.NoError(t, err)
+	require.Equal(t, own, check.Findings)
+	check, err = withRefused(procedure.Check{}, nil, shared)
+	require.NoError(t, err)
+	require.Equal(t, shared, check.Findings)
+}

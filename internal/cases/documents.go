@@ -21,6 +21,7 @@ type DocumentView struct {
 	Title     string    `json:"title"`
 	At        time.Time `json:"at,omitzero" doc:"of the act that it records; absent: it does not exist yet"`
 	WaitsFor  string    `json:"waits_for,omitempty" doc:"what must happen before it exists"`
+	Used      bool      `json:"used,omitempty" doc:"it has served its purpose: with at it remains as a specimen, without it is no longer printed"`
 	// NewerTemplate tells the console to offer the choice between the two templates.
 	NewerTemplate bool `json:"newer_template,omitempty" doc:"the district has changed the template since the act"`
 }
@@ -106,7 +107,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 	}
 	views := []DocumentView{}
 	err = s.readableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
-		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor}
+		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
 		if d.Exists() {
 			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
 		}
@@ -124,13 +125,18 @@ type DocumentChoice struct {
 	Current bool
 }
 
-// FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped.
+// FillDocuments returns the chosen documents in one file. Cases that have none yet are skipped, and so are specimens among
+// papers that are still to be used.
 func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
 	k, err := s.DocumentKind(key)
 	if err != nil {
 		return nil, err
 	}
-	p, filled := s.printer(k, choice.Current), 0
+	type chosen struct {
+		m Loaded
+		document.Document[any]
+	}
+	var all []chosen
 	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文书」里重新选。", k.Title)
 	for _, number := range choice.Cases {
 		m, err := s.loadForReading(ctx, number)
@@ -143,23 +149,30 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		}
 		for _, d := range found {
 			switch {
+			case d.Used && !d.Exists():
+				missing = rest.Conflict("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。", d.Title)
 			case len(choice.IDs) > 0 && !slices.Contains(choice.IDs, d.ID):
 			case !d.Exists():
 				missing = rest.Conflict("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
 			default:
-				if err := p.addDocument(m.context(ctx), m.Case, d); err != nil {
-					return nil, err
-				}
-				if filled++; filled == 1 {
-					p.Title = number + " " + d.Title
-				} else {
-					p.Title = k.Title
-				}
+				all = append(all, chosen{m, d})
 			}
 		}
 	}
-	if filled == 0 {
+	if len(all) == 0 {
 		return nil, missing
+	}
+	if len(choice.IDs) == 0 && slices.ContainsFunc(all, func(d chosen) bool { return !d.Used }) {
+		all = slices.DeleteFunc(all, func(d chosen) bool { return d.Used })
+	}
+	p := s.printer(k, choice.Current)
+	for _, d := range all {
+		if err := p.addDocument(d.m.context(ctx), d.m.Case, d.Document); err != nil {
+			return nil, err
+		}
+	}
+	if p.Title = k.Title; len(all) == 1 {
+		p.Title = all[0].m.Case.Number + " " + all[0].Title
 	}
 	return &p.File, nil
 }

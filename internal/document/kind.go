@@ -47,6 +47,9 @@ type Document[T any] struct {
 	At time.Time
 	// WaitsFor says what must happen before the document exists, such as 公布正式候选人以后.
 	WaitsFor string
+	// Used means that the paper has served its purpose. With Data it remains as a specimen, which is not printed together with papers
+	// that are still to be used.
+	Used bool
 	// Data reads the values of the placeholders. It is nil while the document does not exist.
 	Data func(context.Context) (T, error)
 }
@@ -85,7 +88,7 @@ func Define[T any](s Spec[T]) Kind {
 		found, err := s.List(ctx, c)
 		all := make([]Document[any], len(found))
 		for i, d := range found {
-			all[i] = Document[any]{ID: d.ID, Title: cmp.Or(d.Title, s.Title), At: d.At, WaitsFor: d.WaitsFor}
+			all[i] = Document[any]{ID: d.ID, Title: cmp.Or(d.Title, s.Title), At: d.At, WaitsFor: d.WaitsFor, Used: d.Used}
 			if d.Exists() {
 				all[i].Data = func(ctx context.Context) (any, error) { return d.Data(ctx) }
 			}

@@ -80,6 +80,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		printed = e.paper("ballot", "&id=2", "第 2 次投票：另行选举", "委员（应选 1 人）", "姓名 | 委乙 | 委丙 | \n", "2026年11月28日")
 		require.NotContains(t, printed, "票样")
+		require.Equal(t, printed, e.paper("ballot", ""), "the specimen of the first ballot is not printed with it")
 		e.paper("count_sheet", "", "另行选举", "2026年11月28日")
 		e.to("2026-11-28")
 		require.Equal(t, printed, e.paper("ballot", "&id=2"))
@@ -95,6 +96,9 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		certificates := e.paper("certificates", "", "主甲：\n您于2026年11月22日当选为", "第 7 届居民委员会主任，任期五年", "委丙：\n您于2026年11月28日", e.Number+"-05")
 		require.Equal(t, 5, strings.Count(certificates, "办事处（盖章）\n2026年11月30日"))
 		e.paper("filing", "", "予以备案")
+		for _, kind := range []string{"count_sheet", "register", "voter_cards"} {
+			e.refused(e.paperAs(e.street, kind, "&id=2"), "document.used", "已经用过")
+		}
 		e.paper("handover", "", "印章", "10 日内")
 		approval := documenttest.TextOf(t, e.street.Get("/documents/approval/docx?case="+e.Number).Must().Body)
 		require.Contains(t, approval, "候选人退出")

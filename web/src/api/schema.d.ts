@@ -6541,6 +6541,8 @@ export interface components {
             newer_template?: boolean;
             title: string;
             unit_name: string;
+            /** @description it has served its purpose: with at it remains as a specimen, without it is no longer printed */
+            used?: boolean;
             /** @description what must happen before it exists */
             waits_for?: string;
         };

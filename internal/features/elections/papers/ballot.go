@@ -148,7 +148,7 @@ func (s Source) ballots(title string, papers func(election, round) []BallotPaper
 				continue
 			}
 			for _, p := range e.polls(r) {
-				docs = append(docs, after(e.kase, p.Fact, filled(p.id, p.title(title), func() Ballots {
+				docs = append(docs, after(e.kase, p.Fact, ballotFor(p, title, func() Ballots {
 					return Ballots{e.heading(p.At), p.name, p.day.Start(), r.Election.Mode.Label(), p.over, papers(e, r)}
 				}))...)
 			}
@@ -157,12 +157,17 @@ func (s Source) ballots(title string, papers func(election, round) []BallotPaper
 	})
 }
 
-// specimen marks the title of a ballot paper that nobody votes with any more.
-func specimen(title string, over bool) string {
-	if over {
-		return title + "，存档的票样"
+// ballotFor returns the ballot paper of a poll. Once nobody votes with it any more, it is a specimen.
+func ballotFor[T any](p poll, paper string, data func() T) document.Document[T] {
+	if p.name != "" {
+		paper += "（" + p.name + "）"
 	}
-	return title
+	if p.over {
+		paper += "，存档的票样"
+	}
+	d := filled(p.id, paper, data)
+	d.Used = p.over
+	return d
 }
 
 func (s Source) ballot() document.Kind {
@@ -193,7 +198,7 @@ func (s Source) preselectionBallot() document.Kind {
 		List: list(s, func(_ context.Context, e election) ([]document.Document[Ballots], error) {
 			pre := e.Preselection
 			over := pre.Held || !e.kase.State.Open()
-			return after(e.kase, pre.Fact, filled("", specimen(title, over), func() Ballots {
+			return after(e.kase, pre.Fact, ballotFor(poll{over: over}, title, func() Ballots {
 				p := BallotPaper{Title: title, Instructions: []string{"这是预选：按得票多少确定正式候选人，不能另选他人。", howToMark,
 					"每个职务画“○”的人数等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效。", keepSecret}}
 				for _, c := range pre.Contests {
@@ -228,7 +233,7 @@ func (s Source) recallBallot() document.Kind {
 			rounds, err := s.rounds(ctx, e)
 			for _, r := range rounds {
 				for _, p := range e.polls(r) {
-					docs = append(docs, after(e.kase, p.Fact, filled(p.id, p.title(title), func() RecallBallot {
+					docs = append(docs, after(e.kase, p.Fact, ballotFor(p, title, func() RecallBallot {
 						b := RecallBallot{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over}
 						for _, member := range e.People {
 							b.Members = append(b.Members, OfficeHolder{member.Name, member.Office.Label()})

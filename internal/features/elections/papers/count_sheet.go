@@ -53,7 +53,7 @@ func (s Source) countSheet() document.Kind {
 	const title = "计票单"
 	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: votes(), Template: template("count_sheet"), NoArchive: true,
 		Sample: CountSheets{Heading: sampleHeading(), Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay()}}, Offices: sheetOffices(sampleContests(), true)},
-		List: list(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
+		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
 			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {
 				return after(e.kase, pre.Fact, filled("preselection", title+"（预选）", func() CountSheets {
 					return CountSheets{e.heading(pre.At), "预选", []SheetHead{{}}, sheetOffices(pre.Contests, false)}

@@ -101,6 +101,17 @@ func list[T any](s Source, of func(context.Context, election) ([]document.Docume
 	}
 }
 
+// listUntilUsed is list for a paper that is filled in by hand at a poll. Once the polls are over, the list says that it has been used.
+func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
+	return list(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
+		docs, err := of(ctx, e)
+		if len(docs) == 0 && len(e.Counts) > 0 {
+			docs = []document.Document[T]{{Used: true}}
+		}
+		return docs, err
+	})
+}
+
 // namesVoters guards a paper that names voters. A recall has no roll, so its papers name none.
 func (s Source) namesVoters(ctx context.Context, c document.Case) error {
 	if c.Kind == kindRecall {

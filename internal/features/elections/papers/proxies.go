@@ -73,7 +73,11 @@ func (s Source) proxyCards() document.Kind {
 		NoArchive: true, MayRead: s.namesVoters,
 		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001"}}},
 		List: list(s, func(_ context.Context, e election) ([]document.Document[ProxyCards], error) {
-			if e.ProxyList.Known() && len(e.Proxies) == 0 || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
+			over := !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{})
+			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
+				return []document.Document[ProxyCards]{{Used: true}}, nil
+			}
+			if over || e.ProxyList.Known() && len(e.Proxies) == 0 {
 				return nil, nil
 			}
 			return after(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {

@@ -50,14 +50,6 @@ type poll struct {
 	over     bool
 }
 
-// title is the title of the poll's ballot paper in a list.
-func (p poll) title(paper string) string {
-	if p.name != "" {
-		paper += "（" + p.name + "）"
-	}
-	return specimen(paper, p.over)
-}
-
 // polls returns the round's own poll and its repeated ones. These get papers of their own, so that the discarded ones can be told apart.
 func (e election) polls(r round) []poll {
 	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}

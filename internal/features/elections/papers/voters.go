@@ -123,7 +123,7 @@ func (s Source) voterCards() document.Kind {
 	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: elects(), Template: template("voter_cards"),
 		NoArchive: true, MayRead: s.namesVoters,
 		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", "第一投票站（党群服务中心）", byGroup(sampleVoters())},
-		List: list(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
+		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
 			ready, err := s.rollFact(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
 				return nil, err
@@ -162,7 +162,7 @@ func (s Source) register() document.Kind {
 	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: votes(), Template: template("register"),
 		NoArchive: true, MayRead: s.namesVoters,
 		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
-		List: list(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
+		List: listUntilUsed(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
 			r, err := s.current(ctx, e)
 			if err != nil {
 				return nil, err

@@ -7,6 +7,13 @@ import { DocumentButtons } from "./DocumentButtons";
 /** Notices are many and have a tab of their own, so they come last. */
 const last = (d: { kind: string }) => Number(d.kind === "notice");
 
+function standing(d: { at?: string; used?: boolean; waits_for?: string }) {
+  if (d.at) {
+    return paperDay(dayOf(d.at));
+  }
+  return d.used ? "已经用过，不再打印" : `还没有，要等到：${d.waits_for}`;
+}
+
 /** The documents of a case, with what the missing ones wait for. `kinds` limits the list. */
 export function DocumentList({ number, kinds }: { number: string; kinds?: string[] }) {
   return (
@@ -21,7 +28,7 @@ export function DocumentList({ number, kinds }: { number: string; kinds?: string
               <li key={`${d.kind} ${d.id} ${d.title}`}>
                 <span className="grow">
                   <strong className={d.at ? undefined : "muted"}>{d.title}</strong>
-                  <span className="muted">{d.at ? paperDay(dayOf(d.at)) : `还没有，要等到：${d.waits_for}`}</span>
+                  <span className="muted">{standing(d)}</span>
                 </span>
                 {d.at && <DocumentButtons kind={d.kind} cases={[number]} id={d.id} />}
               </li>
@@ -53,9 +60,11 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
         <ul className="documents" aria-label="文书">
           {batchesOf(all.filter((d) => !kinds || kinds.includes(d.kind)))
             .sort((a, b) => last(a) - last(b))
-            .map(({ kind, title, ready, waiting }) => {
+            .map(({ kind, title, ready, waiting, used }) => {
               const numbers = [...new Set(ready.map((d) => d.case))];
-              const without = cases.filter((n) => !numbers.includes(n) && !waiting.some((d) => d.case === n));
+              const others = cases.filter((n) => !numbers.includes(n) && !waiting.some((d) => d.case === n));
+              const done = others.filter((n) => used.some((d) => d.case === n));
+              const without = others.filter((n) => !done.includes(n));
               return (
                 <li key={kind}>
                   <span className="grow">
@@ -67,6 +76,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                         还没有，要等到：{what}
                       </span>
                     ))}
+                    {done.length > 0 && <span className="muted">{done.map((n) => names[n]).join("、")}已经用过</span>}
                     {without.length > 0 && (
                       <span className="muted">{without.map((n) => names[n]).join("、")}没有这一种要打印</span>
                     )}

@@ -40,13 +40,16 @@ export interface Batch {
   ready: CaseDocument[];
   /** The first awaited document of each case that has none yet. */
   waiting: CaseDocument[];
+  /** Those that have served their purpose. */
+  used: CaseDocument[];
 }
 
 export function batchesOf(documents: CaseDocument[]): Batch[] {
   return [...new Set(documents.map((d) => d.kind))].map((kind) => {
-    const own = documents.filter((d) => d.kind === kind);
+    const all = documents.filter((d) => d.kind === kind);
+    const own = all.filter((d) => !d.used);
     const ready = own.filter((d) => d.at);
     const waiting = own.filter((d) => own.find((o) => o.case === d.case) === d && !ready.some((r) => r.case === d.case));
-    return { kind, title: own[0]?.kind_title ?? "", ready, waiting };
+    return { kind, title: all[0]?.kind_title ?? "", ready, waiting, used: all.filter((d) => d.used) };
   });
 }

@@ -10,7 +10,7 @@ import "./doctemplates.css";
 export function DocumentTemplates() {
   const [search, set] = useFilters();
   return (
-    <div className="tab-pad stack">
+    <div className="panel-pad stack">
       <p className="muted">下载模板，用 Word 或 WPS 改好，再上传。新模板用于此后成文的文书，已有的文书不变。</p>
       <Loaded query={useTemplates(search.get("district") ?? undefined)} rows={8}>
         {({ district, districts, kinds }) => {

@@ -148,3 +148,17 @@ func TestElection_BallotsIssuedAreComparedWithTheHandouts(t *testing.T) {
 		e.postSheet(e.organiser, 1, balancedSheet("一站", 1, 1)).Must()
 	})
 }
+
+func TestElection_ACandidateOnNoSheetIsListedWithoutVotes(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.closePolls()
+		var offices []Object
+		for office, name := range []string{"主甲", "副甲", "委戊"} {
+			offices = append(offices, Object{"office": []string{"chair", "vice_chair", "member"}[office], "votes": []Object{{"name": name, "for": 600}}})
+		}
+		e.agreeOn(Object{"station": "一站", "explanation": sheetExplanation, "count": Object{"issued": 800, "returned": 800, "offices": offices}})
+		e.confirm()
+		require.Contains(t, e.lastNotice("选举结果"), "主任得票：主甲 600 票、主乙 0 票")
+	})
+}

@@ -91,9 +91,12 @@ func (b Ballot) sum(sheets []Sheet, known spellings) Result {
 			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})
 		}
 	}
-	if b.Tie != nil { // a name that is on no sheet has no votes
-		zero := rules.OfficeCount{Office: b.Tie.Office}
-		for _, name := range b.Tie.Names {
+	for _, c := range b.Contests() { // a candidate who is on no sheet has no votes
+		if c.Office == rules.Recalled {
+			continue
+		}
+		zero := rules.OfficeCount{Office: c.Office}
+		for _, name := range c.Candidates {
 			zero.Votes = append(zero.Votes, rules.Votes{Name: name})
 		}
 		r.Sheet = r.Sheet.Plus(rules.CountSheet{Offices: []rules.OfficeCount{zero}})

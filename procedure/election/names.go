@@ -74,8 +74,7 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperRenominated:
 		return f.nextBallot(n.What, before)
 	case PaperAgain:
-		list, err := f.nextBallot(n.What, before)
-		return strings.TrimSpace(reason(before) + "\n" + list + "\n" + Places(f.Hours, f.Stations)), err
+		return f.again(before)
 	case PaperStoodDown, PaperReprinted:
 		return f.changedBallot(n.What, before)
 	case PaperRetired:
@@ -126,6 +125,27 @@ func (f Form) nextBallot(what string, before []procedure.Event) (string, error) 
 	}
 	list, _ := f.Election(nil) // the rule plays no part
 	return listed(last.next(list)), nil
+}
+
+// again is the part of a notice that says what a further ballot is about, and how people vote in it.
+func (f Form) again(before []procedure.Event) (string, error) {
+	last, err := lastCount(before)
+	if err != nil {
+		return "", err
+	}
+	list, err := f.nextBallot(PaperAgain, before)
+	switch {
+	case last == nil:
+	case last.Result.Next == rules.NextRevote:
+		list = "这次只在得票相同的人之间投票。\n" + list
+	case len(last.elected()) > 0:
+		list = "这次是另行选举，只选缺额，已经当选的不受影响。\n" + list
+	}
+	text := strings.TrimSpace(reason(before) + "\n" + list + "\n" + Places(f.Hours, f.Stations))
+	if len(f.Proxies) > 0 {
+		text += "\n已经公布的委托仍然有效，不办理新的委托。"
+	}
+	return text, err
 }
 
 // withOpenSeats adds to the text of a notice what is voted on, once there has been a ballot.
@@ -244,6 +264,11 @@ func Result(before []procedure.Event) (string, error) {
 		}
 		if len(votes) > 0 {
 			lines = append(lines, o.Office.Label()+"得票："+strings.Join(votes, "、"))
+		}
+	}
+	for _, o := range r.Result.Offices {
+		if o.Open > 0 && o.Settled && o.Office != rules.Recalled && o.Need != rules.Unreachable {
+			lines = append(lines, fmt.Sprintf("%s当选所需：至少 %d 票", o.Office.Label(), o.Need))
 		}
 	}
 	lines = append(lines, r.Incidents...)

@@ -197,7 +197,7 @@ func (p *paperPoll) checkBoxes() {
 			var words []string
 			if n.What == "result" {
 				for _, station := range p.stationsWith(p.ballots()[l.counted-1], stageVoidBox) {
-					words = append(words, station+"，票箱已作废")
+					words = append(words, station+"票箱已作废")
 				}
 			} else if l.owed != nil && n.What == l.owed.stage {
 				words, l.owed = l.owed.words, nil

@@ -84,14 +84,19 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 			require.Contains(t, e.lastNotice("票箱作废公告"), word)
 			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
 		}
+		require.Equal(t, []int{2, 2}, []int{e.row().Turnout.Counted, e.row().Turnout.Stations}, "nobody checks a void box")
 		e.submit("count", nil)
 		require.Contains(t, e.open("witness").Subject, "足以改变结果")
 		e.do(e.witness, "witness", "agree", nil)
 		require.Contains(t, e.lastNotice("选举结果"), "收回 600 张")
-		require.Contains(t, e.lastNotice("选举结果"), "三站，票箱已作废")
+		require.Contains(t, e.lastNotice("选举结果"), "三站票箱已作废")
 		e.refused(e.Act(e.street, Object{"action": "amend", "stage": stageRevokeBox}), "amend.closed", "申诉")
 
+		require.Contains(t, e.lastNotice("选举结果"), "委员当选所需：至少 301 票")
+		require.NotContains(t, e.lastNotice("选举结果"), "主任当选所需")
+
 		e.submit("arrange", Object{"next": "2026-11-25"})
+		require.Contains(t, e.lastNotice("再次投票"), "这次是另行选举")
 		e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "四站", "place": "学校"}}})
 		e.to("2026-11-25")
 		for _, station := range []string{"一站", "二站", "四站"} {
@@ -103,6 +108,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.Contains(t, e.lastNotice("选举结果"), "收回 800 张")
 		require.NotContains(t, e.lastNotice("选举结果"), "作废")
 		require.Len(t, e.seated(), 5)
+		require.Equal(t, "累计当选 5 人", e.row().Outcome.Label)
 
 		require.Empty(t, e.brokenBoxRules(func(*procedure.Event) {}))
 		require.Equal(t, []string{"box.decider"}, e.brokenBoxRules(func(ev *procedure.Event) { ev.Actor.Unit = scriptedCommunity }))
@@ -238,7 +244,7 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		e.sheet("二站", 1, 1, evenVotes(1, "主甲"))
 		e.confirm()
 		require.Contains(t, e.lastNotice("选举结果"), "收回 7 张")
-		require.Contains(t, e.lastNotice("选举结果"), "二站，原来的投票作废")
+		require.Contains(t, e.lastNotice("选举结果"), "二站原来的投票作废")
 	})
 }
 

@@ -17,7 +17,7 @@ func TestPapers_StateAVoidBoxAndAnAddedStation(t *testing.T) {
 			e.sheet(station, 300, 300, evenVotes(200, "主甲", "副甲", "委甲", "委戊"))
 		}
 		e.confirm()
-		e.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站，票箱已作废")
+		e.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
 
 		e.submit("arrange", Object{"next": "2026-11-25"})
 		e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "四站", "place": "学校"}}})

@@ -15,6 +15,8 @@ interface Props<T> {
   pages: Pages<T>;
   /** What would be here, and how to find more when the filters leave nothing. */
   empty: string;
+  /** The heading of an empty list, where “还没有” before the title would be untrue. */
+  emptyTitle?: string;
   widen: string;
   children: (rows: T[]) => ReactNode;
   /** What has to be begun before it is in the list. */
@@ -24,7 +26,8 @@ interface Props<T> {
 }
 
 /** The layout of a list page: heading, filters kept in the URL, paginated rows and an empty state. */
-export function ListPage<T>({ title, hint, actions, filters, pages, empty, widen, children, above, below }: Props<T>) {
+export function ListPage<T>(props: Props<T>) {
+  const { title, hint, actions, filters, pages, empty, emptyTitle, widen, children, above, below } = props;
   const [search, set] = useFilters();
   const names = [...search.keys()];
   const filtered = names.some((name) => name !== "sort");
@@ -46,7 +49,7 @@ export function ListPage<T>({ title, hint, actions, filters, pages, empty, widen
           {(rows) =>
             rows.length === 0 ? (
               <EmptyState
-                title={filtered ? `没有符合条件的${title}` : `还没有${title}`}
+                title={filtered ? `没有符合条件的${title}` : (emptyTitle ?? `还没有${title}`)}
                 hint={filtered ? `可以放宽筛选条件；${widen}` : empty}
                 action={
                   filtered && (

@@ -130,14 +130,17 @@ func (a announced) outcome(b count.Ballot) BallotOutcome {
 	case r.Next == rules.NextRevote:
 		return BallotOutcome{outcomeOpen, "得票相同，须重新投票"}
 	}
-	elected := len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting }))
+	elected := fmt.Sprintf("当选 %d 人", len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting })))
+	if b.Election.Second { // the number includes those of earlier ballots
+		elected = "累计" + elected
+	}
 	switch r.Next {
 	case rules.NextSecond:
-		return BallotOutcome{outcomeOpen, fmt.Sprintf("当选 %d 人，须另行选举", elected)}
+		return BallotOutcome{outcomeOpen, elected + "，须另行选举"}
 	case rules.NextMayRest:
-		return BallotOutcome{outcomeDecided, fmt.Sprintf("当选 %d 人，缺额暂缺", elected)}
+		return BallotOutcome{outcomeDecided, elected + "，缺额暂缺"}
 	}
-	return BallotOutcome{outcomeDecided, fmt.Sprintf("当选 %d 人", elected)}
+	return BallotOutcome{outcomeDecided, elected}
 }
 
 // main returns the last confirmed ballot on the whole list, and those that followed it. ok is false if there is none.
@@ -213,6 +216,8 @@ func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 	b := h.Ballot
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
 	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
+	row.Turnout.Stations -= len(b.Voided()) // nobody checks their sheets
+	row.Turnout.Counted -= len(b.Voided())
 	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
 	row.Boxes = nil
 	for _, s := range b.Stations {

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -25,7 +26,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果"}}
 	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
 	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记",
-		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果"}}
+		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果", "说明"}}
 	groups := table.Sheet{Name: "小组领票", Texts: []float64{36, 16, 12, 16, 12}, Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"}}
 	var steps []string // those of all elections, by their keys
 	cases, err := s.electionCases(ctx, record.CaseFilter{Unit: in.Unit})
@@ -186,8 +187,16 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 	}
 	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()
 	q := quorumView(b, sheets)
-	return append(rows, append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
-		b.Kind.Title(), q.Took, q.Share, positive(q.Need), positive(q.Missing), outcome.Label))
+	total := append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
+		b.Kind.Title(), q.Took, q.Share, positive(q.Need), positive(q.Missing), outcome.Label)
+	void := 0
+	for _, station := range b.Voided() {
+		void += papers.Stations[station]
+	}
+	if void > 0 {
+		total = append(total, fmt.Sprintf("领票登记含票箱作废的投票站的 %d 人", void))
+	}
+	return append(rows, total)
 }
 
 // positive leaves the cell of a zero empty.

@@ -95,6 +95,9 @@ func (b Ballot) inState(state procedure.BoxState) (names []string) {
 	return names
 }
 
+// Voided returns the stations whose boxes are void.
+func (b Ballot) Voided() []string { return b.inState(procedure.BoxVoid) }
+
 func (b Ballot) isVoid(station string) bool { return b.Box(station).State == procedure.BoxVoid }
 
 // Suspended returns the stations that await a ruling.
@@ -118,7 +121,7 @@ func (b Ballot) BoxNote(station string) string {
 	case box.State == procedure.BoxSuspended:
 		return "投票已中止，票箱封存，等待处理决定。"
 	case box.State == procedure.BoxVoid:
-		return "票箱已作废，选票不计票；" + electing.VoidVoters(b.Latest(station).Issued[station], b.Latest(station).TakePart) + "。"
+		return "票箱已作废，其中的选票不计入；" + electing.VoidVoters(b.Latest(station).Issued[station], b.Latest(station).TakePart) + "。"
 	case box.State == procedure.BoxRepolled:
 		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
 	case !box.Day.IsZero():

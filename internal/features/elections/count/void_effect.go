@@ -131,7 +131,7 @@ func (b Ballot) takingPart(signs bool) rules.CountSheet {
 func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect procedure.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {
-			notes = append(notes, s.Name+"，"+note)
+			notes = append(notes, s.Name+note)
 		}
 	}
 	if void := b.inState(procedure.BoxVoid); len(void) > 0 {

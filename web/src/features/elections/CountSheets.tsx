@@ -61,7 +61,7 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
 function Standing({ of: s }: { of: CountSheetView }) {
   const names = s.entered.map((e) => e.name).join("、");
   if (s.state === "void" || s.state === "suspended") {
-    return <span className="tag tag-red">{s.state === "void" ? "票箱作废，不用录入" : "投票中止"}</span>;
+    return <span className="tag tag-red">{s.state === "void" ? "不用录入" : "投票中止"}</span>;
   }
   if (s.no_sheet) {
     return <span className="tag tag-yellow">投票结束以后录入</span>;

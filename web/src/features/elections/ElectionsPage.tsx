@@ -39,6 +39,7 @@ export function Component() {
         </div>
       }
       pages={useElections(filter)}
+      emptyTitle="没有正在办的换届选举"
       empty="这里只列正在办的，已经办结的在「办件」里。街道在「发起」中选择「换届工作」，其他日期由选举日倒排。"
       widen="可以选上一级的单位。"
       filters={

@@ -44,10 +44,11 @@ export function QuorumLine({ of: q, counted, stations }: { of: Quorum; counted: 
 
 /** The turnout of a ballot, with the number by which it is measured. */
 export function BallotQuorum({ of: b }: { of: ElectionBallot }) {
-  const counted = b.result ? b.sheets.length : b.sheets.filter((s) => s.agreed || s.left_out).length;
+  const sheets = b.sheets.filter((s) => s.state !== "void");
+  const counted = b.result ? sheets.length : sheets.filter((s) => s.agreed || s.left_out).length;
   return (
     <p>
-      <QuorumLine of={b.quorum} counted={counted} stations={b.sheets.length} />{" "}
+      <QuorumLine of={b.quorum} counted={counted} stations={sheets.length} />{" "}
       <span className="muted">（按{b.quorum.basis}计算）</span>
     </p>
   );

@@ -14,6 +14,7 @@ interface Props {
 /** Shows turnout by residents' group, with the group to visit first at the top. */
 export function Attendance({ board, ballot, came }: Props) {
   const table = `/elections/${encodeURIComponent(board.case.number)}/ballots/${ballot.n}/voters`;
+  const voided = ballot.sheets.reduce((sum, s) => sum + (s.state === "void" ? (s.came ?? 0) : 0), 0);
   return (
     <div className="stack">
       <div className="row">
@@ -21,6 +22,7 @@ export function Attendance({ board, ballot, came }: Props) {
           已领票 <strong className="num came-sum">{grouped(came.came)}</strong>{" "}
           <span className="muted num">
             / {grouped(came.voters)} 人，{share(came.came, came.voters)}
+            {voided > 0 && `；其中 ${grouped(voided)} 人的票箱已经作废`}
           </span>
         </p>
         {board.may.enter && !ballot.result && (

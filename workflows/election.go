@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/programme"
 	"gongzhi/rules"
 )
 
@@ -344,55 +343,4 @@ func (c electionCase) handOver() {
 		func(k Case) {
 			c.on(k).post(election.Leaders.Name, k.Decide(election.Leaders, DueOn(leaders)))
 		})
-}
-
-// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
-// all have ended.
-func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter programme.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
-	}
-	c := openCase(ctx, programme.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities})
-	opened, failed := c.openElections(matter)
-	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
-		opened, failed = c.openElections(matter)
-	}
-	held := map[procedure.Kind]int{}
-	for _, child := range opened {
-		if c.Result(child).State == procedure.Completed {
-			held[child.Kind]++
-		}
-	}
-	c.Decide(programme.Conclude)
-	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个", held[programme.Committee], len(matter.Communities))
-	if matter.Parts == programme.Both {
-		result = fmt.Sprintf("%d 个社区选出了新一届党组织，", held[programme.Party]) + result
-	}
-	return c.Close(procedure.Completed, result)
-}
-
-// openElections opens those that are not open yet, and tells how many could not be.
-func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, failed int) {
-	for _, community := range matter.Communities {
-		var first string
-		var elections []Subcase
-		if form := matter.PartyOf(community); form != nil {
-			first = "party-" + community
-			elections = append(elections, Subcase{Key: first, Kind: programme.Party, Form: form})
-		}
-		for _, s := range append(elections, Subcase{Key: community, Kind: programme.Committee, Form: matter.Of(community), After: first}) {
-			s.Ends, s.Segment = true, programme.Elections
-			child := c.Launch(s)
-			if child == nil {
-				return opened, 0 // the case is over
-			}
-			if child.Case == "" {
-				failed++
-				continue
-			}
-			opened = append(opened, child)
-		}
-	}
-	return opened, failed
 }

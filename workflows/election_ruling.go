@@ -56,10 +56,14 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	level, subject := c.matter.Level(), ""
+	var notes []string
 	if c.matter.Above {
-		subject = "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定"
+		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
 	}
+	if c.matter.AfterAnnulment {
+		notes = append(notes, ruling.Irreversible)
+	}
+	level, subject := c.matter.Level(), strings.Join(notes, "。")
 	due := DueOn(c.daysFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day)
 	for !c.over() {
 		stage, answer := level.Decide, c.decide(level.Decide, due, About(subject))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -23,6 +24,11 @@ func (f *fakeElectorate) CopyElectorate(context.Context, string, string, elector
 // MoveElections finds one election that cannot be moved.
 func (f *fakeCount) MoveElections(context.Context, string, procedure.Actor) ([]string, error) {
 	return []string{"XW-XJ-2026-002 没有改成：已经到投票日"}, nil
+}
+
+// AnnulledElections finds none.
+func (f *fakeCount) AnnulledElections(context.Context, []string) ([]count.Annulled, error) {
+	return nil, nil
 }
 
 func rulingScripts() []script {

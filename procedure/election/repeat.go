@@ -149,16 +149,30 @@ func (f Form) eligible(void Held, people []Person) []Person {
 		gone = append(gone, m.Name)
 	}
 	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
-		return p.among(gone) || !slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == p.Office })
+		return p.among(gone) || !f.elects(p.Office)
 	})
 }
 
+func (f Form) elects(o rules.Office) bool {
+	return slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == o })
+}
+
+// keepFailures takes over who failed a vetting in the void election, and why: an annulment changes nobody's eligibility.
+func (f *Form) keepFailures(void Held) { f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit }
+
 // TakeOver fills the form with the roll, the candidates and the polling arrangements of the void election. Its seats must be set.
+// The votes of a pre-selection stand unless people are nominated again.
 func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.Stations, old.Staff
 	if f.Voters, err = g.Void.voters(ctx, r); err != nil {
 		return err
+	}
+	f.keepFailures(g.Void)
+	for _, v := range old.Ranking {
+		if g.From == electing.FromVote && f.elects(v.Office) {
+			f.Ranking = append(f.Ranking, v)
+		}
 	}
 	for _, p := range f.eligible(g.Void, old.People) {
 		if g.Scope != electing.Winners || !p.among(g.Unseated) {
@@ -180,6 +194,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 		return raw, err
 	}
 	old := g.Void.Asked
+	f.keepFailures(g.Void)
 	if f.Term, f.Chooser = old.Term, old.Chooser; g.From != electing.FromCommittee {
 		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
 		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members

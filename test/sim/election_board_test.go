@@ -26,18 +26,28 @@ func (e *scriptedElection) totals() (t electionapi.ElectionTotals) {
 }
 
 // lastCells returns some columns of the last row of a sheet of the workbook.
-func (e *scriptedElection) lastCells(sheet string, heads ...string) (cells []string) {
+func (e *scriptedElection) lastCells(sheet string, heads ...string) []string {
+	rows := e.cells(sheet, heads...)
+	return rows[len(rows)-1]
+}
+
+// cells returns some columns of a sheet of the workbook, without the headings.
+func (e *scriptedElection) cells(sheet string, heads ...string) (all [][]string) {
 	book, err := excelize.OpenReader(bytes.NewReader(e.street.Do(http.MethodGet, "/elections.xlsx", nil).Must().Body))
 	require.NoError(e.t, err)
 	defer func() { require.NoError(e.t, book.Close()) }()
 	rows, err := book.GetRows(sheet)
 	require.NoError(e.t, err)
-	last := append(rows[len(rows)-1], make([]string, len(rows[0]))...)
-	for _, head := range heads {
-		require.Contains(e.t, rows[0], head)
-		cells = append(cells, last[slices.Index(rows[0], head)])
+	for _, row := range rows[1:] {
+		row = append(row, make([]string, len(rows[0]))...)
+		var cells []string
+		for _, head := range heads {
+			require.Contains(e.t, rows[0], head)
+			cells = append(cells, row[slices.Index(rows[0], head)])
+		}
+		all = append(all, cells)
 	}
-	return cells
+	return all
 }
 
 func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {

@@ -175,7 +175,9 @@ func (e *scriptedElection) untilRoll() {
 }
 
 func (e *scriptedElection) untilMethod() {
-	e.file("election", Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+	if e.Number == "" { // otherwise a programme has opened it
+		e.file("election", Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+	}
 	e.do(e.street, "audit", "publish", nil)
 	e.do(e.director, "committee", "submit", Object{"organisers": []string{e.organiser.Name, "选乙", "选丙"}, "reserves": []string{"选丁"}})
 }

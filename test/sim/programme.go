@@ -22,7 +22,13 @@ func driveProgramme(c *Case) Driver {
 		}
 	}
 	own := c.W.CommunitiesOf(c.Case.Unit) // when it was filed
-	return Driver{Answer: answer, Check: func() { checkProgramme(c, own) }}
+	checked := false                      // a later ruling does not change the summary
+	return Driver{Answer: answer, Check: func() {
+		if c.Case.State == procedure.Completed && !checked {
+			checked = true
+			checkProgramme(c, own)
+		}
+	}}
 }
 
 func fileProgramme(w *World) {
@@ -54,9 +60,6 @@ func fileProgramme(w *World) {
 
 // checkProgramme: it elects only in its own street, once in each community; it is summed up after all elections have ended, with their number.
 func checkProgramme(c *Case, own []record.Unit) {
-	if c.Case.State != procedure.Completed {
-		return
-	}
 	var elected []string
 	for _, e := range EventsOf[procedure.Child](c, procedure.ChildOpened) {
 		child := c.W.Case(e.Value.Case)
@@ -64,7 +67,7 @@ func checkProgramme(c *Case, own []record.Unit) {
 		if child.Open() || !slices.ContainsFunc(own, func(u record.Unit) bool { return u.Code == community }) {
 			c.Failf("programme.child", "%s in %s is open, or in another street", child.Number, community)
 		}
-		if child.Case.Kind == "election" && child.Case.State == procedure.Completed {
+		if child.Case.Kind == "election" && hasElected(child) {
 			elected = append(elected, community)
 		}
 	}
@@ -72,4 +75,15 @@ func checkProgramme(c *Case, own []record.Unit) {
 	if want := fmt.Sprintf("%d 个社区选出了新一届居民委员会", len(slices.Compact(elected))); !strings.Contains(c.Case.Result, want) {
 		c.Failf("programme.result", "%s: %s", want, c.Case.Result)
 	}
+}
+
+// hasElected reports whether an election is completed and stands, or the one that repeats it does.
+func hasElected(election *Case) bool {
+	for _, ruling := range election.W.Cases {
+		annulled := slices.ContainsFunc(EventsOf[procedure.Posted](ruling, procedure.NoticePosted), func(n Payload[procedure.Posted]) bool { return n.Value.What == "annulled" })
+		if annulled && ruling.Form()["election"] == election.Number && ruling.Form()["scope"] == "whole" {
+			return slices.ContainsFunc(election.W.Cases, func(again *Case) bool { return again.Form()["repeats"] == ruling.Number && hasElected(again) })
+		}
+	}
+	return election.Case.State == procedure.Completed
 }

@@ -41,7 +41,8 @@ var (
 			{Answer: procedure.Abandon, Label: "这些社区不随本次换届", Said: "不随本次换届", Effect: procedure.Forward, Opinion: true, Then: []string{"conclude"}},
 		}}
 	Conclude = procedure.Stage{Name: "conclude", Title: "总结", Segment: "总结", Does: "总结换届工作，报区民政局", Basis: basis, Seat: street,
-		Undated: "各社区全部办结以后", Options: []procedure.Option{{Answer: procedure.Submit, Label: "已总结上报", Effect: procedure.Forward, Opinion: true}}}
+		Undated: "各社区全部办结以后", Options: []procedure.Option{{Answer: procedure.Submit, Label: "已总结上报", Effect: procedure.Forward, Opinion: true,
+			After: "按现在的结果统计；有社区正在重新选举的，等它办结再总结才计入"}}}
 )
 
 // Procedure returns the procedure's definition for the catalogue.

@@ -59,7 +59,7 @@ func (k *checker) filing(ctx context.Context, complains bool) error {
 		return err
 	}
 	if rulings.Void() && k.Round != Appeal {
-		k.Block("ruling.void", "election", "这次选举已经认定无效。对重新选举有异议的，请填写重新选举的办件编号")
+		k.Block("ruling.void", "election", "这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
 	}
 	if !complains {
 		return nil
@@ -154,7 +154,11 @@ func (k *checker) appeal(ctx context.Context, rulings electing.Rulings) error {
 		k.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s", cmp.Or(strings.Join(decided, "、"), "没有"))
 		return nil
 	}
-	at := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == k.Appeals })].At
+	first := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == k.Appeals })]
+	if first.Scope != "" {
+		k.Warn("ruling.irreversible", "appeals", "%s", Irreversible)
+	}
+	at := first.At
 	days := k.pack.Values()[AppealFigure]
 	last, err := k.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
 	switch {

@@ -42,6 +42,10 @@ type Form struct {
 // Appeal is the Round of a request to review the decision on a complaint (复核).
 const Appeal = "appeal"
 
+// Irreversible tells whoever reviews a published annulment what he can do instead of lifting it.
+const Irreversible = "已经公布的无效认定，本平台不能撤销，也不能恢复原来的当选。复核认为认定不当的，请选“反映的问题属实”，在意见里写明；重新选举照常举行，原当选人可以再参选。" +
+	"上级机关决定恢复原结果的，把决定附在这个办件里，在平台以外公告"
+
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
@@ -86,6 +90,8 @@ type Facts struct {
 	Above    bool          `json:"above,omitempty"`
 	Appeal   bool          `json:"appeal,omitempty"`
 	Received calendar.Date `json:"received,omitzero"`
+	// AfterAnnulment: the decision under review has published an annulment, which no review lifts.
+	AfterAnnulment bool `json:"after_annulment,omitempty"`
 
 	Scope   electing.Scope `json:"scope,omitempty"`
 	Offices []rules.Office `json:"offices,omitempty"`
@@ -157,6 +163,8 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 		return "复核申请不成立，维持原处理决定"
 	case stage == l.Decide.Name && a == procedure.Object:
 		return "申诉不成立，维持选举结果"
+	case stage == l.Decide.Name && a == procedure.Keep && f.AfterAnnulment:
+		return "复核申请反映的问题属实；已经公布的无效认定不撤销，以重新选举的结果为准"
 	case stage == l.Decide.Name && a == procedure.Keep:
 		return "反映的问题属实，不影响选举结果"
 	case stage == l.Recount.Name && a == procedure.Keep:

@@ -111,6 +111,11 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		if facts.Above, err = i.decidedByDistrict(ctx, f.Appeals); err != nil {
 			return procedure.Filing{}, "", err
 		}
+		rulings, err := election.RulingsOn(ctx, i, f.Election)
+		if err != nil {
+			return procedure.Filing{}, "", err
+		}
+		facts.AfterAnnulment = slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Case == f.Appeals && r.Scope != "" })
 	}
 	if who.Case != "" { // the level was settled at the filing
 		if facts.District, err = i.decidedByDistrict(ctx, who.Case); err != nil {

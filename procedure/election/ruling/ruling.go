@@ -74,7 +74,7 @@ func level(seat procedure.Seat, suffix, prefix string) Level {
 		Basis:   procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
 		Undated: "查清以后及时认定", Excludes: interested, Corrects: true, Irrevocable: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回；街道随后定下重新选举的日期"},
+			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
 			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
 		}}
 	return Level{decide, recount, annul}

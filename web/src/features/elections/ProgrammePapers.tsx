@@ -1,13 +1,26 @@
 import { Collapse } from "antd";
+import { useEffect } from "react";
 import type { CaseProps } from "../../app/feature";
+import { useElections } from "./api";
+import { ProgrammeChanges } from "./ProgrammeChanges";
 import { StreetPapers } from "./StreetPapers";
 
-/** On the page of a street's programme (换届工作): the papers of all its elections. They load when the panel opens. */
+/** On the page of a street's programme (换届工作): the days that have moved, and the papers of all its elections, which load when their panel opens. */
 export default function ProgrammePapers({ detail }: CaseProps) {
   const cases = detail.family?.children ?? [];
+  const { data, hasNextPage, isFetching, isError, fetchNextPage } = useElections({ unit: detail.case.unit });
+  useEffect(() => {
+    if (hasNextPage && !isFetching && !isError) {
+      void fetchNextPage();
+    }
+  }, [hasNextPage, isFetching, isError, fetchNextPage]);
+  const { day } = detail.form as { day?: string };
   return (
-    <Collapse
-      items={[{ key: "papers", label: "批量打印各社区的票证和表格", children: <StreetPapers cases={cases} /> }]}
-    />
+    <>
+      <ProgrammeChanges rows={data ?? []} cases={cases.map((c) => c.number)} day={day} />
+      <Collapse
+        items={[{ key: "papers", label: "批量打印各社区的票证和表格", children: <StreetPapers cases={cases} /> }]}
+      />
+    </>
   );
 }

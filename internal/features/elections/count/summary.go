@@ -1,0 +1,59 @@
+package count
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// Summaries holds the Temporal activity with which a street's programme is summed up. Recorded histories depend on the method name.
+type Summaries struct {
+	Cases   procedure.Cases
+	Rulings func(context.Context) (electing.Rulings, error)
+}
+
+// Annulled is an election that a ruling has declared wholly void.
+type Annulled struct {
+	Case     string `json:"case"`
+	Repeated bool   `json:"repeated,omitempty"` // a later election of the community is completed and stands
+}
+
+// AnnulledElections returns those of some elections that are wholly void. It writes nothing.
+func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (all []Annulled, err error) {
+	rulings, err := a.Rulings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, number := range numbers {
+		about := rulings.About(number)
+		if !about.Void() {
+			continue
+		}
+		repeated, err := a.repeated(ctx, number, about[0].Communities[0], rulings)
+		if err != nil {
+			return nil, fmt.Errorf("the elections after %s: %w", number, err)
+		}
+		all = append(all, Annulled{number, repeated})
+	}
+	return all, nil
+}
+
+func (a *Summaries) repeated(ctx context.Context, number, community string, rulings electing.Rulings) (bool, error) {
+	void, err := a.Cases.Filed(ctx, number)
+	if err != nil || void == nil {
+		return false, err
+	}
+	filed, err := a.Cases.Mentioning(ctx, community, void.Kind)
+	later := false
+	for _, f := range filed {
+		var form struct{ Community string }
+		if later && f.State == procedure.Completed && !rulings.About(f.Number).Void() && json.Unmarshal(f.Form, &form) == nil && form.Community == community {
+			return true, nil
+		}
+		later = later || f.Number == number
+	}
+	return false, err
+}

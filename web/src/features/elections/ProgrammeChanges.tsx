@@ -1,0 +1,32 @@
+import { Alert } from "antd";
+import { Link } from "react-router";
+import type { ElectionRow } from "../../api/types";
+import { VotingDay } from "./VotingDay";
+
+type Props = { rows: ElectionRow[]; cases: string[]; day: string | undefined };
+
+/** Lists the running elections of a programme that are no longer on its day, or that a ruling concerns. */
+export function ProgrammeChanges({ rows, cases, day }: Props) {
+  const changed = rows.filter((r) => cases.includes(r.case.number) && (r.day !== day || r.rulings?.length));
+  if (changed.length === 0) {
+    return null;
+  }
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title="部署以后的变动"
+      description={
+        <ul>
+          {changed.map((r) => (
+            <li key={r.case.number}>
+              <Link to={`/elections/${encodeURIComponent(r.case.number)}`}>{r.case.title}</Link>：
+              {r.day !== day && "已改期，"}
+              <VotingDay of={r} />。{r.rulings?.map((ruling) => ruling.text).join("")}
+            </li>
+          ))}
+        </ul>
+      }
+    />
+  );
+}

@@ -1,0 +1,93 @@
+package workflows
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/internal/features/elections/count"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/programme"
+)
+
+// summaries names the activity of a programme by method; its value is never used.
+var summaries *count.Summaries
+
+// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
+// all have ended.
+func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+	var matter programme.Facts
+	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
+		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	c := openCase(ctx, programme.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities})
+	opened, failed := c.openElections(matter)
+	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
+		opened, failed = c.openElections(matter)
+	}
+	for _, child := range opened {
+		c.Result(child)
+	}
+	c.Decide(programme.Conclude)
+	return c.Close(procedure.Completed, c.summary(matter, opened))
+}
+
+// summary counts the communities that have elected. A void election does not count, and one that was held in its place does.
+func (c Case) summary(matter programme.Facts, opened []*procedure.Child) string {
+	var numbers []string
+	for _, child := range opened {
+		numbers = append(numbers, child.Case)
+	}
+	var annulled []count.Annulled
+	if c.since("the summary applies annulments") {
+		c.writeActivity("核对选举无效的认定", summaries.AnnulledElections, &annulled, numbers)
+	}
+	held, repeated := map[procedure.Kind]int{}, 0
+	for _, child := range opened {
+		at := slices.IndexFunc(annulled, func(a count.Annulled) bool { return a.Case == child.Case })
+		switch {
+		case at >= 0 && annulled[at].Repeated:
+			repeated++
+		case at < 0 && child.Outcome != nil && child.Outcome.State == procedure.Completed:
+			held[child.Kind]++
+		}
+	}
+	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个", held[programme.Committee]+repeated, len(matter.Communities))
+	if matter.Parts == programme.Both {
+		result = fmt.Sprintf("%d 个社区选出了新一届党组织，", held[programme.Party]) + result
+	}
+	if repeated > 0 {
+		result += fmt.Sprintf("；%d 个是重新选举选出的", repeated)
+	}
+	if waiting := len(annulled) - repeated; waiting > 0 {
+		result += fmt.Sprintf("；%d 个选举无效，重新选举还没有办结", waiting)
+	}
+	return result
+}
+
+// openElections opens those that are not open yet, and tells how many could not be.
+func (c Case) openElections(matter programme.Facts) (opened []*procedure.Child, failed int) {
+	for _, community := range matter.Communities {
+		var first string
+		var elections []Subcase
+		if form := matter.PartyOf(community); form != nil {
+			first = "party-" + community
+			elections = append(elections, Subcase{Key: first, Kind: programme.Party, Form: form})
+		}
+		for _, s := range append(elections, Subcase{Key: community, Kind: programme.Committee, Form: matter.Of(community), After: first}) {
+			s.Ends, s.Segment = true, programme.Elections
+			child := c.Launch(s)
+			if child == nil {
+				return opened, 0 // the case is over
+			}
+			if child.Case == "" {
+				failed++
+				continue
+			}
+			opened = append(opened, child)
+		}
+	}
+	return opened, failed
+}

@@ -82,6 +82,7 @@ type rollState struct {
 type pollState struct {
 	arranged bool // place and proxies are published
 	pending  int  // further nominations, and consequences of a moved day, that the poll waits for
+	lacking  bool // a withdrawal has left too few candidates, and others are being nominated
 	unmet    bool // nobody has recorded the candidates' meeting
 	unlisted int  // how many of the elected are not on the voters' roll
 	ballot   ballotState

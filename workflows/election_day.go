@@ -136,12 +136,20 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 		moved := func() bool { return dayMoved() || c.outdated() }
 		c.untilOr(what, "投票日", day.Start(), c.counting.Basis, moved)
 		if inTime = c.poll.pending == 0; !inTime {
+			lacking := c.poll.lacking
 			c.park(nil, "投票前的准备", func() bool { return moved() || c.poll.pending == 0 })
-			inTime = !c.day().After(*day)
+			inTime = !c.day().After(*day) && (!lacking || c.votesAfterShortage())
 		}
 		again = moved()
 	}
 	return inTime
+}
+
+// votesAfterShortage reports whether people vote on a polling day that began with too few candidates. Elections of earlier releases lack
+// the figure, and do.
+func (c electionCase) votesAfterShortage() bool {
+	choice, set := c.filing.Figures[election.ShortageFigure]
+	return !set || choice == election.SameDay || !c.since("a shortage on the polling day")
 }
 
 // withdrawals has every candidate who withdraws replaced, by the next in order or by a further nomination, until it is too late.
@@ -150,7 +158,9 @@ func (c electionCase) withdrawals(late func() bool) {
 		c.post(election.StandDown.Name, procedure.Submit)
 		if c.matter.Short {
 			c.poll.pending++
+			c.poll.lacking = true
 			c.renominate()
+			c.poll.lacking = false
 			c.poll.pending--
 		}
 	}

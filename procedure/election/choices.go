@@ -20,14 +20,17 @@ func (i intake) Choices(ctx context.Context, number string, raw []byte) (map[str
 }
 
 // Choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
-// standing (the candidates in force who have no seat yet) and elected.
+// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate).
 func (f Form) Choices(ctx context.Context, r Records, number string) (map[string][]electing.Choice, error) {
 	h, err := f.history(ctx, r, number)
 	if err != nil {
 		return nil, err
 	}
 	elected := h.last.elected()
-	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}}
+	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}, "reinstatable": {}}
+	for _, name := range h.reinstatable {
+		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
+	}
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {
 		for _, p := range people {
 			if p.among(h.withdrawn) || p.among(elected) {

@@ -62,7 +62,7 @@ type Form struct {
 	Partial  bool     `json:"-"`
 	Enrolled bool     `json:"-"`
 	Sitting  []Member `json:"-"`
-	// Deceased are former members whose death is on record.
+	// Deceased are former members and candidates whose death is on record.
 	Deceased []string `json:"-"`
 }
 

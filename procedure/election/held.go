@@ -66,6 +66,9 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 	return h, nil
 }
 
+// Confirmed reports whether the result of the n-th ballot has been announced.
+func (h Held) Confirmed(n int) bool { return n <= h.history.ballots }
+
 // readHeld reads the case with a number.
 func readHeld(ctx context.Context, r Records, number string) (Held, error) {
 	filed, err := r.Filed(ctx, number)

@@ -17,6 +17,8 @@ type history struct {
 	figures  map[string]int64 // with which the case was filed
 	progress progress
 	repeat   *Repeat // nil: it repeats no void election
+	// diedBefore are the candidates of that election who have died; unseated have lost their seats in it while others have kept theirs.
+	diedBefore, unseated []string
 
 	// roll is the form with which the roll was published last, or the scheme of a by-election that has none of its own.
 	roll Form
@@ -32,12 +34,16 @@ type history struct {
 	died              []string
 	preVotes, ranking []PreVotes
 	barred            []string
+	// reinstatable are those who have left since the latest ballot was opened; called: another ballot has been announced since then.
+	reinstatable []string
+	called       bool
 	// nominating is the stage that last asked for a further nomination.
 	nominating string
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
 	last      *counted
 	voting    bool
 	countedOn calendar.Date // of the latest count
+	ballots   int           // that have been counted
 	// decided tells that a ballot was valid: whatever follows is about the seats that it left open.
 	decided bool
 }
@@ -139,11 +145,14 @@ func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history,
 			err = h.started(e)
 		case procedure.TaskAnswered:
 			form, err = h.answered(e, form)
+		case procedure.StageEntered:
+			err = h.enteredStage(e)
 		case procedure.StageLeft:
 			err = h.left(e, form)
 		case procedure.BallotCounted:
 			var c procedure.Counted
 			err = json.Unmarshal(e.Data, &c)
+			h.ballots = c.Ballot
 			h.voting, h.decided, h.countedOn = true, h.decided || c.State == rules.ElectionValid, calendar.DateOf(e.At)
 		}
 		if err != nil {
@@ -183,6 +192,7 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 		h.roll, h.corrected, h.heard = form, false, false
 	}
 	h.barred = form.Barred
+	h.leftLate(a.Stage, form)
 	h.withdrawn, h.died = union(h.withdrawn, form.Withdrawn...), form.Died
 	h.entered, h.checks, h.preVotes, h.ranking = form.entered, form.Checks, form.PreVotes, form.Ranking
 	if slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name}, a.Stage) {
@@ -197,6 +207,7 @@ func (h *history) left(e procedure.Event, form Form) error {
 	if err := json.Unmarshal(e.Data, &left); err != nil || left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return err
 	}
+	h.called = h.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
 	switch {
 	case left.Answer == Nominate, left.Stage == StandDown.Name, left.Stage == EarlyLeave.Name, left.Stage == Arrange.Name:
 		h.nominating = left.Stage

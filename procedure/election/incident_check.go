@@ -46,6 +46,7 @@ type incident struct {
 	poll  procedure.StationPoll
 	// submitted tells that a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
 	submitted bool
+	published bool // its result was announced, and it is being counted again
 
 	decision electing.Decision
 	boxes    []procedure.BallotBox // that it concerns
@@ -83,7 +84,7 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 	if err != nil {
 		return k, err
 	}
-	if k.submitted = countSubmitted(events); who.Stage == AddStation.Name {
+	if k.submitted, k.published = countSubmitted(events, k.poll.Ballot); who.Stage == AddStation.Name {
 		return k, k.add(ctx, r, who.Case)
 	}
 	if who.Stage == PollRuling.Name && !slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
@@ -108,18 +109,20 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 	return k, err
 }
 
-// countSubmitted reports whether a count was submitted after the last result.
-func countSubmitted(events []procedure.Event) bool {
+// countSubmitted reports whether a count of the latest ballot has gone to the witness, and whether its result was announced.
+func countSubmitted(events []procedure.Event, ballot int) (submitted, published bool) {
 	for _, e := range slices.Backward(events) {
 		var left procedure.Left
+		var counted procedure.Counted
 		switch {
 		case e.Type == procedure.BallotCounted:
-			return false
+			published = json.Unmarshal(e.Data, &counted) == nil && counted.Ballot == ballot
+			return submitted || published, published
 		case e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == Count.Name && left.Answer == procedure.Submit:
-			return true
+			submitted = true
 		}
 	}
-	return false
+	return submitted, false
 }
 
 func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }
@@ -228,6 +231,11 @@ func (k *incident) schedule() {
 		k.Block("form.required", "poll_hours", "请写明投票从几点到几点，如：8:00 至 17:00")
 	case !closes.After(k.now):
 		k.Block(codeBoxDay, "poll_hours", "这个投票时间已经过去，请另定")
+	case k.PollDay == k.today() && k.decision.Measure == electing.Repoll:
+		k.Warn(codeBoxDay, "poll_day", "当天就重新投票，选民可能来不及知道：请确认能够逐人通知，投票的时间也够用")
+	}
+	if usual, timed := electing.ClosingTime(k.Hours, k.poll.Day); readable && timed && k.PollDay == k.poll.Day && closes.Before(usual) {
+		k.Warn(codeBoxDay, "poll_hours", "比原来公布的投票时间（%s）结束得早：按原来的时间来投票的选民会错过", k.Hours)
 	}
 }
 
@@ -304,8 +312,9 @@ func (k *incident) add(ctx context.Context, r Records, number string) error {
 		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
 	}
 	voting := k.poll.Ballot > 0 && !k.poll.Counted
+	closes, timed := electing.ClosingTime(k.Hours, k.poll.Day)
 	if voting && len(without(k.Added, k.former)) > 0 &&
-		(k.submitted || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered })) {
+		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered })) {
 		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
 	for _, s := range without(k.former, k.Added) {

@@ -95,6 +95,9 @@ func (k *incident) wording() (subject, text string) {
 
 // afterCount tells the public that the figures were known when the decision was made.
 func (k *incident) afterCount() string {
+	if k.published {
+		return "作出决定时，已经有计票单录入，结果也已经公布过。"
+	}
 	if k.submitted || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered }) {
 		return "作出决定时，已经有计票单录入。"
 	}

@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -32,7 +34,7 @@ var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前�
 	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
 // LateLeave leaves the ballot as it is: the person's votes are counted, and he takes no seat.
-var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
+var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人", Asks: []string{"reinstated"},
 	Basis: procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
@@ -44,14 +46,16 @@ func (k *checker) leave(h history, stage string) {
 	if stage != Final.Name { // whose list may have been shortened
 		k.form.Died = union(h.died, k.form.Died...)
 	}
-	if h.last != nil { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
+	if h.last != nil || stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
 		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
 	}
 	k.setLeft(withdrew)
 	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (stage == EarlyLeave.Name || stage == LateLeave.Name) {
 		k.derive("retired", union(k.form.Retired, fresh...))
 	}
-	if stage != LateLeave.Name && !h.decided {
+	if stage == LateLeave.Name {
+		k.reinstate(h)
+	} else if !h.decided {
 		k.stepIn(h)
 	}
 }
@@ -96,14 +100,19 @@ func (k *checker) stepIn(h history) {
 }
 
 // unissued refuses to change a ballot that is in use.
-func (k *checker) unissued(ctx context.Context, r Records, number string, h history) error {
+func (k *checker) unissued(ctx context.Context, r Records, number string, h history, now time.Time) error {
 	poll, err := r.LastPoll(ctx, number)
+	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
 	switch {
 	case slices.ContainsFunc(poll.Boxes, func(b procedure.BallotBox) bool { return b.Used() || b.Latest != "" }):
 		k.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
 		k.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
+	case timed && !now.Before(closes):
+		k.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, k.form.Hours, LateLeave.Title)
+	default:
+		k.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy, k.form.Hours, LateLeave.Title)
 	}
 	return err
 }
@@ -122,7 +131,9 @@ func (k *checker) retirement(h history) {
 	known = except(known, h.withdrawn)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
 	if len(fresh) == 0 {
-		k.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世")
+		if len(k.form.Reinstated) == 0 {
+			k.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
+		}
 		return
 	}
 	if unknown := except(fresh, known); len(unknown) > 0 {
@@ -133,13 +144,13 @@ func (k *checker) retirement(h history) {
 	if k.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
 	}
-	k.Warn("election.retired", "withdrawn", "选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+	k.Warn("election.retired", "withdrawn", "退出须本人书面提出，请附上。选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
 		strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
 }
 
 // departures is the part of a notice that says who has just withdrawn and who has died.
 func (f Form) departures(before []procedure.Event) string {
-	var earlier, latest []string
+	var earlier, latest, late, back []string // late: who left by LateLeave; back: whom the last answer has reinstated
 	for _, e := range before {
 		var a procedure.Answered
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
@@ -150,6 +161,10 @@ func (f Form) departures(before []procedure.Event) string {
 		if a.Amends != nil && json.Unmarshal(e.Fields, &form) == nil {
 			latest = union(form.Withdrawn, form.Died...)
 		}
+		if back = nil; a.Stage == LateLeave.Name && len(e.Fields) > 0 && a.Amends != nil {
+			back = except(late, latest)
+			earlier, late = except(earlier, back), union(except(late, back), except(latest, earlier)...)
+		}
 	}
 	var lines []string
 	if names := except(f.Withdrawn, slices.Concat(earlier, f.Died)); len(names) > 0 {
@@ -157,6 +172,9 @@ func (f Form) departures(before []procedure.Event) string {
 	}
 	if names := except(f.Died, earlier); len(names) > 0 {
 		lines = append(lines, "去世："+strings.Join(names, "、"))
+	}
+	if len(back) > 0 {
+		lines = append(lines, "此前登记有误，现予撤销，得票照常计入当选："+strings.Join(back, "、"))
 	}
 	return strings.Join(lines, "\n")
 }

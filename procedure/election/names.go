@@ -239,6 +239,32 @@ func Places(hours string, stations []Station) string {
 	return strings.Join(lines, "\n")
 }
 
+// replacing says that the last result takes the place of an earlier one of the same ballot; empty: it is the first.
+func replacing(before []procedure.Event) (note string) {
+	var recounted, previous int64 // by Seq: the events come grouped by type
+	for _, e := range before {
+		var a procedure.Answered
+		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Answer == Recount {
+			recounted = e.Seq
+		}
+	}
+	ballot := 0
+	for _, e := range before {
+		var c procedure.Counted
+		if e.Type != procedure.BallotCounted || json.Unmarshal(e.Data, &c) != nil {
+			continue
+		}
+		if note = ""; c.Ballot == ballot {
+			note = fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", ballot)
+			if recounted > previous {
+				note = "按申诉的处理要求，选票已经重新清点。" + note
+			}
+		}
+		ballot, previous = c.Ballot, e.Seq
+	}
+	return note
+}
+
 // Result formats the last result with its names, one office per line, followed by everybody's votes.
 func Result(before []procedure.Event) (string, error) {
 	r, err := lastCount(before)
@@ -272,6 +298,9 @@ func Result(before []procedure.Event) (string, error) {
 		}
 	}
 	lines = append(lines, r.Incidents...)
+	if note := replacing(before); note != "" {
+		lines = append(lines, note)
+	}
 	if len(r.Void) > 0 {
 		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
 	}

@@ -101,7 +101,8 @@ func (k *checker) preselect(h history) {
 	for _, c := range crowded {
 		ranked := slices.DeleteFunc(slices.Clone(rows), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
-		k.unsettled = !k.preTies(ranked, int(c.Seats)) || k.unsettled
+		k.unsettled = !k.preTies(ranked, int(c.Seats)) || !k.revotes(ranked, int(c.Seats)) || k.unsettled
+		k.unmarked(ranked)
 		for _, v := range ranked[c.Seats:] {
 			out = append(out, v.Name)
 		}
@@ -215,6 +216,45 @@ func (k *checker) preTies(ranked []PreVotes, places int) bool {
 	}
 	k.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里", strings.Join(tied, "、"), last.Office.Label(), column)
 	return false
+}
+
+// revotes reports whether the re-votes for the last places are possible: each voter has one ballot, with a mark for each open place.
+func (k *checker) revotes(ranked []PreVotes, places int) bool {
+	last := ranked[places-1]
+	var again, third, openAgain, openThird int64
+	for i, v := range ranked {
+		if again, third = again+v.Again, third+v.Last; i < places && v.votes() == last.votes() {
+			if openAgain++; v.Again == last.Again {
+				openThird++
+			}
+		}
+	}
+	for _, round := range []struct {
+		title       string
+		marks, open int64
+	}{{"再次投票", again, openAgain}, {"第三次投票", third, openThird}} {
+		enough, least := rules.Election{Mode: k.form.Mode, Voters: k.form.Voters}.Quorate(round.marks)
+		switch most := round.open * k.form.Voters; {
+		case round.marks > most:
+			k.Block(rules.CodeSheetMarks, "pre_votes", "%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
+				last.Office.Label(), round.title, round.marks, k.form.Voters, round.open, most)
+			return false
+		case round.marks > 0 && !enough:
+			k.Warn("election.pre_doubt", "pre_votes", "%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数", last.Office.Label(), round.title, round.marks, least)
+		}
+	}
+	return true
+}
+
+// unmarked warns of an office whose votes leave returned ballots unexplained.
+func (k *checker) unmarked(ranked []PreVotes) {
+	left := k.form.PreReturned
+	for _, v := range ranked {
+		left -= v.votes()
+	}
+	if left > 0 {
+		k.Warn("election.pre_doubt", "pre_votes", "收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正", k.form.PreReturned, left, ranked[0].Office.Label())
+	}
 }
 
 // inVoteOrder refuses a final list that passes over somebody who had more votes in the pre-selection and has not withdrawn.

@@ -112,13 +112,23 @@ func (h history) taken(step string) bool {
 	return h.repeat.stands(step) && !(h.progress.draft.Renewed && (step == "objection" || step == Objections.Name))
 }
 
-// inherit adds the roll and the vetted nominees that a repeated election has taken over.
+// inherit adds what a repeated election knows from the void one: who has died or lost a seat, the roll and the vetted nominees.
 func (h *history) inherit(ctx context.Context, r Records, f Form) error {
-	if !h.repeat.stands(rollStep) {
+	if h.repeat == nil {
 		return nil
 	}
 	void, err := readHeld(ctx, r, h.repeat.Of)
 	if err != nil {
+		return err
+	}
+	h.diedBefore = union(void.history.diedBefore, void.Asked.Died...)
+	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
+	for _, ruling := range rulings {
+		if ruling.Scope != electing.Whole {
+			h.unseated = union(h.unseated, ruling.Unseated...)
+		}
+	}
+	if err != nil || !h.repeat.stands(rollStep) {
 		return err
 	}
 	if h.roll.Community == "" {
@@ -164,7 +174,7 @@ func (f *Form) keepFailures(void Held) { f.Grounds, f.Unfit = void.Asked.Grounds
 // The votes of a pre-selection stand unless people are nominated again.
 func (f *Form) TakeOver(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
-	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.Stations, old.Staff
+	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.With(old.Stations), old.Staff
 	if f.Voters, err = g.Void.voters(ctx, r); err != nil {
 		return err
 	}

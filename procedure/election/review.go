@@ -21,6 +21,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		return procedure.Check{}, err
 	}
 	k := checker{form: f, figures: h.progress.pack.Values(), sources: h.progress.pack.Local, today: calendar.DateOf(now), vetted: h.vetted}
+	k.form.Deceased = union(f.Deceased, h.diedBefore...)
 	if who.Stage == Preselection.Name { // its turnout counts from the imported roll, if there is one
 		voters, err := r.VotersOn(ctx, who.Case)
 		if err != nil {
@@ -73,7 +74,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	}
 	switch {
 	case who.Stage == EarlyLeave.Name:
-		err = k.unissued(ctx, r, who.Case, h)
+		err = k.unissued(ctx, r, who.Case, h, now)
 	case who.Stage == MoveDay.Name, who.Stage == NewDay.Name:
 		err = k.anotherDay(h, who.Stage)
 	case who.Stage == Proxies.Name && len(f.Proxies) == 0: // the period protects a list; without one, the poll can be held

@@ -15,6 +15,8 @@ type Selection struct {
 
 	// Died are candidates who have died. Form.Withdrawn has them too once the form is parsed.
 	Died []string `json:"deceased,omitempty"`
+	// Reinstated are those whose withdrawal or death was recorded by mistake. It is not stored: they leave the two lists.
+	Reinstated []string `json:"reinstated,omitempty"`
 	// Runners are those who were not elected, each with the answer whether he stands again. It is not stored: who declines is withdrawn.
 	Runners []Runner `json:"runners,omitempty"`
 

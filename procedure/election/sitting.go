@@ -32,7 +32,7 @@ func (k *checker) besideSitting(p Person) {
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	if p.among(k.form.Deceased) {
-		k.Block("election.deceased", "people", "%s已经因去世终止职务，不能被提名。%s", p.Name, namesake)
+		k.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s", p.Name, namesake)
 	}
 	offices := rules.CommitteeOffices()
 	for _, m := range k.form.Sitting {

@@ -107,9 +107,13 @@ func (f Form) onNextBallot(last *counted, p Person) bool {
 
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
 func (k *checker) shortage(h history) {
+	limit := ""
+	if choice, set := k.figures[ShortageFigure]; set && choice != SameDay {
+		limit = "。投票日以前没有办完的，那天不投票，另定日期"
+	}
 	if h.decided {
 		if k.enoughCandidates(h); h.shortAfter(k.form) {
-			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交")
+			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
 		}
 		return
 	}
@@ -122,7 +126,7 @@ func (k *checker) shortage(h history) {
 				c.Office.Label(), c.Seats, len(c.Candidates), lawCommittee, namesOf(next))
 			continue
 		}
-		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）",
-			c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
+		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",
+			c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination), limit)
 	}
 }

@@ -119,6 +119,9 @@ func (k *checker) decide(h history, pending []Person) (failed []Person) {
 			row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
 			k.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
 		}
+		if p.among(h.unseated) {
+			k.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查他是否还能参选", p.Name)
+		}
 		rows = append(rows, row)
 		d := Decision{}
 		for _, o := range checks {

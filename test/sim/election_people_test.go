@@ -144,7 +144,10 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 		e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主丙、主甲")
-		require.Equal(t, []string{"count"}, e.openStages())
+		require.Equal(t, []string{"new_day"}, e.openStages(), "the day began with too few candidates")
+		e.do(e.street, "new_day", "submit", Object{"day": "2026-11-29"})
+		e.place("一站")
+		e.to("2026-11-29")
 		require.Equal(t, []string{"主丙", "主甲"}, e.board().Ballots[0].Contests[0].Candidates)
 	})
 }

@@ -29,7 +29,9 @@ func (e *scriptedElection) votedAfterPreselection() {
 		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
 	e.submit("final", Object{})
 	e.place("一站")
+	e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "二站", "place": "学校"}}})
 	e.to("2026-11-22")
+	e.sheet("二站", 10, 10, nil)
 	e.vote(850, scriptedWinners)
 	e.to("2026-11-23")
 }
@@ -39,6 +41,7 @@ func TestRepeat_ThePreselectionStandsWhenOnlyTheVoteIsRepeated(t *testing.T) {
 		e.votedAfterPreselection()
 		again := e.annul("count").repeatOn("2026-12-06")
 		e.refused(again.try(e.organiser, "final", "submit", Object{"people": scriptedPeople(append([]string{"主丁"}, scriptedNames[1:]...)...)}), "election.vote_order", "主甲")
+		require.Len(t, again.Form()["stations"], 2, "with the one that was added")
 		again.submit("final", Object{})
 		require.Contains(t, again.lastNotice("正式候选人公告"), "主任（应选 1 人）：主甲、主乙")
 		again.place("一站")
@@ -141,5 +144,27 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 		require.Equal(t, []string{"选举无效"}, e.lastCells("投票率", "本场结果"))
 		require.NotContains(t, e.cells("计票", "当选"), []string{"当选"})
 		require.Equal(t, []string{"0"}, e.lastCells("构成", "当选（人）"))
+	})
+}
+
+func TestRepeat_TheDeadAreNotNominatedAndAnotherMayAskForTheReview(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.leaves("late_leave", "deceased", "副乙").Must()
+		complaint, government := e.complain(nil), e.government()
+		complaint.do(e.street, "decide", "annul", nil)
+		complaint.do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"副甲"}, "reason": "贿选"})
+		review := e.another(government, "election-complaint", e.about(Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today(), "by": "副甲"}))
+		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]})
+
+		again := complaint.repeatOn("2026-12-20")
+		nominate := func(names ...string) *Response {
+			return again.send(e.organiser, "nomination", "submit", Object{"people": scriptedPeople(names...)})
+		}
+		require.Contains(t, nominate("副甲", "副乙").String(), "去世")
+		nominate("副甲", "副丙").Must()
+		again.to("2026-12-04")
+		require.Contains(t, again.checked(e.street, "vetting", Object{}), "副甲上一次的当选被认定无效")
 	})
 }

@@ -220,6 +220,7 @@ func TestRuling_AComplaintLeadsToARecountBeforeTheFiling(t *testing.T) {
 		e.do(e.street, "review", "recount", nil)
 		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 		require.Contains(t, e.seated(), "主乙")
+		require.Contains(t, e.lastNotice("选举结果"), "已经重新清点。本公告代替")
 		e.do(e.street, "review", "agree", nil)
 	})
 }

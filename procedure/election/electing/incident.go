@@ -39,6 +39,8 @@ type Incident struct {
 	Decision
 	ID string    `json:"id"` // of the command that made it
 	At time.Time `json:"at"`
+	// Round is the ballot's round before it: a repeated poll leaves the sheets of its stations there.
+	Round int `json:"round,omitempty"`
 }
 
 // VoidVoters says how the voters of a void box are counted. voters is 0 where their number is not known.

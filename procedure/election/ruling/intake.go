@@ -1,6 +1,7 @@
 package ruling
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -55,7 +56,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
 }
 
-// Inherit completes a request for review with the complainant and the accused of the complaint.
+// Inherit completes a request for review with the accused of the complaint, and with its complainant unless somebody else asks.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Round != Appeal {
@@ -65,7 +66,9 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.By, f.Phone, f.Accused, f.AgainstStreet = first.By, first.Phone, first.Accused, first.AgainstStreet
+	if f.Accused, f.AgainstStreet = first.Accused, first.AgainstStreet; blank(f.By) || f.By == first.By {
+		f.By, f.Phone = first.By, cmp.Or(f.Phone, first.Phone)
+	}
 	return json.Marshal(f)
 }
 

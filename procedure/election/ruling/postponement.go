@@ -76,9 +76,10 @@ func (p Postponing) Paper() procedure.Posted {
 type postponer struct{ committee.Reads }
 
 var (
-	_ procedure.Announcer = postponer{}
-	_ procedure.Writer    = postponer{}
-	_ electing.Postponer  = postponer{}
+	_ procedure.Announcer   = postponer{}
+	_ procedure.AnswerGuard = postponer{}
+	_ procedure.Writer      = postponer{}
+	_ electing.Postponer    = postponer{}
 )
 
 // PostponementIntake returns the validator of postponements.
@@ -155,12 +156,14 @@ func (i postponer) community(ctx context.Context, found *procedure.Findings, f R
 		case r.kind == partyKind && f.PartyDay.IsZero():
 			found.Warn("postponement.party_day", "party_day", "%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
 		case r.kind == partyKind:
-		case r.voted:
-			found.Block("postponement.voted", "communities", "%s的选举 %s 已经有人当选，不能再延期", name, r.number)
+		case r.tooLate() != "":
+			found.Block("postponement.voted", "communities", "%s的%s", name, r.tooLate())
 		case f.Day.IsZero():
 			found.Block("form.required", "day", "%s的选举 %s 正在办理，请填写新的选举日", name, r.number)
 		case !f.Day.After(r.day):
 			found.Warn("postponement.day", "day", "%s的选举日是%s，不早于这里填写的日期，不会改动", name, r.day.Long())
+		case r.repeats:
+			found.Warn("postponement.repeat", "day", "%s的 %s 是选举无效以后的重新选举，本应在认定后的期限内举行：批准以后它也改到新的日期，请在理由里写明为什么不能按期", name, r.number)
 		}
 	}
 	return err
@@ -168,10 +171,49 @@ func (i postponer) community(ctx context.Context, found *procedure.Findings, f R
 
 // runningElection is an open election of a committee or a Party organisation.
 type runningElection struct {
-	number string
-	kind   procedure.Kind
-	day    calendar.Date
-	voted  bool // somebody is elected
+	number  string
+	kind    procedure.Kind
+	day     calendar.Date
+	repeats bool // a void election
+	voted   bool // somebody is elected
+	// polling: a ballot is open.
+	polling bool
+}
+
+// tooLate says why an election cannot follow a postponement; empty: it can.
+func (r runningElection) tooLate() string {
+	switch {
+	case r.voted:
+		return "选举 " + r.number + " 已经有人当选，不能再延期"
+	case r.polling:
+		return "选举 " + r.number + " 已经到投票日，不能再延期：当天不能投票的，请在选举的办件里办理「" + election.SuspendPoll.Title + "」，再定重新投票的日期"
+	}
+	return ""
+}
+
+// RefusedAnswers implements procedure.AnswerGuard: no notice announces a postponement while people vote.
+func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil || stage != Approve.Name {
+		return nil, err
+	}
+	f, err := procedure.Decode[Request](filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	for _, community := range f.Communities {
+		running, err := i.running(ctx, community)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range running {
+			if why := r.tooLate(); why != "" {
+				return map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "postponement.voted",
+					"%s。其他社区仍要延期的，请街道撤销这件请示，去掉这个社区再请示。", why)}, nil
+			}
+		}
+	}
+	return nil, nil
 }
 
 func (i postponer) running(ctx context.Context, community string) (all []runningElection, err error) {
@@ -182,8 +224,9 @@ func (i postponer) running(ctx context.Context, community string) (all []running
 	named, err := committee.CasesOf(ctx, i, community, election.Kind, partyKind)
 	for _, f := range append(filed, named...) {
 		var form struct {
-			Day  calendar.Date
-			Held calendar.Date // of the members' meeting
+			Day     calendar.Date
+			Repeats string
+			Held    calendar.Date // of the members' meeting
 		}
 		if !f.State.Open() || slices.ContainsFunc(all, func(r runningElection) bool { return r.number == f.Number }) {
 			continue
@@ -191,7 +234,7 @@ func (i postponer) running(ctx context.Context, community string) (all []running
 		if err := json.Unmarshal(f.Form, &form); err != nil {
 			return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
 		}
-		r := runningElection{f.Number, f.Kind, form.Day, false}
+		r := runningElection{number: f.Number, kind: f.Kind, day: form.Day, repeats: form.Repeats != ""}
 		if f.Kind == partyKind && !form.Held.IsZero() {
 			continue
 		}
@@ -200,7 +243,11 @@ func (i postponer) running(ctx context.Context, community string) (all []running
 			if err != nil {
 				return nil, err
 			}
-			r.voted = len(held.Winners) > 0
+			poll, err := i.LastPoll(ctx, f.Number)
+			if err != nil {
+				return nil, err
+			}
+			r.voted, r.polling = len(held.Winners) > 0, poll.Ballot > 0 && !held.Confirmed(poll.Ballot)
 		}
 		all = append(all, r)
 	}

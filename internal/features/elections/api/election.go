@@ -246,7 +246,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 		view.Repeated = repeated(view.Readings)
 		addBoxes(&view, ballot, s.Clock.Now())
-		view.Closes, view.Polling, view.Recount = ballot.Closes, ballot.Closed(s.Clock.Now()) != nil, recountView(ballot)
+		view.Closes, view.Polling, view.Recount = ballot.ClosesAt(), ballot.Closed(s.Clock.Now()) != nil, recountView(ballot)
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view); err != nil {
 				return nil, err

@@ -15,10 +15,24 @@ const CodePolling = "count.polling"
 // Closed returns a refusal until the polls close. The boxes are opened together after that (四川 art. 29), so no sheet and no result
 // exists earlier.
 func (b Ballot) Closed(now time.Time) error {
-	if !now.Before(b.Closes) {
+	closes := b.ClosesAt()
+	if !now.Before(closes) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, CodePolling, "投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", b.Closes.In(calendar.Zone).Format("1月2日 15:04 "))
+	return procedure.Errorf(procedure.Conflict, CodePolling, "投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
+}
+
+// ClosesAt returns when the last station closes on the ballot's day: a decision may have given one later hours. Stations that vote on
+// another day do not hold up the others, whose boxes are opened on the day.
+func (b Ballot) ClosesAt() time.Time {
+	last := b.Closes
+	for _, s := range b.Stations {
+		box := b.Box(s.Name)
+		if closes, known := electing.ClosingTime(box.Hours, box.Day); known && box.Day == b.Day && box.State != procedure.BoxVoid && closes.After(last) {
+			last = closes
+		}
+	}
+	return last
 }
 
 // closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.

@@ -33,6 +33,7 @@ func (b *Ballot) Decide(i electing.Incident, stations []electing.Station) bool {
 	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
 		return false
 	}
+	i.Round = b.Round
 	b.Incidents, b.Result = append(b.Incidents, i), nil
 	if i.Measure == electing.AddStation {
 		b.Stations = stations

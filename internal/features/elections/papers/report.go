@@ -262,7 +262,7 @@ func (a announced) remarks(later []announced, retired []string) (remarks []strin
 		}
 	}
 	if len(later) > 0 && later[0].Ballot == a.Ballot {
-		remarks = append(remarks, fmt.Sprintf("本报告单已由%s的报告单代替。", calendar.DateOf(later[0].At).Long()))
+		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。", calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
 	}
 	return remarks
 }

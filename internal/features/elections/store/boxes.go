@@ -2,8 +2,13 @@ package store
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
+	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/store/db"
 )
 
 // LastPoll implements procedure.BallotBoxes.
@@ -13,7 +18,7 @@ func (r *Reader) LastPoll(ctx context.Context, number string) (procedure.Station
 		return procedure.StationPoll{}, err
 	}
 	b := ballots[len(ballots)-1]
-	sheets, err := r.CountSheets(ctx, number, b.N)
+	sheets, err := r.knownSheets(ctx, number, b)
 	if err != nil {
 		return procedure.StationPoll{}, err
 	}
@@ -28,9 +33,33 @@ func (r *Reader) IfVoided(ctx context.Context, number string, boxes []procedure.
 		return procedure.VoidUnknown, err
 	}
 	last := len(ballots) - 1
-	sheets, err := r.CountSheets(ctx, number, ballots[last].N)
+	sheets, err := r.knownSheets(ctx, number, ballots[last])
 	if err != nil {
 		return procedure.VoidUnknown, err
 	}
 	return ballots[last].IfVoided(ballots[:last], sheets, boxes, takePart), nil
+}
+
+// knownSheets returns the sheets of a ballot. A station that is being counted again has the sheet that was agreed last, unless a repeated
+// poll has discarded its ballots.
+func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot) (sheets []count.Sheet, err error) {
+	var rows []sheetRow
+	if err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, b.N).Order("station, round").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the count sheets: %w", err)
+	}
+	for _, row := range rows {
+		s, err := db.Decode[count.Sheet](row.Body)
+		if err != nil {
+			return nil, err
+		}
+		repoll := b.Latest(row.Station, electing.Repoll)
+		switch at := slices.IndexFunc(sheets, func(o count.Sheet) bool { return o.Station == row.Station }); {
+		case row.Round != b.Round && (!s.Agreed() || repoll.Measure != "" && row.Round <= repoll.Round):
+		case at < 0:
+			sheets = append(sheets, s)
+		case s.Agreed():
+			sheets[at] = s
+		}
+	}
+	return sheets, nil
 }

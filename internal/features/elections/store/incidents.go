@@ -24,7 +24,7 @@ func discardMark(b count.Ballot, id string) string {
 }
 
 // AddIncident implements count.Store. A repeated poll sets the sheets of its stations aside and cancels their handouts; revoking it
-// restores the handouts.
+// restores both.
 func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b
@@ -42,9 +42,12 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 				err = papers.Where("back_at = 0").Updates(map[string]any{"back_by": discardMark(*b, i.ID), "back_at": db.Micros(i.At)}).Error
 			case i.Measure == electing.Revoke && revoked.Measure == electing.Repoll:
 				err = papers.Where("back_by = ?", discardMark(*b, revoked.ID)).Updates(map[string]any{"back_by": "", "back_at": 0}).Error
+				if err == nil {
+					err = restoreSheet(tx, sheetRow{CaseNumber: number, N: n, Round: revoked.Round, Station: station}, b.Round)
+				}
 			}
 			if err != nil {
-				return fmt.Errorf("change the handouts of a station that polls again: %w", err)
+				return fmt.Errorf("change the handouts or the sheet of a station that polls again: %w", err)
 			}
 		}
 		if i.Measure == electing.Repoll {

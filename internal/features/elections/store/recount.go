@@ -25,12 +25,25 @@ func nextRound(tx *gorm.DB, number string, b *count.Ballot, stations []string) e
 	}
 	b.Result = nil
 	b.Round++
-	for _, row := range kept {
+	return carryOver(tx, kept, b.Round)
+}
+
+// restoreSheet copies the sheet with a key, if there is one, to a later round.
+func restoreSheet(tx *gorm.DB, key sheetRow, round int) error {
+	var rows []sheetRow
+	if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the count sheet: %w", err)
+	}
+	return carryOver(tx, rows, round)
+}
+
+func carryOver(tx *gorm.DB, rows []sheetRow, round int) error {
+	for _, row := range rows {
 		sheet, err := db.Decode[count.Sheet](row.Body)
 		if err != nil {
 			return err
 		}
-		row.Round, sheet.Kept = b.Round, true
+		row.Round, sheet.Kept = round, true
 		if row.Body, err = db.Encode(sheet); err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ export default function ProgrammePapers({ detail }: CaseProps) {
       void fetchNextPage();
     }
   }, [hasNextPage, isFetching, isError, fetchNextPage]);
-  const { day } = detail.form as { day?: string };
+  const { day } = detail.filing.form as { day?: string };
   return (
     <>
       <ProgrammeChanges rows={data ?? []} cases={cases.map((c) => c.number)} day={day} />

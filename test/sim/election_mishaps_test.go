@@ -1,0 +1,97 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestSelection_ARevoteMustBePossible(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilRoll()
+		e.submit("roll", Object{"voters": 1000})
+		e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
+		count := func(first, tied, again, other int) Object {
+			return Object{"pre_issued": 800, "pre_returned": 800, "pre_votes": []Object{{"name": "主甲", "votes": first},
+				{"name": "主乙", "votes": tied, "again": again}, {"name": "主丙", "votes": tied, "again": other}, {"name": "主丁", "votes": 0}}}
+		}
+		e.refused(e.send(e.organiser, "preselection", "submit", count(500, 150, 501, 500)), "rules.more_marks_than_seats", "再次投票共 1001 票")
+		require.Contains(t, e.checked(e.organiser, "preselection", count(500, 150, 2, 1)), "一共只有 3 票")
+		require.Contains(t, e.checked(e.organiser, "preselection", count(4, 3, 501, 499)), "至少 790 张")
+		require.NotContains(t, e.checked(e.organiser, "preselection", count(500, 150, 501, 499)), "election.pre_doubt")
+		e.send(e.organiser, "preselection", "submit", count(500, 150, 501, 499)).Must()
+	})
+}
+
+func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.place("一站", "二站")
+		request := Object{"communities": []string{scriptedCommunity}, "until": "2027-03-31", "day": "2027-03-21", "reason": "整体搬迁"}
+		postponement := e.another(e.street, "election-postponement", request)
+		e.to("2026-11-22")
+		e.refused(postponement.try(e.government(), "approve", "agree", nil), "postponement.voted", "中止投票")
+		postponement.do(e.government(), "approve", "object", nil)
+		_, r := e.W.File(e.street, "election-postponement", request)
+		e.refused(r, "postponement.voted", "已经到投票日")
+
+		e.closePolls()
+		e.refused(e.leaves("early_leave", "deceased", "主甲"), "election.issued", "已经结束")
+		e.do(e.organiser, "early_leave", "abandon", nil)
+
+		e.refused(e.decide(e.organiser, stageAddStation, lateStation), "election.box", "不能再增设")
+		repoll := Object{"boxes": []string{"二站"}, "poll_day": "2026-11-22", "poll_hours": "19:00 至 21:00"}
+		e.amend(e.street, stageRepoll)
+		require.Contains(t, e.checked(e.street, stageRepoll, repoll), "来不及知道")
+		e.decided(e.street, stageRepoll, repoll)
+		require.True(t, e.board().Ballots[0].Polling, "no box is opened while a station votes that day")
+		e.W.Advance(e.W.Today().Start().Add(21 * time.Hour))
+		require.False(t, e.board().Ballots[0].Polling)
+	})
+}
+
+func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		require.NotContains(t, e.lastNotice("选举结果"), "代替")
+		e.leaves("late_leave", "withdrawn", "主甲").Must()
+		require.Contains(t, e.lastNotice("选举结果"), "代替此前公布的第 1 次投票的结果")
+		e.submit("arrange", Object{"next": "2026-11-28"})
+		require.Equal(t, []string{"主甲"}, e.choices("reinstatable"))
+		e.refused(e.leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+		e.leaves("late_leave", "reinstated", "主甲").Must()
+		require.Contains(t, e.lastNotice("当选人变动"), "现予撤销，得票照常计入当选：主甲")
+		require.Contains(t, e.seated(), "主甲")
+		require.Equal(t, []string{"review"}, e.openStages())
+
+		e.leaves("late_leave", "deceased", "主甲").Must()
+		require.Contains(t, e.lastNotice("当选人变动"), "去世：主甲")
+		require.NotContains(t, e.lastNotice("当选人变动"), "现予撤销")
+		e.submit("arrange", Object{"next": "2026-11-28"})
+		e.to("2026-11-28")
+		e.refused(e.leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可以撤销的：没有")
+	})
+}
+
+var lateStation = Object{"added": []Object{{"name": "六站", "place": "学校"}}}
+
+func TestElection_AgreedFiguresAreNotForgotten(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站")
+		e.sheet("一站", 600, 600, evenVotes(460, fiveWinners...))
+		e.sheet("二站", 300, 300, evenVotes(100, fiveWinners...))
+		e.decided(e.street, stageRepoll, Object{"boxes": []string{"二站"}, "poll_day": "2026-11-24", "poll_hours": "8:00 至 12:00"})
+		e.decided(e.street, stageRevokeBox, boxes("二站"))
+		e.confirm()
+		require.Contains(t, e.lastNotice("选举结果"), "收回 900 张")
+
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+		e.do(e.street, "review", "recount", nil)
+		e.decided(e.street, stageVoidBox, Object{"boxes": []string{"二站"}, "box_voters": 1})
+		require.Contains(t, e.lastNotice("票箱作废公告"), "300 人不计入")
+		require.Contains(t, e.lastNotice("票箱作废公告"), "结果也已经公布过")
+		e.refused(e.decide(e.organiser, stageAddStation, lateStation), "election.box", "不能再增设")
+	})
+}

@@ -8,17 +8,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// outsideTheRule are the choices that the procedures read themselves, as they do the grounds of vetting. Elections of earlier releases
+// are counted without the last two.
+var outsideTheRule = []string{
+	"party_first", "recall_again_few", "by_election_roll", "day_decider", "leave_decider", "polling_day_shortage", "station_decider",
+	"suspend_decider", "box_decider", "late_election", "retired_votes", "void_turnout",
+}
+
 // everyChoice makes every choice that a pack offers: each changes the rule that is read from it, and there is none beyond.
 func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (any, error)) {
 	t.Helper()
 	p := load(t, id)
 	for key, f := range p.Figures {
-		// Neither what goes first, nor what may come again, nor who registers anew, nor who moves the day is a matter of a count.
-		if f.Unit != UnitChoice && f.Unit != UnitFlag || slices.Contains([]string{"party_first", "recall_again_few", "by_election_roll", "day_decider"}, key) {
-			continue
-		}
-		// Nor is vetting, or who records a withdrawal. Elections of earlier releases are counted without retired_votes.
-		if strings.HasPrefix(key, "ground_") || slices.Contains([]string{"leave_decider", "polling_day_shortage", "retired_votes"}, key) {
+		if f.Unit != UnitChoice && f.Unit != UnitFlag || strings.HasPrefix(key, "ground_") || slices.Contains(outsideTheRule, key) {
 			continue
 		}
 		most := max(int64(len(f.Choices)), 2)

@@ -29,7 +29,7 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.refused(e.try(e.organiser, "move_next", "submit", Object{"next": "2027-02-01"}), "election.next", "不能晚于")
 		e.submit("move_next", Object{"next": "2026-11-30"})
 		require.Contains(t, e.lastNotice("再次投票公告"), "2026年11月30日")
-		require.Contains(t, e.lastNotice("再次投票公告"), "改期理由：台风\n委员（应选 1 人）：委丙")
+		require.Contains(t, e.lastNotice("再次投票公告"), "改期理由：台风\n这次是另行选举，只选缺额，已经当选的不受影响。\n委员（应选 1 人）：委丙")
 		e.to("2026-11-28")
 		require.Len(t, e.board().Ballots, 1)
 		e.to("2026-11-30")

@@ -65,7 +65,7 @@ func kindOf(path string) string {
 // change for each new procedure.
 func knows(folder, file, kind string) bool {
 	if folder == "workflows" {
-		return file == kind+".go" || file == "catalog.go" || slices.Contains(related[kind], file)
+		return file == kind+".go" || strings.HasPrefix(file, kind+"_") || file == "catalog.go" || slices.Contains(related[kind], file)
 	}
 	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
 }

@@ -55,7 +55,7 @@ var Table = []Rule{
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 
 	{Folder: "activities", Ours: join(pure, []string{"internal/notify"}), Never: []string{gin, gorm, server}},
-	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
+	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/postponement", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
 	// A forecast runs a workflow that it is given. It knows the activities' types, but can call none of them.
 	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
 	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
@@ -99,6 +99,7 @@ var Table = []Rule{
 	{Folder: "internal/features/elections/electorate", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// People and addresses are compared in one place, whatever the list is for.
 	{Folder: "internal/identity", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
+	{Folder: "internal/identity/strokes", Ours: []string{"internal/identity"}, Never: join(frameworks, effects)},
 	// A recount is worth something only if it shares no code with the count.
 	{Folder: "verify", Never: join(frameworks, effects)},
 	// Choosing messages, recipients and times is pure; only the channels below do I/O.
@@ -172,7 +173,7 @@ var ports = map[string]string{
 }
 
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
-var related = map[string][]string{"election": {"election_day.go", "election_boxes.go", "paper_vote.go", "election_roll.go", "election_repeat.go", "election_ruling.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"purchase_signing.go", "purchase_service.go", "purchase_remedies.go", "grant.go", "grant_project.go"}}
+var related = map[string][]string{"election": {"paper_vote.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"grant.go", "grant_project.go"}}
 
 func join(lists ...[]string) []string {
 	var all []string

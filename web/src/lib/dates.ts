@@ -113,11 +113,6 @@ export function lastDay(due: string): Day {
   return dayOf(new Date(due).getTime() - 1);
 }
 
-/** Adds the current year to the dates in a text that have none, for printouts. */
-export function withYears(text: string): string {
-  return text.replace(/(^|[^年\d])(\d{1,2}月\d{1,2}日)/g, `$1${present}年$2`);
-}
-
 /** Formats dates as ranges: «10月1日（周四）至10月7日（周三）». The given year is omitted. */
 export function spansOf(days: Day[], year?: string): string[] {
   const spans: [Day, Day][] = [];

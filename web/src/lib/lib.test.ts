@@ -13,7 +13,6 @@ import {
   setCurrentYear,
   shortDay,
   spansOf,
-  withYears,
 } from "./dates";
 import { fileProblem, formatBytes } from "./files";
 import { newKey } from "./ids";
@@ -53,9 +52,6 @@ describe("dates", () => {
     expect(shortDay("2026-09-23")).toBe("9月23日（周三）");
     expect(shortDay("2027-05-04")).toBe("2027年5月4日（周二）");
     expect(longDay("2026-09-23")).toBe("2026年9月23日（周三）");
-    expect(withYears("现在等 街道 填报，9月28日（周一） 前；2027年1月4日（周一）起")).toBe(
-      "现在等 街道 填报，2026年9月28日（周一） 前；2027年1月4日（周一）起",
-    );
     expect(shortDay("2027-01-04", "2026")).toBe("2027年1月4日（周一）");
     expect(shortDay("2026-01-04", "2026")).toBe("1月4日（周日）");
     expect(longDay("2026-12-20")).toBe("2026年12月20日（周日）");

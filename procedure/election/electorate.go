@@ -86,7 +86,7 @@ func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who p
 	if strangers := k.identify(mentions, procedure.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
 		k.strangers(who.Stage, strangers)
 	}
-	if field == "people" {
+	if field == "people" || field == "staff" {
 		k.noteNamesakes(procedure.IndexRoll(lines))
 	}
 	return proposed, nil

@@ -8,12 +8,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// noteNamesakes records the nominees whose name is on the roll more than once.
+// noteNamesakes records the nominees and the staff whose name is on the roll more than once.
 func (k *checker) noteNamesakes(roll procedure.RollIndex) {
 	all := k.form.Namesakes
 	for _, p := range k.form.People {
 		if p.No != "" && len(roll.Find(p.written(), "")) > 1 {
 			all = union(all, procedure.WithRollNumber(p.written(), p.No))
+		}
+	}
+	for _, s := range k.form.Staff {
+		if s.No != "" && len(roll.Find(s.Name, "")) > 1 {
+			all = union(all, procedure.WithRollNumber(s.Name, s.No))
 		}
 	}
 	if len(all) > 0 {
@@ -36,10 +41,15 @@ func (f Form) namesakeNote() string {
 	return "\n本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
 }
 
-// staffName adds the number on the roll to the name of a staff member who could be taken for a candidate.
+// staffName adds the number on the roll to the name of a staff member who could be taken for a candidate or for another voter.
 func (f Form) staffName(name, no string) string {
-	if slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.written(), name) }) {
-		return procedure.WithRollNumber(name, no)
+	if numbered := procedure.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.nominates(name) {
+		return numbered
 	}
 	return name
+}
+
+// nominates reports whether a nominee has the name.
+func (f Form) nominates(name string) bool {
+	return slices.ContainsFunc(f.People, func(p Person) bool { return identity.SameName(p.written(), name) })
 }

@@ -55,9 +55,23 @@ func (k *checker) decline(h history) {
 	for _, c := range next {
 		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}))
 	}
+	if names := k.form.staffAmong(next); len(names) > 0 {
+		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
+			strings.Join(names, "、"), k.sources.Cite(provisionStaff))
+	}
 	if len(declined) > 0 && slices.ContainsFunc(next, rules.Contest.Short) {
 		k.Warn("election.renomination", "runners", "%s不再参选以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", strings.Join(declined, "、"))
 	}
+}
+
+// staffAmong returns the staff who have become candidates by write-in votes. A nominee of the same name is another person.
+func (f Form) staffAmong(contests []rules.Contest) (names []string) {
+	for _, s := range f.Staff {
+		if !f.nominates(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return hasName(c.Candidates, s.Name) }) {
+			names = union(names, s.Name)
+		}
+	}
+	return names
 }
 
 // shortAfter reports whether the withdrawals that a form brings leave the coming ballot with too few candidates.

@@ -28,7 +28,7 @@ type Selection struct {
 	// PreVoters is how many could take part in the latest pre-selection.
 	PreVoters int64    `json:"pre_voters,omitempty"`
 	Retired   []string `json:"retired,omitempty"` // who left on a polling day or later
-	// Namesakes are the nominees who share their name with another voter, each with the number on the roll.
+	// Namesakes are the nominees and the staff who share their name with another voter, each with the number on the roll.
 	Namesakes []string `json:"namesakes,omitempty"`
 
 	// entered is Form.People as it was sent: with those who have left, and without the numbers that tell namesakes apart.

@@ -6,9 +6,10 @@ import { keys } from "../../api/keys";
 import type { ElectionBallot } from "../../api/types";
 import type { SlotProps } from "../../app/feature";
 import { useElection } from "./api";
-import { Doubts } from "./Doubts";
+import { BallotResult } from "./BallotResult";
+import "./elections.css";
 
-/** What a witness needs beside the answer: the doubts about the sheets, and the choice of stations to count again. */
+/** What a witness needs beside the answer: the result with its doubts, and the choice of stations to count again. */
 export default function WitnessBrief({ detail, answer }: SlotProps["answerBrief"]) {
   const ballot = useElection(detail.case.number).data?.ballots.at(-1);
   if (!ballot?.result) {
@@ -17,7 +18,7 @@ export default function WitnessBrief({ detail, answer }: SlotProps["answerBrief"
   return (
     <div className="stack">
       {answer === "object" && ballot.sheets.length > 1 && <RecountChoice number={detail.case.number} ballot={ballot} />}
-      <Doubts result={ballot.result} />
+      <BallotResult result={ballot.result} />
     </div>
   );
 }

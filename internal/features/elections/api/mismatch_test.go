@@ -1,0 +1,14 @@
+package api
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestMismatch(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, mismatch(0, 0))
+	require.Contains(t, mismatch(699, 700), "相差 1")
+	require.Contains(t, mismatch(0, 700), "没有在平台上登记领票")
+}

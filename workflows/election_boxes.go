@@ -17,8 +17,9 @@ type boxState struct {
 	decided func() *election.Decided // by the facts in force
 	// ballot is the one in progress, with only its number, its incidents and the stations that they name. Zero: there is none.
 	ballot  count.Ballot
-	made    int // decisions in the case
-	pending int // those that the ballot does not have yet
+	ended   count.Ballot // the one before it, whose decisions stand if it is counted again
+	made    int          // decisions in the case
+	pending int          // those that the ballot does not have yet
 }
 
 // watchBoxes registers the consequences of the amendments for polling stations.
@@ -58,7 +59,10 @@ func (b *boxState) apply(c Case) {
 // begin notes that a ballot is in progress, and returns the function that ends it.
 func (b *boxState) begin(n int, day calendar.Date) (end func()) {
 	b.ballot = count.Ballot{N: n, Day: day}
-	return func() { b.ballot = count.Ballot{} }
+	if b.ended.N == n {
+		b.ballot.Incidents, b.ballot.Stations = b.ended.Incidents, b.ended.Stations
+	}
+	return func() { b.ballot, b.ended = count.Ballot{}, b.ballot }
 }
 
 // changedSince returns a condition that holds once somebody has decided about a station from now on.

@@ -22,7 +22,7 @@ func orNominate(options []procedure.Option, label string) []procedure.Option {
 var (
 	Renomination = procedure.Stage{Name: "renomination", Title: "补充提名", Segment: "候选人", Does: "登记补充提名的人", Undated: "须在投票以前办完",
 		Basis: procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
-		Seat:  organisers, EscalateTo: street, Corrects: true, Writes: []string{"people"}, Excludes: candidatesRecuse,
+		Seat:  organisers, EscalateTo: street, Corrects: true, Writes: []string{"people", "withdrawn", "deceased", "reinstated"}, Excludes: candidatesRecuse,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
 	Revetting = vetting(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
 		Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: communityRecuses, Options: []procedure.Option{
@@ -98,7 +98,7 @@ func (k *checker) renomination(h history) {
 	}
 	for _, p := range h.standing {
 		if indexOf(k.form.People, p) < 0 && !p.among(k.form.Withdrawn) {
-			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选", p.Name)
+			k.Block("election.withdrawn", "people", "%s是已经公布的候选人，请保留在名单里：这里只能增加人选。本人退出或者去世的，请在上面勾选", p.Name)
 		}
 	}
 	k.nominees(added)

@@ -20,7 +20,7 @@ func (i intake) Choices(ctx context.Context, number string, raw []byte) (map[str
 }
 
 // Choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
-// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate).
+// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restore).
 func (f Form) Choices(ctx context.Context, r Records, number string) (map[string][]electing.Choice, error) {
 	h, err := f.history(ctx, r, number)
 	if err != nil {
@@ -28,7 +28,7 @@ func (f Form) Choices(ctx context.Context, r Records, number string) (map[string
 	}
 	elected := h.last.elected()
 	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}, "reinstatable": {}}
-	for _, name := range h.reinstatable {
+	for _, name := range union(h.reinstatable, h.leaverNames()...) {
 		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
 	}
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {

@@ -18,7 +18,7 @@ type Held struct {
 	Title     string
 	Announced calendar.Date // the day of its first result; zero: it has none
 	Winners   []Member
-	Final     bool // no further ballot is due
+	Final     bool // no further ballot is due, and none is being counted again
 	history   history
 }
 
@@ -50,7 +50,7 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 		return h, err
 	}
 	last := h.history.last
-	h.Final = last.Result.Next == rules.NextCompleted || last.Result.Next == rules.NextMayRest
+	h.Final = !h.history.counting && (last.Result.Next == rules.NextCompleted || last.Result.Next == rules.NextMayRest)
 	for _, s := range last.Result.Seated {
 		m := Member{Name: s.Name, Office: s.Office, Sex: "male"}
 		if s.Office == rules.WomanMember {

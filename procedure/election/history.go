@@ -24,6 +24,7 @@ type history struct {
 	roll Form
 	// corrected tells that the objections to that roll were answered with a correction and its reason.
 	corrected bool
+	met       bool // the candidates' meeting is recorded
 	heard     bool // the objections to it are answered
 
 	vetted            []Person // everybody whom the street has found eligible
@@ -37,6 +38,7 @@ type history struct {
 	// reinstatable are those who have left since the latest ballot was opened; called: another ballot has been announced since then.
 	reinstatable []string
 	called       bool
+	leavers      []leaver
 	// nominating is the stage that last asked for a further nomination.
 	nominating string
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
@@ -46,6 +48,8 @@ type history struct {
 	ballots   int           // that have been counted
 	// decided tells that a ballot was valid: whatever follows is about the seats that it left open.
 	decided bool
+	// decidedEarlier is the same without the latest ballot, which can be counted again. counting: a ballot is open, or open again.
+	decidedEarlier, counting bool
 }
 
 // counted is a count as the record keeps it.
@@ -152,8 +156,11 @@ func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history,
 		case procedure.BallotCounted:
 			var c procedure.Counted
 			err = json.Unmarshal(e.Data, &c)
-			h.ballots = c.Ballot
-			h.voting, h.decided, h.countedOn = true, h.decided || c.State == rules.ElectionValid, calendar.DateOf(e.At)
+			if c.Ballot != h.ballots {
+				h.decidedEarlier = h.decided
+			}
+			h.ballots, h.counting, h.leavers = c.Ballot, false, nil
+			h.voting, h.decided, h.countedOn = true, h.decidedEarlier || c.State == rules.ElectionValid, calendar.DateOf(e.At)
 		}
 		if err != nil {
 			return h, fmt.Errorf("event %d of %s: %w", e.Seq, e.Case, err)
@@ -193,6 +200,7 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 	}
 	h.barred = form.Barred
 	h.leftLate(a.Stage, form)
+	h.leftEarly(a.Stage, form)
 	h.withdrawn, h.died = union(h.withdrawn, form.Withdrawn...), form.Died
 	h.entered, h.checks, h.preVotes, h.ranking = form.entered, form.Checks, form.PreVotes, form.Ranking
 	if slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name}, a.Stage) {
@@ -207,6 +215,7 @@ func (h *history) left(e procedure.Event, form Form) error {
 	if err := json.Unmarshal(e.Data, &left); err != nil || left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return err
 	}
+	h.met = h.met || left.Stage == Meeting.Name
 	h.called = h.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
 	switch {
 	case left.Answer == Nominate, left.Stage == StandDown.Name, left.Stage == EarlyLeave.Name, left.Stage == Arrange.Name:

@@ -186,6 +186,11 @@ func (k *incident) resume() {
 		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
 		return
 	}
+	for _, b := range k.boxes {
+		if b.Entered {
+			k.Block(codeBox, "poll_day", "%s已经开箱计票，不能再往里投票。照常计票的，请去掉日期和时间；还要投票的，请改为重新投票", b.Name)
+		}
+	}
 	k.schedule()
 }
 

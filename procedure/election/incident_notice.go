@@ -98,8 +98,12 @@ func (k *incident) afterCount() string {
 	if k.published {
 		return "作出决定时，已经有计票单录入，结果也已经公布过。"
 	}
-	if k.submitted || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered }) {
+	entered := func(b procedure.BallotBox) bool { return b.Entered }
+	if k.submitted || slices.ContainsFunc(k.boxes, entered) {
 		return "作出决定时，已经有计票单录入。"
+	}
+	if slices.ContainsFunc(k.poll.Boxes, entered) {
+		return "作出决定时，其他投票站已经有计票单录入。"
 	}
 	return ""
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -29,14 +30,14 @@ func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage
 }
 
 // EarlyLeave changes the ballot on the polling day, while no ballot paper has been handed out.
-var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票", Writes: []string{"people"},
+var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票", Writes: []string{"people", "reinstated"},
 	Basis: procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
 	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
 // LateLeave leaves the ballot as it is: the person's votes are counted, and he takes no seat.
 var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人", Asks: []string{"reinstated"},
 	Basis: procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
-	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
+	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 
 // leave checks the lists of those who have left, and lets the next by votes step in where too few stand.
@@ -56,6 +57,30 @@ func (k *checker) leave(h history, stage string) {
 	if stage == LateLeave.Name {
 		k.reinstate(h)
 	} else if !h.decided {
+		k.stepIn(h)
+	}
+}
+
+// leaveMeanwhile records the candidates who leave while others are being nominated. Those who left before stay on the lists.
+func (k *checker) leaveMeanwhile(h history) {
+	k.names("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
+	fresh := except(k.form.Withdrawn, h.withdrawn)
+	list, _ := k.form.Election(nil) // the rule plays no part
+	list.Withdrawn = h.withdrawn
+	unknown := Form{People: slices.Concat(h.standing, h.vetted)}.notStanding(fresh)
+	for _, c := range h.last.next(list) {
+		unknown = except(unknown, c.Candidates)
+	}
+	for _, name := range fresh {
+		if hasName(h.last.elected(), name) {
+			k.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
+		} else if hasName(unknown, name) {
+			k.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
+		}
+	}
+	k.form.Died = union(h.died, k.form.Died...)
+	k.setLeft(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
+	if len(fresh) > 0 && !h.decided {
 		k.stepIn(h)
 	}
 }
@@ -130,6 +155,9 @@ func (k *checker) retirement(h history) {
 	}
 	known = except(known, h.withdrawn)
 	fresh := except(k.form.Withdrawn, h.withdrawn)
+	if k.today.Before(k.form.Next) && h.called {
+		k.Warn("election.called_off", "withdrawn", "提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
+	}
 	if len(fresh) == 0 {
 		if len(k.form.Reinstated) == 0 {
 			k.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
@@ -144,8 +172,12 @@ func (k *checker) retirement(h history) {
 	if k.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
 	}
-	k.Warn("election.retired", "withdrawn", "退出须本人书面提出，请附上。选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
-		strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
+	written := ""
+	if len(except(fresh, k.form.Died)) > 0 {
+		written = "退出须本人书面提出，请附上。"
+	}
+	k.Warn("election.retired", "withdrawn", "%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+		written, strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
 }
 
 // departures is the part of a notice that says who has just withdrawn and who has died.
@@ -159,7 +191,8 @@ func (f Form) departures(before []procedure.Event) string {
 		earlier, latest = union(earlier, latest...), nil
 		var form Form
 		if a.Amends != nil && json.Unmarshal(e.Fields, &form) == nil {
-			latest = union(form.Withdrawn, form.Died...)
+			form.Drop()
+			earlier, latest = form.notStanding(earlier), form.Withdrawn
 		}
 		if back = nil; a.Stage == LateLeave.Name && len(e.Fields) > 0 && a.Amends != nil {
 			back = except(late, latest)
@@ -179,6 +212,27 @@ func (f Form) departures(before []procedure.Event) string {
 	return strings.Join(lines, "\n")
 }
 
+// calledOff is the line of a notice which says that the latest LateLeave has cancelled an announced ballot; empty: it has not.
+func (f Form) calledOff(before []procedure.Event) (line string) {
+	announced := false
+	for _, e := range before {
+		var a procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Answer != procedure.Submit {
+			continue
+		}
+		switch a.Stage {
+		case Arrange.Name:
+			announced = true
+		case EarlyLeave.Name, LateLeave.Name:
+			if line = ""; announced && calendar.DateOf(e.At).Before(f.Next) {
+				line = "\n原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
+			}
+			announced = false
+		}
+	}
+	return line
+}
+
 // changedBallot is the part of a notice that says who has left, and who stands now.
 func (f Form) changedBallot(what string, before []procedure.Event) (string, error) {
 	last, err := lastCount(before)
@@ -187,7 +241,7 @@ func (f Form) changedBallot(what string, before []procedure.Event) (string, erro
 		list, _ := f.Election(nil) // the rule plays no part
 		contests = last.next(list)
 	}
-	text := f.departures(before) + "\n" + listed(contests)
+	text := strings.TrimSpace(f.departures(before) + "\n" + f.alsoChanged(before) + listed(contests))
 	text += f.namesakeNote()
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
 		text += "\n候选人不多于应选名额，随即补充提名，名单另行公布。"

@@ -72,13 +72,14 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperNewDay:
 		return f.withOpenSeats(reason(before), before)
 	case PaperRenominated:
-		return f.nextBallot(n.What, before)
+		list, err := f.nextBallot(n.What, before)
+		return f.alsoChanged(before) + list, err
 	case PaperAgain:
 		return f.again(before)
 	case PaperStoodDown, PaperReprinted:
 		return f.changedBallot(n.What, before)
 	case PaperRetired:
-		return f.departures(before), nil
+		return f.departures(before) + f.calledOff(before), nil
 	case PaperPlace:
 		return Places(f.Hours, f.Stations), nil
 	case PaperStaff:
@@ -241,7 +242,7 @@ func Places(hours string, stations []Station) string {
 
 // replacing says that the last result takes the place of an earlier one of the same ballot; empty: it is the first.
 func replacing(before []procedure.Event) (note string) {
-	var recounted, previous int64 // by Seq: the events come grouped by type
+	var recounted, first int64 // by Seq: the events come grouped by type
 	for _, e := range before {
 		var a procedure.Answered
 		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Answer == Recount {
@@ -256,11 +257,12 @@ func replacing(before []procedure.Event) (note string) {
 		}
 		if note = ""; c.Ballot == ballot {
 			note = fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", ballot)
-			if recounted > previous {
+			if recounted > first {
 				note = "按申诉的处理要求，选票已经重新清点。" + note
 			}
+			continue
 		}
-		ballot, previous = c.Ballot, e.Seq
+		ballot, first = c.Ballot, e.Seq
 	}
 	return note
 }
@@ -287,12 +289,18 @@ func Result(before []procedure.Event) (string, error) {
 		var votes []string
 		for _, v := range o.Votes {
 			votes = append(votes, fmt.Sprintf("%s %d 票", v.Name, v.For))
+			if o.Office == rules.Recalled && v.Against+v.Abstain > 0 {
+				votes[len(votes)-1] += fmt.Sprintf("（反对 %d 票，弃权 %d 票）", v.Against, v.Abstain)
+			}
 		}
 		if len(votes) > 0 {
 			lines = append(lines, o.Office.Label()+"得票："+strings.Join(votes, "、"))
 		}
 	}
 	for _, o := range r.Result.Offices {
+		if o.Office == rules.Recalled && r.Result.State == rules.ElectionValid && o.Need > 0 {
+			lines = append(lines, fmt.Sprintf("罢免通过所需：至少 %d 票赞成", o.Need))
+		}
 		if o.Open > 0 && o.Settled && o.Office != rules.Recalled && o.Need != rules.Unreachable {
 			lines = append(lines, fmt.Sprintf("%s当选所需：至少 %d 票", o.Office.Label(), o.Need))
 		}

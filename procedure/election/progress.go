@@ -117,6 +117,9 @@ func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, 
 		}
 	}
 	omitted := func(s Step) bool { // on the election day, a list of proxies that nobody needed is no longer asked for
+		if s.Key == Meeting.Name && !h.met && (h.counting || h.ballots > 0) { // its task has ended; the street is told when it files the result
+			return true
+		}
 		return !f.has(s.Key, h.figures) || h.taken(s.Key) || s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {

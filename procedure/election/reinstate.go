@@ -33,6 +33,7 @@ func (h *history) leftLate(stage string, form Form) {
 func (h *history) enteredStage(e procedure.Event) error {
 	var entered struct{ Stage string }
 	err := json.Unmarshal(e.Data, &entered)
+	h.counting = h.counting || entered.Stage == Count.Name
 	if entered.Stage == Count.Name && h.called {
 		h.reinstatable, h.called = nil, false
 	}
@@ -47,7 +48,7 @@ func (k *checker) reinstate(h history) {
 		return
 	}
 	if wrong := except(back, h.reinstatable); len(wrong) > 0 {
-		k.Block("election.reinstated", "reinstated", "%s的登记不能撤销：只能撤销在这里登记的，而且须在下一次投票以前。可以撤销的：%s。此后对结果有异议的，请发起「选举结果申诉」",
+		k.Block("election.reinstated", "reinstated", "%s的登记不能撤销：只能撤销在这里登记的，而且须在下一次投票以前；还没有发票的，请办理「发票前候选人变动」。可以撤销的：%s。此后对结果有异议的，请发起「选举结果申诉」",
 			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.reinstatable, "、"), "没有"))
 		return
 	}

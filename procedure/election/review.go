@@ -29,6 +29,9 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		}
 		k.form.Voters = cmp.Or(voters, f.Voters)
 	}
+	if restores(who.Stage) {
+		h = k.restore(h)
+	}
 	if k.complete(h, who.Stage); k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {
 		return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, nil
 	}
@@ -58,6 +61,9 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	case LateLeave.Name:
 		k.retirement(h)
 	case Renomination.Name:
+		if hint := h.mistaken(); hint != "" {
+			k.Warn("election.withdrawn", "people", "%s", hint)
+		}
 		k.renomination(h)
 		k.returning(h)
 		k.womanStands(h)
@@ -70,6 +76,9 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 	}
 	k.newElection(h, who.Stage)
 	if err := k.withinTerm(ctx, r, who); err != nil {
+		return procedure.Check{}, err
+	}
+	if err := k.annulledSeats(ctx, r, who, h); err != nil {
 		return procedure.Check{}, err
 	}
 	switch {

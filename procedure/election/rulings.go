@@ -94,6 +94,7 @@ func GuardReview(ctx context.Context, cases procedure.Cases, number, stage strin
 	if err != nil {
 		return nil, err
 	}
+	why := "结果已经公布，申诉的处理机关要求时才重新清点。收到书面申诉的，请发起「选举结果申诉」。"
 	for _, r := range rulings {
 		if r.Recount.IsZero() {
 			continue
@@ -103,12 +104,47 @@ func GuardReview(ctx context.Context, cases procedure.Cases, number, stage strin
 			return nil, err
 		}
 		if !slices.ContainsFunc(events, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted && e.At.After(r.Recount) }) {
-			return map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
-				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}, nil
+			refused := map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
+				"申诉 %s 的处理机关要求重新清点。请先重新清点，或者在那个办件里登记清点的结果，再备案。", r.Case)}
+			if void := annulment(rulings); void != "" {
+				refused[Recount] = procedure.Errorf(procedure.Conflict, codeAnnulled,
+					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。", void, r.Case)
+			}
+			return refused, nil
+		}
+		why = "申诉 " + r.Case + " 要求的重新清点已经办完，可以备案。请到那个办件里登记清点的结果。"
+	}
+	return map[procedure.Answer]*procedure.Error{Recount: procedure.Errorf(procedure.Conflict, "election.no_recount", "%s", why)}, nil
+}
+
+const codeAnnulled = "election.annulled"
+
+// annulment returns the number of a ruling that has declared seats void; empty: there is none.
+func annulment(rulings electing.Rulings) string {
+	if i := slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }); i >= 0 {
+		return rulings[i].Case
+	}
+	return ""
+}
+
+// annulledSeats keeps an election from filling a seat that a ruling has given to a repeated election.
+func (k *checker) annulledSeats(ctx context.Context, r Records, who procedure.Filer, h history) error {
+	field, names := "withdrawn", except(k.form.Withdrawn, h.withdrawn)
+	if who.Stage == Bar.Name {
+		field, names = "barred", except(k.form.Barred, h.barred)
+	} else if who.Stage != LateLeave.Name {
+		return nil
+	}
+	rulings, err := RulingsOn(ctx, r, who.Case)
+	for _, name := range names {
+		if rulings.Unseats(name) {
+			k.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
 		}
 	}
-	return map[procedure.Answer]*procedure.Error{Recount: procedure.Errorf(procedure.Conflict, "election.no_recount",
-		"结果已经公布，申诉的处理机关要求时才重新清点。收到书面申诉的，请发起「选举结果申诉」。")}, nil
+	if void := annulment(rulings); void != "" && who.Stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
+		k.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
+	}
+	return err
 }
 
 // withinTerm compares a later election day with the end of the sitting committee's term. Only the district government postpones a 换届

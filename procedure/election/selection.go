@@ -79,8 +79,11 @@ func (k *checker) complete(h history, stage string) {
 		k.setPeople(h.entered)
 	}
 	switch stage {
-	case Nomination.Name, Renomination.Name:
+	case Nomination.Name:
 		k.derive("checks", nil)
+	case Renomination.Name:
+		k.derive("checks", nil)
+		k.leaveMeanwhile(h)
 	case Vetting.Name, Revetting.Name:
 		k.vetNominees(h)
 	case WriteInVetting.Name:

@@ -16,12 +16,12 @@ const StandDownFigure = "stand_down"
 var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人（没有的，不用办理）", Optional: true,
 	Undated: "有人退出才办理，到投票日自动结束",
 	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
-	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people"}, Excludes: candidatesRecuse,
+	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}, Excludes: candidatesRecuse,
 	Options: submit("公布候选人变动")}
 
 // standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
 func (k *checker) standDown() {
-	if k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60); len(k.form.Withdrawn) == 0 {
+	if k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60); len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
 		k.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
 	}
 	k.faults(anyFewer)
@@ -51,11 +51,12 @@ func (k *checker) withdrawal(h history, stage string) {
 	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
 		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
 	})
-	if len(free) == 0 && len(unknown) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
+	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
 		unknown = f.Withdrawn
 	}
 	if len(unknown) > 0 {
-		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"), namesOf(h.standing))
+		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"),
+			strings.TrimSuffix(namesOf(h.standing)+"。"+h.mistaken(), "。"))
 	}
 	for _, p := range f.People {
 		if at := indexOf(h.standing, p); at >= 0 {
@@ -85,7 +86,7 @@ func (k *checker) successor(h history, p Person, free bool) {
 	case at < 0 || h.vetted[at].Office != p.Office:
 		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), lawCommittee)
 	case p.among(h.withdrawn):
-		k.Block("election.successor", "people", "%s已经退出，不能递补", p.Name)
+		k.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
 	case !free:
 		k.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
 	case !k.form.onNextBallot(h.last, p):
@@ -108,7 +109,7 @@ func (f Form) onNextBallot(last *counted, p Person) bool {
 // shortage has the next by votes step in where too few stand. With nobody left, people are nominated again (四川 art. 23).
 func (k *checker) shortage(h history) {
 	limit := ""
-	if choice, set := k.figures[ShortageFigure]; set && choice != SameDay {
+	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"
 	}
 	if h.decided {

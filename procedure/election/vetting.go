@@ -207,9 +207,7 @@ func (intake) Unvetted(raw []byte, elected []string) ([]string, error) {
 
 // Unvetted returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
 func (f Form) Unvetted(elected []string) []string {
-	return slices.DeleteFunc(except(elected, f.Cleared), func(name string) bool {
-		return slices.ContainsFunc(f.People, func(p Person) bool { return p.among([]string{name}) })
-	})
+	return f.notStanding(except(elected, f.Cleared))
 }
 
 // vetWriteIns decides on write-ins who are elected. The election of one who fails is void.

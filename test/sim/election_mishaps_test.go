@@ -63,12 +63,15 @@ func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) 
 		e.refused(e.leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
 		e.leaves("late_leave", "reinstated", "主甲").Must()
 		require.Contains(t, e.lastNotice("当选人变动"), "现予撤销，得票照常计入当选：主甲")
+		require.Contains(t, e.lastNotice("当选人变动"), "11月28日（周六）的再次投票取消")
 		require.Contains(t, e.seated(), "主甲")
 		require.Equal(t, []string{"review"}, e.openStages())
 
 		e.leaves("late_leave", "deceased", "主甲").Must()
 		require.Contains(t, e.lastNotice("当选人变动"), "去世：主甲")
 		require.NotContains(t, e.lastNotice("当选人变动"), "现予撤销")
+		require.NotContains(t, e.lastNotice("当选人变动"), "取消")
+		require.Contains(t, e.cells("计票", "姓名", "说明"), []string{"主甲", "已经退出或者去世"})
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		e.to("2026-11-28")
 		e.refused(e.leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可以撤销的：没有")
@@ -93,5 +96,117 @@ func TestElection_AgreedFiguresAreNotForgotten(t *testing.T) {
 		require.Contains(t, e.lastNotice("票箱作废公告"), "300 人不计入")
 		require.Contains(t, e.lastNotice("票箱作废公告"), "结果也已经公布过")
 		e.refused(e.decide(e.organiser, stageAddStation, lateStation), "election.box", "不能再增设")
+	})
+}
+
+func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
+	back := Object{"reinstated": []string{"主甲"}}
+	t.Run("somebody has stepped in", func(t *testing.T) {
+		scriptElection(t, func(e *scriptedElection) {
+			e.untilRoll()
+			e.submit("roll", Object{"voters": 1000})
+			e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
+			e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
+				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
+			e.submit("final", Object{})
+			e.place("一站")
+			for _, stage := range []string{"stand_down", "early_leave"} {
+				e.leaves("stand_down", "deceased", "主甲").Must()
+				require.Contains(t, e.lastNotice("候选人变动"), "去世：主甲")
+				require.NotContains(t, e.lastNotice("候选人变动"), "现予撤销")
+				e.refused(e.leaves("stand_down", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+				if stage == "early_leave" {
+					e.to("2026-11-22")
+				}
+				e.leaves(stage, "reinstated", "主甲").Must()
+				require.Contains(t, e.lastNotice("候选人变动"), "仍是候选人：主甲\n主任（应选 1 人）：主甲、主乙\n")
+			}
+			e.vote(850, scriptedWinners)
+			require.Contains(t, e.seated(), "主甲")
+		})
+	})
+	t.Run("others are being nominated", func(t *testing.T) {
+		scriptElection(t, func(e *scriptedElection) {
+			e.untilPlace()
+			e.place("一站")
+			e.leaves("stand_down", "deceased", "主甲").Must()
+			require.Contains(t, e.checked(e.organiser, "renomination", Object{}), "主甲已经登记退出或者去世")
+			e.send(e.organiser, "renomination", "submit", back).Must()
+			e.do(e.street, "revetting", "agree", nil)
+			require.Contains(t, e.lastNotice("补充提名"), "仍是候选人：主甲")
+			e.to("2026-11-22")
+			e.vote(850, scriptedWinners)
+			require.Contains(t, e.seated(), "主甲")
+		})
+	})
+}
+
+func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站")
+		e.sheet("一站", 600, 600, evenVotes(560, fiveWinners...))
+		e.sheet("二站", 300, 300, evenVotes(100, fiveWinners...))
+		e.decided(e.organiser, stageSuspend, Object{"boxes": []string{"二站"}, "seal": "监票人在场封存"})
+		resume := Object{"boxes": []string{"二站"}, "outcome": "resume"}
+		e.refused(e.decide(e.street, stageRuling, Object{"boxes": []string{"二站"}, "outcome": "resume", "poll_day": "2026-11-24", "poll_hours": "8:00 至 12:00"}),
+			"election.box", "已经开箱")
+		e.decided(e.street, stageRuling, Object{"boxes": []string{"二站"}, "outcome": stageVoidBox})
+		e.confirm()
+
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+		e.do(e.street, "review", "recount", nil)
+		void := e.another(e.street, "election-void", e.about(nil))
+		e.refused(void.try(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"主甲"}, "reason": "贿选"}), "ruling.unfinished", "正在重新清点")
+		e.decided(e.street, stageRevokeBox, boxes("二站"))
+		e.decided(e.street, stageRuling, resume) // the suspension is in force again
+	})
+}
+
+func TestRuling_AVoidSeatIsFilledOnlyByTheRepeatedElection(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.another(e.street, "election-void", e.about(nil)).do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"主甲"}, "reason": "贿选"})
+		e.refused(e.leaves("late_leave", "withdrawn", "主甲"), "election.annulled", "缺额由重新选举补足")
+		e.leaves("late_leave", "withdrawn", "副乙").Must()
+		e.do(e.street, "review", "object", nil)
+		e.refused(e.try(e.street, "bar", "submit", Object{"barred": []string{"主甲"}}), "election.annulled", "缺额由重新选举补足")
+		e.do(e.street, "bar", "abandon", nil)
+		complaint := e.complain(nil)
+		complaint.do(e.street, "decide", "recount", nil)
+		e.refused(e.try(e.street, "review", "recount", nil), "election.annulled", complaint.Number)
+	})
+}
+
+func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T) {
+	for voters, want := range map[int]string{6: "足以改变结果", 3: "都不改变结果"} {
+		t.Run(want, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				e.untilPlace()
+				e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "学校"}, {"name": "流动箱", "place": "上门", "mobile": 2}}})
+				e.submit("proxies", Object{})
+				e.to("2026-11-22")
+				e.sheet("一站", 600, 600, evenVotes(307, fiveWinners...)) // the last has 303: more than half of 603, not of 606
+				e.decided(e.street, stageVoidBox, Object{"boxes": []string{"流动箱"}, "box_voters": voters})
+				require.Contains(t, e.lastNotice("票箱作废公告"), want)
+			})
+		})
+	}
+}
+
+func TestSelection_AnotherCandidateDiesWhileOthersAreNominated(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlace()
+		e.place("一站")
+		e.leaves("stand_down", "withdrawn", "主乙").Must()
+		people := scriptedPeople(append([]string{"主丙", "副丙"}, scriptedNames...)...)
+		e.refused(e.send(e.organiser, "renomination", "submit", Object{"people": people, "deceased": []string{"路人"}}), "election.withdrawn", "路人")
+		e.send(e.organiser, "renomination", "submit", Object{"people": people, "withdrawn": []string{}, "deceased": []string{"副乙"}}).Must()
+		e.do(e.street, "revetting", "agree", nil)
+		require.Contains(t, e.lastNotice("补充提名"), "去世：副乙")
+		require.NotContains(t, e.lastNotice("补充提名"), "主乙")
+		e.to("2026-11-22")
+		e.vote(850, scriptedWinners)
+		require.Zero(t, e.row().Late, "nobody can record the candidates' meeting any more")
 	})
 }

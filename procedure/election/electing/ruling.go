@@ -127,7 +127,7 @@ func (r Ruling) sentence() string {
 	case !r.Pending:
 		return ""
 	case !r.Recount.IsZero():
-		return "申诉的处理机关要求重新清点选票。"
+		return "申诉的处理机关要求重新清点选票；清点以后，还须由它在申诉的办件里登记结果，申诉才办结。"
 	case r.Kind == Complaint:
 		return "有人对选举结果提出申诉，还没有处理决定；处理期间结果仍然有效。"
 	case r.Kind == Annulment:

@@ -209,7 +209,7 @@ func (k *checker) annulment(ctx context.Context) error {
 	case from == electing.FromCommittee && k.Scope != electing.Whole:
 		k.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
 	case k.Scope != electing.Whole && !held.Final:
-		k.Block("ruling.unfinished", "scope", "这次选举还要再次投票。只有部分无效的，请等再次投票的结果公布以后再认定")
+		k.Block("ruling.unfinished", "scope", "这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
 	}
 	k.derived = map[string]any{"winners": k.unseated(seated), "from": k.from()}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -23,7 +24,7 @@ type electionsFileInput struct {
 // is reported of them.
 func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*rest.Stream, error) {
 	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
-	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果"}}
+	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果", "说明"}}
 	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记"}}
 	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记",
 		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果", "说明"}}
@@ -86,7 +87,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 				view := electionBallot(b, p.announced, nil, "", false)
 				view.Result.markVoided(ballots)
 				view.markRuled(rulings.About(c.Number))
-				votes.Rows = append(votes.Rows, countCells(c, view)...)
+				votes.Rows = append(votes.Rows, countCells(c, view, b.Result.Result, rulings.About(c.Number))...)
 			}
 		}
 	}
@@ -208,7 +209,7 @@ func positive(n int64) any {
 }
 
 // countCells is a ballot with a row for everybody who was given a vote; one to which too few came has one row.
-func countCells(c record.Case, b ElectionBallot) (rows [][]any) {
+func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, rulings electing.Rulings) (rows [][]any) {
 	about := []any{c.Title, c.Number, b.Day, b.Title, b.Result.Issued, b.Result.Returned}
 	for _, o := range b.Result.Offices {
 		for _, v := range o.Votes {
@@ -223,10 +224,29 @@ func countCells(c record.Case, b ElectionBallot) (rows [][]any) {
 				elected = "当选"
 			}
 			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected, positive(o.Need), positive(v.Missing), b.Outcome.Label))
+			if why := whyNoSeat(result, rulings, o.Office, v.Name); why != "" {
+				rows[len(rows)-1] = append(rows[len(rows)-1], why)
+			}
 		}
 	}
 	if len(rows) == 0 {
 		return [][]any{about}
 	}
 	return rows
+}
+
+// whyNoSeat says why somebody with enough votes for an office is not marked as elected; empty: that is not the case.
+func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rules.Office, name string) string {
+	for _, o := range result.Offices {
+		switch {
+		case o.Office != office:
+		case slices.Contains(o.Retired, name):
+			return "已经退出或者去世"
+		case slices.Contains(o.Related, name):
+			return "近亲属已经当选"
+		case slices.Contains(o.Voided, name), slices.Contains(o.Elected, name) && rulings.Unseats(name):
+			return "当选无效"
+		}
+	}
+	return ""
 }

@@ -32,6 +32,12 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) proce
 		return procedure.VoidUnknown
 	}
 	counting := b.with(electing.Decision{Measure: electing.Resume, Stations: void})
+	counting.Stations = slices.Clone(b.Stations)
+	for i, s := range counting.Stations {
+		if slices.Contains(void, s.Name) { // an over-full mobile box would be left out of these trials too
+			counting.Stations[i].Mobile = 0
+		}
+	}
 	try := func(uncounted bool, office rules.Office, name string) (rules.ElectionResult, error) {
 		all := slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return slices.Contains(void, s.Station) })
 		unseen := b.Election.Voters - without.Sheet.Issued // the most that boxes without a known number can hold

@@ -47,7 +47,8 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
   const { number, title } = board.case;
   const [search, setSearch] = useSearchParams();
   const { choices, station, closed } = tableAt(ballot.sheets, search.get("station"));
-  const note = ballot.sheets.find((s) => s.station === station)?.note;
+  const sheet = ballot.sheets.find((s) => s.station === station);
+  const note = sheet?.note;
   const [text, setText] = useState("");
   const [asked, setAsked] = useState("");
   const field = useRef<InputRef>(null);
@@ -102,6 +103,16 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
       ) : (
         <>
           {note && <Alert type="info" showIcon title={note} />}
+          {!!sheet?.mobile && (sheet.came ?? 0) >= sheet.mobile && (
+            <Alert
+              type="warning"
+              showIcon
+              title={`公布的流动投票人数是 ${sheet.mobile} 人，已经登记 ${sheet.came} 人。请不要再发票：收回的选票多于公布人数的，整个票箱不计票。`}
+            />
+          )}
+          {ballot.closes && !ballot.polling && !note && (
+            <Alert type="warning" showIcon title="公布的投票时间已经结束：不再发票，只补登此前已经领票的选民。" />
+          )}
           <Input
             ref={field}
             autoFocus

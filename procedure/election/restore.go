@@ -1,0 +1,153 @@
+package election
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
+// of candidates again. For a later one, see reinstate.
+
+// leaver is a candidate who has left the list since the last count, with the list as it was until then.
+type leaver struct {
+	Person
+	before []Person
+}
+
+// restores reports whether a stage can put a leaver back.
+func restores(stage string) bool {
+	return stage == StandDown.Name || stage == EarlyLeave.Name || stage == Renomination.Name
+}
+
+func (h history) leaverNames() (names []string) {
+	for _, l := range h.leavers {
+		names = append(names, l.Name)
+	}
+	return names
+}
+
+// leftEarly follows who leaves the list with an answer, and who is on it again.
+func (h *history) leftEarly(stage string, form Form) {
+	var still []leaver
+	for _, l := range h.leavers {
+		if !restores(stage) || indexOf(form.People, l.Person) < 0 {
+			still = append(still, l)
+			continue
+		}
+		h.withdrawn = slices.DeleteFunc(slices.Clone(h.withdrawn), func(name string) bool { return l.among([]string{name}) })
+		h.standing = append(slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return indexOf(form.People, p) < 0 && !p.among(form.Withdrawn) }), l.Person)
+	}
+	for _, p := range h.standing {
+		if p.among(form.Withdrawn) && (stage == Final.Name || restores(stage)) {
+			still = append(still, leaver{p, h.standing})
+		}
+	}
+	h.leavers = still
+}
+
+// restore puts those whom the form reinstates back on the list. It returns the history as if they had not left.
+func (k *checker) restore(h history) history {
+	k.derive("reinstated", nil)
+	if wrong := except(k.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
+		k.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
+		return h
+	}
+	if len(k.form.entered) == 0 && len(k.form.Reinstated) > 0 {
+		k.setPeople(h.entered)
+	}
+	for _, l := range h.leavers {
+		if !hasName(k.form.Reinstated, l.Name) {
+			continue
+		}
+		others := func(names []string) []string {
+			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.among([]string{name}) })
+		}
+		h.withdrawn, h.died, h.standing = others(h.withdrawn), others(h.died), append(slices.Clone(h.standing), l.Person)
+		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
+		if k.derive("retired", nil); len(k.form.Retired) > 0 {
+			k.derive("retired", k.form.Retired)
+		}
+		if k.setLeft(except(others(k.form.Withdrawn), k.form.Died)); indexOf(k.form.People, l.Person) < 0 {
+			k.setPeople(append(slices.Clone(k.form.entered), l.Person))
+		}
+		then := ""
+		if out, found := k.standIn(h, l); found {
+			k.keepPeople(func(p Person) bool { return indexOf([]Person{out}, p) < 0 })
+			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool { return indexOf([]Person{out}, p) >= 0 })
+			then = "，递补的" + out.Name + "不再是候选人"
+		}
+		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
+	}
+	return h
+}
+
+// standIn returns the last of those who have joined the candidates for a leaver's office since he left, if enough stand without him.
+func (k *checker) standIn(h history, l leaver) (Person, bool) {
+	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.among(k.form.Withdrawn) })
+	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOf(l.before, p) >= 0 })
+	slices.SortStableFunc(joined, k.form.compareRanks)
+	for _, c := range k.form.offices() {
+		if c.Office == l.Office && len(joined) > 0 && int64(len(standing)) > c.Seats+1 {
+			return joined[len(joined)-1], true
+		}
+	}
+	return Person{}, false
+}
+
+// mistaken tells how a leaver is put back; empty: there is none.
+func (h history) mistaken() string {
+	names := slices.DeleteFunc(h.leaverNames(), func(name string) bool { return !hasName(h.withdrawn, name) })
+	if len(names) == 0 {
+		return ""
+	}
+	return strings.Join(names, "、") + "已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
+}
+
+// alsoChanged are the lines of a notice that name those whom the latest change of the candidates has put back, and those who have left
+// during its further nomination.
+func (f Form) alsoChanged(before []procedure.Event) (text string) {
+	var left, back, meanwhile []string
+	for _, e := range before {
+		var a procedure.Answered
+		var form Form
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
+			continue
+		}
+		if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
+			back, meanwhile = nil, nil
+		}
+		if a.Amends == nil || json.Unmarshal(e.Fields, &form) != nil {
+			continue
+		}
+		form.Drop()
+		still := form.notStanding(left)
+		if restores(a.Stage) {
+			back = union(back, except(left, still)...)
+		}
+		if a.Stage == Renomination.Name {
+			meanwhile = union(form.notStanding(meanwhile), except(form.Withdrawn, left)...)
+		}
+		left = union(still, form.Withdrawn...)
+	}
+	line := func(label string, names []string) {
+		if len(names) > 0 {
+			text += label + "：" + strings.Join(names, "、") + "\n"
+		}
+	}
+	withdrew := except(meanwhile, f.Died)
+	line("退出", withdrew)
+	line("去世", except(meanwhile, withdrew))
+	line("此前登记退出或者去世有误，现予撤销，仍是候选人", back)
+	return text
+}
+
+// notStanding returns those of some names that are not on the list of candidates.
+func (f Form) notStanding(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return slices.ContainsFunc(f.People, func(p Person) bool { return p.among([]string{name}) })
+	})
+}

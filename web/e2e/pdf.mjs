@@ -58,7 +58,9 @@ function textOf(page, objects) {
   let font = { characters: new Map(), digits: 4 };
   let text = "";
   for (const id of refs(contents)) {
-    for (const [, name, glyphs] of objects.get(id).stream.matchAll(/\/(\w+) [\d.]+ Tf|<([0-9A-Fa-f]+)>/g)) {
+    // ActualText repeats the glyphs that follow it, in Unicode.
+    const painted = objects.get(id).stream.replaceAll(/\/ActualText\s*<[0-9A-Fa-f]+>/g, "");
+    for (const [, name, glyphs] of painted.matchAll(/\/(\w+) [\d.]+ Tf|<([0-9A-Fa-f]+)>/g)) {
       if (name) {
         font = fonts.get(name) ?? font;
       } else {

@@ -143,6 +143,26 @@ describe("administration", () => {
     });
   }
 
+  test("a Word template is checked, put in force and replaced by the built-in one", "wide", async (page) => {
+    await enter(page, "admin.shui", "/admin/documents");
+    const upload = (name, buffer) =>
+      page.getByLabel("模板文件").setInputFiles({ name, mimeType: "application/octet-stream", buffer });
+    const builtIn = await page.request.get(await page.getByRole("link", { name: "下载模板" }).getAttribute("href"));
+    await upload("损坏.docx", Buffer.from("不是 Word 文件"));
+    await page.getByText("模板没有换").waitFor();
+    await upload("本区.docx", await builtIn.body());
+    await page.getByRole("button", { name: "启用这份模板" }).click();
+    await page.getByText("现在用的是“本区.docx”").waitFor();
+    await page.locator(".doc").waitFor();
+    await shot(page, "document-template");
+    await page.getByRole("button", { name: "恢复内置模板" }).click();
+    await page
+      .locator(".ant-popconfirm")
+      .getByRole("button", { name: /恢\s*复/ })
+      .click();
+    await page.getByText("现在用的是内置模板").waitFor();
+  });
+
   test("a unit is made and stands in the tree", "wide", async (page) => {
     await enter(page, "admin.shui", "/admin/units");
     await page.getByRole("button", { name: "新建单位" }).click();

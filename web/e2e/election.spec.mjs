@@ -90,29 +90,21 @@ const at = serving(async (url) => {
 
 const board = () => `/elections/${encodeURIComponent(number)}`;
 
-/** Types a count sheet; the fields are named after what stands on the paper. */
+const votes = new Map([1000, 450, 900, 500, 1100, 900, 751, 750].map((n, i) => [people[i].name, n]));
+
+/** Types a count sheet by keyboard alone, from the first cell, which has the focus. The last Enter leads to the explanation. */
 async function type(page, returned) {
-  const fill = (label, n) => page.getByLabel(label, { exact: true }).fill(String(n));
-  await fill("发出选票", 1510);
-  await fill("收回选票", returned);
-  const offices = [
-    ["主任", [1000, 450], 0],
-    ["副主任", [900, 500], 2],
-    ["委员", [1100, 900, 751, 750], 4],
-  ];
-  for (const [office, counts, from] of offices) {
-    for (const [i, n] of counts.entries()) {
-      const who = people[from + i].name;
-      await fill(`${office} ${who} 赞成`, n);
-      await fill(`${office} ${who} 反对`, 0);
-      await fill(`${office} ${who} 弃权`, 0);
-    }
-    const box = page.getByRole("group", { name: office, exact: true });
-    await box.getByLabel("无效票").fill("0");
-    await box.getByLabel("弃权票").fill("0");
+  const cells = [1510, returned];
+  for (const office of ["主任", "副主任", "委员"]) {
+    const names = await page.getByRole("group", { name: office, exact: true }).getByRole("rowheader").allTextContents();
+    cells.push(...names.flatMap((name) => [votes.get(name), 0, 0]), 0, 0);
   }
+  for (const n of cells) {
+    await page.keyboard.insertText(String(n));
+    await page.keyboard.press("Enter");
+  }
+  assert.equal(await page.getByLabel("委员 示例-葛成 赞成", { exact: true }).inputValue(), "751");
   await page.getByText(/还有 \d+ 张没有着落/).first().waitFor();
-  await page.getByLabel("弃权票").last().press("Enter"); // on to the explanation; it does not submit
   await page.keyboard.insertText("空白票没有登记，领票只登记了一部分");
   await page.getByRole("button", { name: "提交计票单" }).click();
   await page.getByRole("button", { name: "提交计票单" }).waitFor({ state: "detached" });

@@ -169,6 +169,11 @@ describe("the receipt of a refusal", () => {
       }
       assert.ok(!text.includes("审定单位"), "somebody else is to approve it");
       await shot(page, "refusal-receipt");
+
+      await page.getByRole("link", { name: "回到办件" }).click();
+      const documents = page.getByRole("tabpanel", { name: "文书" }).getByRole("listitem");
+      await documents.filter({ hasText: "回执" }).getByRole("button", { name: "预览" }).click();
+      await page.getByText("槐荫社区居民委员会（盖章）").waitFor();
     });
   });
 });

@@ -91,7 +91,9 @@ describe("a district at work", () => {
     await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
     await seen(page, "district-time");
     await page.getByRole("link", { name: "打印审批表" }).click();
-    await page.locator(".doc").getByRole("heading", { name: "各方意见" }).waitFor();
+    const paper = page.locator(".doc");
+    await paper.getByRole("row", { name: /^审批时限/ }).waitFor();
+    assert.equal(await paper.locator("p", { hasText: /^\S+：(\S+ \d+)+$/ }).count(), 2, "two stages are summed up");
     await seen(page, "district-print");
   });
 
@@ -241,12 +243,15 @@ describe("a district at work", () => {
     await seen(page, "district-archive");
     if (wide) {
       assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 0 个字，抽走 0 份/);
+      assert.ok(readFileSync(path).includes(".docx"), "the approval form is not in the archive");
       gongzhi("black-out", path, `${path}.zip`, "示例-");
       path += ".zip";
     } else {
       assert.throws(() => gongzhi("black-out", path, `${path}.zip`, "示例-"), /没有「示例-」/, "a name is left");
     }
-    assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 \d{3,} 个字，抽走 1 份/);
+    // The attachment and the approval form's Word file, in which nothing can be blacked out.
+    assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 \d{3,} 个字，抽走 2 份/);
+    assert.ok(!readFileSync(path).includes(".docx"), "a Word file is left");
   });
 
   visit("blacks out who has acted only in a linked case", async (page) => {

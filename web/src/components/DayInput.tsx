@@ -1,5 +1,6 @@
 import { DatePicker } from "antd";
 import dayjs from "dayjs";
+import { useMemo } from "react";
 import { useToday } from "../app/now";
 import { dayFormats } from "../lib/dates";
 import { useDayCells } from "./useDayCells";
@@ -19,12 +20,14 @@ interface Props {
 export function DayInput({ id, label, value, min, disabled = false, onChange }: Props) {
   const today = useToday();
   const cells = useDayCells();
+  // The picker discards what is being typed whenever it gets another object.
+  const day = useMemo(() => (value ? dayjs(value) : null), [value]);
   return (
     <DatePicker
       id={id}
       disabled={disabled}
       aria-label={label}
-      value={value ? dayjs(value) : null}
+      value={day}
       defaultPickerValue={dayjs(value || min || today)}
       minDate={min ? dayjs(min) : undefined}
       cellRender={cells}

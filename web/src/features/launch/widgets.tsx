@@ -1,7 +1,7 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
 import { Checkbox, DatePicker, Input, InputNumber, Radio, Select } from "antd";
 import dayjs from "dayjs";
-import { useRef, useState } from "react";
+import { useMemo, useRef, useState } from "react";
 import type { FormData, Unit } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
@@ -148,7 +148,8 @@ function DateWidget(props: Props) {
   const cells = useDayCells();
   const [typing, setTyping] = useState(false);
   const typed = useRef("");
-  const day = typeof value === "string" && parseDay(value) ? dayjs(value) : null;
+  // The picker discards what is being typed whenever it gets another object.
+  const day = useMemo(() => (typeof value === "string" && parseDay(value) ? dayjs(value) : null), [value]);
   const commit = (picked: unknown) => {
     const next = typed.current ? (parseDay(typed.current) ?? typed.current) : picked;
     if (next !== value) {

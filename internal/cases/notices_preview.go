@@ -59,7 +59,11 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			if err != nil {
 				return nil, err
 			}
-			form = corrected.form
+			if form = corrected.form; !corrected.check.OK { // an unfinished form lacks what the intake fills in
+				if form, err = withDerived(form, corrected.check.Derived); err != nil {
+					return nil, err
+				}
+			}
 		}
 	}
 	filed, _, err := s.Intakes[m.Case.Kind].File(ctx, form, m.applicant(t), s.Clock.Now())

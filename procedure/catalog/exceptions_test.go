@@ -18,6 +18,7 @@ var rewrites = map[string][]exception{
 	"runoff":           {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
 	"method":           {{"election", "meetings", "a list to which each meeting adds its own row"}},
 	"roll":             {{"by-election", "voters", "the scheme has the size of the old roll, this stage that of the renewed one"}},
+	"nomination":       {{elections, "reinstated", "not stored; a repeated election takes back a death that the void one has recorded"}},
 	"preselection":     {{elections, "people", "a selection from the vetted list"}},
 	"revetting":        {{elections, "checks", "the vetting repeated, for further nominees"}},
 	"write_in_vetting": {{elections, "checks", "the vetting repeated, for write-ins"}},

@@ -28,7 +28,7 @@ func (f Form) Choices(ctx context.Context, r Records, number string) (map[string
 	}
 	elected := h.last.elected()
 	lists := map[string][]electing.Choice{"vetted": {}, "standing": {}, "elected": {}, "reinstatable": {}}
-	for _, name := range union(h.reinstatable, h.leaverNames()...) {
+	for _, name := range union(h.reinstatable, slices.Concat(h.leaverNames(), h.struck, h.diedBefore)...) {
 		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
 	}
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {

@@ -85,7 +85,7 @@ var (
 
 	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: planned,
 		Excludes: candidatesRecuse, OptionalDuring: WaitNominations,
-		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"},
+		Basis: law(lawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street, Corrects: true, Asks: []string{"people"}, Writes: []string{"reinstated"},
 		Options: submit("提交资格审查")}
 	Vetting = vetting(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格", Undated: planned,
 		Excludes: communityRecuses,
@@ -152,7 +152,7 @@ var (
 	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "主持新老居民委员会移交工作和选举档案", Undated: planned,
 		Excludes: candidatesRecuse,
 		Basis:    law(lawCommittee+"第二十五条", "T"), Seat: organisers, EscalateTo: street, Options: submit("已移交，移交清单随附")}
-	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布名单", Undated: planned,
+	Leaders = procedure.Stage{Name: "leaders", Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: planned,
 		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
 		Seat:  Outgoing, EscalateTo: street, Corrects: true, Asks: []string{"supervisors"}, Options: submit("公布名单")}
 )

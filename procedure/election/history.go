@@ -39,6 +39,9 @@ type history struct {
 	reinstatable []string
 	called       bool
 	leavers      []leaver
+	// offList are the reserves and write-ins who have left since the last count. struck left before ballot papers were issued, and take no
+	// seat as write-ins either.
+	offList, struck []string
 	// nominating is the stage that last asked for a further nomination.
 	nominating string
 	// last is the latest count; nil: nobody has voted. voting is true from then until another election day is set.
@@ -159,7 +162,7 @@ func (f Form) fold(cal *calendar.Calendar, events []procedure.Event) (h history,
 			if c.Ballot != h.ballots {
 				h.decidedEarlier = h.decided
 			}
-			h.ballots, h.counting, h.leavers = c.Ballot, false, nil
+			h.ballots, h.counting, h.leavers, h.offList = c.Ballot, false, nil, nil
 			h.voting, h.decided, h.countedOn = true, h.decidedEarlier || c.State == rules.ElectionValid, calendar.DateOf(e.At)
 		}
 		if err != nil {
@@ -199,6 +202,7 @@ func (h *history) answered(e procedure.Event, before Form) (Form, error) {
 		h.roll, h.corrected, h.heard = form, false, false
 	}
 	h.barred = form.Barred
+	h.leftOffBallot(a.Stage, before, form)
 	h.leftLate(a.Stage, form)
 	h.leftEarly(a.Stage, form)
 	h.withdrawn, h.died = union(h.withdrawn, form.Withdrawn...), form.Died

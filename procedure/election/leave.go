@@ -50,6 +50,9 @@ func (k *checker) leave(h history, stage string) {
 	if h.last != nil || stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep somebody off it
 		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
 	}
+	if restores(stage) { // only reinstated takes these off the lists
+		withdrew = union(withdrew, except(h.offList, k.form.Died)...)
+	}
 	k.setLeft(withdrew)
 	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (stage == EarlyLeave.Name || stage == LateLeave.Name) {
 		k.derive("retired", union(k.form.Retired, fresh...))
@@ -80,7 +83,7 @@ func (k *checker) leaveMeanwhile(h history) {
 	}
 	k.form.Died = union(h.died, k.form.Died...)
 	k.setLeft(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
-	if len(fresh) > 0 && !h.decided {
+	if len(fresh)+len(k.form.Reinstated) > 0 && !h.decided {
 		k.stepIn(h)
 	}
 }
@@ -208,6 +211,9 @@ func (f Form) departures(before []procedure.Event) string {
 	}
 	if len(back) > 0 {
 		lines = append(lines, "此前登记有误，现予撤销，得票照常计入当选："+strings.Join(back, "、"))
+	}
+	if _, struck := offBallotCorrections(before); len(struck) > 0 {
+		lines = append(lines, "此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选："+strings.Join(struck, "、"))
 	}
 	return strings.Join(lines, "\n")
 }

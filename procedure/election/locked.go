@@ -12,14 +12,15 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 
 // LockedFields returns the fields that a stage of an election or a by-election has no use for in this case.
 func (f Form) LockedFields(ctx context.Context, r Records, number, stage string) (locked []string, err error) {
-	if !slices.Contains([]string{Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
+	if !slices.Contains([]string{Nomination.Name, Preselection.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
 		return nil, nil
 	}
 	h, err := f.history(ctx, r, number)
 	if h.settlesPeople(stage) {
 		locked = append(locked, "people")
 	}
-	if restores(stage) && len(h.leavers) == 0 {
+	nominates := stage == Nomination.Name || stage == Renomination.Name
+	if open := restores(stage) && len(h.leaverNames()) > 0 || nominates && len(h.diedBefore) > 0; !open && (nominates || restores(stage)) {
 		locked = append(locked, "reinstated")
 	}
 	if stage == Arrange.Name && (h.last == nil || len(h.last.runners(h.withdrawn)) == 0) {

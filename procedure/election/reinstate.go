@@ -47,16 +47,25 @@ func (k *checker) reinstate(h history) {
 	if len(back) == 0 {
 		return
 	}
-	if wrong := except(back, h.reinstatable); len(wrong) > 0 {
-		k.Block("election.reinstated", "reinstated", "%s的登记不能撤销：只能撤销在这里登记的，而且须在下一次投票以前；还没有发票的，请办理「发票前候选人变动」。可以撤销的：%s。此后对结果有异议的，请发起「选举结果申诉」",
-			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.reinstatable, "、"), "没有"))
+	possible := union(h.reinstatable, h.struck...)
+	if wrong := except(back, possible); len(wrong) > 0 {
+		k.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s。还没有发票的，请办理「发票前候选人变动」；投票日以前登记退出的人，另选的得票照常计入当选，不用撤销。"+
+			"登记错误影响了结果的，请发起「选举结果申诉」，重新选举时他可以再被提名", strings.Join(wrong, "、"), cmp.Or(strings.Join(possible, "、"), "没有"))
 		return
 	}
+	offBallot := except(back, h.reinstatable) // they stay withdrawn, which keeps the ballot as it was printed
+	onBallot := except(back, offBallot)
 	k.form.Died = except(k.form.Died, back)
-	k.setLeft(except(k.form.Withdrawn, slices.Concat(back, k.form.Died)))
+	k.setLeft(except(k.form.Withdrawn, slices.Concat(onBallot, k.form.Died)))
 	retired := except(union(k.form.Retired, except(k.form.Withdrawn, h.withdrawn)...), back)
 	if k.derive("retired", nil); len(retired) > 0 {
 		k.derive("retired", retired)
 	}
-	k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，得票照常计入当选；已经公布的结果因此改变的，随即重新公布", strings.Join(back, "、"))
+	if len(onBallot) > 0 {
+		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，得票照常计入当选；已经公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
+	}
+	if len(offBallot) > 0 {
+		k.Warn("election.reinstated", "reinstated", "%s不在选票上，撤销以后也不再列为候选人，最近一次投票的另选得票照常计入当选。还没有发票的，请改办「发票前候选人变动」；影响了结果的，请发起「选举结果申诉」",
+			strings.Join(offBallot, "、"))
+	}
 }

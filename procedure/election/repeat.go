@@ -121,7 +121,8 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if err != nil {
 		return err
 	}
-	h.diedBefore = union(void.history.diedBefore, void.Asked.Died...)
+	// Whoever is nominated here was recorded by mistake: see correctDeaths.
+	h.diedBefore = Form{People: slices.Concat(h.entered, h.standing, h.vetted)}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
 	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
 	for _, ruling := range rulings {
 		if ruling.Scope != electing.Whole {

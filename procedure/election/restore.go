@@ -27,7 +27,7 @@ func (h history) leaverNames() (names []string) {
 	for _, l := range h.leavers {
 		names = append(names, l.Name)
 	}
-	return names
+	return union(names, h.offList...)
 }
 
 // leftEarly follows who leaves the list with an answer, and who is on it again.
@@ -81,6 +81,11 @@ func (k *checker) restore(h history) history {
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
 		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
+	}
+	for _, name := range h.offList {
+		if hasName(k.form.Reinstated, name) {
+			h = k.restoreOffList(h, name)
+		}
 	}
 	return h
 }
@@ -142,6 +147,8 @@ func (f Form) alsoChanged(before []procedure.Event) (text string) {
 	line("退出", withdrew)
 	line("去世", except(meanwhile, withdrew))
 	line("此前登记退出或者去世有误，现予撤销，仍是候选人", back)
+	offList, _ := offBallotCorrections(before)
+	line("此前登记退出或者去世有误，现予撤销", offList)
 	return text
 }
 

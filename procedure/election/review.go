@@ -29,7 +29,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		}
 		k.form.Voters = cmp.Or(voters, f.Voters)
 	}
-	if restores(who.Stage) {
+	if k.correctDeaths(h, who.Stage); restores(who.Stage) {
 		h = k.restore(h)
 	}
 	if k.complete(h, who.Stage); k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {

@@ -2,6 +2,8 @@ package election
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -72,17 +74,46 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return GuardReview(ctx, i, number, stage)
 }
 
-// Contested tells the street of the rulings on a result that it is about to file.
+// Contested tells the street of the rulings on a result that it is about to file, and of void boxes that may have decided it.
 func Contested(ctx context.Context, cases procedure.Cases, number, stage string) (string, error) {
 	if stage != Review.Name {
 		return "", nil
 	}
 	rulings, err := RulingsOn(ctx, cases, number)
-	var said []string
+	if err != nil {
+		return "", err
+	}
+	said, err := decisiveBoxes(ctx, cases, number)
 	for _, r := range rulings {
 		said = append(said, strings.TrimSuffix(r.Text, "。")+"（"+r.Case+"）")
 	}
 	return strings.Join(said, "；"), err
+}
+
+// decisiveBoxes has a sentence for each ballot whose void boxes are not harmless by its latest count.
+func decisiveBoxes(ctx context.Context, cases procedure.Cases, number string) (said []string, err error) {
+	events, err := cases.Events(ctx, number, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	seen := map[int]bool{}
+	for i, e := range slices.Backward(events) {
+		var c procedure.Counted
+		if e.Type != procedure.BallotCounted || json.Unmarshal(e.Data, &c) != nil || seen[c.Ballot] || len(e.Fields) == 0 {
+			continue
+		}
+		seen[c.Ballot] = true
+		result, err := lastCount(events[:i+1])
+		if err != nil {
+			return nil, err
+		}
+		for _, effect := range []procedure.VoidEffect{procedure.VoidMayChange, procedure.VoidChanges, procedure.VoidTooFew, procedure.VoidUnknown} {
+			if slices.Contains(result.Incidents, effect.Text()+"。") {
+				said = slices.Insert(said, 0, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, effect.Text()))
+			}
+		}
+	}
+	return said, nil
 }
 
 // GuardReview allows a recount only when a complaint has ordered one, and then holds back the filing until it is done.

@@ -32,7 +32,11 @@ func (k *checker) besideSitting(p Person) {
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	if p.among(k.form.Deceased) {
-		k.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s", p.Name, namesake)
+		mistake := ""
+		if k.form.Repeats != "" {
+			mistake = "原来的选举里登记错了的，请在“登记错了，撤销”里选他。"
+		}
+		k.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s%s", p.Name, mistake, namesake)
 	}
 	offices := rules.CommitteeOffices()
 	for _, m := range k.form.Sitting {

@@ -52,7 +52,9 @@ func (k *checker) withdrawal(h history, stage string) {
 		return hasName(h.withdrawn, name) || writtenIn(name) || slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool { return p.among([]string{name}) })
 	})
 	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
-		unknown = f.Withdrawn
+		if unknown = except(f.Withdrawn, h.withdrawn); len(unknown) == 0 && len(f.Withdrawn) > 0 {
+			k.Block("election.withdrawn", "withdrawn", "没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理", strings.Join(f.Withdrawn, "、"))
+		}
 	}
 	if len(unknown) > 0 {
 		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"),

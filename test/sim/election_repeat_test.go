@@ -134,6 +134,7 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 		require.Contains(t, e.row().Outcome.Label, "部分当选无效")
 		require.Contains(t, e.row().Rulings[0].Text, "主甲的当选")
 		require.Equal(t, []string{"400", ""}, chair())
+		require.Equal(t, []string{"0", "1"}, e.lastCells("街道合计", "已选出", "须再次投票"))
 		require.Equal(t, []string{e.row().Outcome.Label}, e.lastCells("进度", "投票结果"))
 		require.Equal(t, []string{"4"}, e.lastCells("构成", "当选（人）"))
 

@@ -77,8 +77,11 @@ func (e *scriptedElection) writeIn(name string) {
 		var lines []Object
 		for _, candidate := range c.Candidates {
 			if lines = append(lines, Object{"name": candidate, "for": scriptedWinners[candidate]}); candidate == "主甲" {
-				lines[len(lines)-1]["for"], lines = 10, append(lines, Object{"name": name, "for": 600})
+				lines[len(lines)-1]["for"] = 10
 			}
+		}
+		if len(offices) == 0 { // the chair comes first
+			lines = append(lines, Object{"name": name, "for": 600})
 		}
 		offices = append(offices, Object{"office": c.Office, "votes": lines})
 	}

@@ -4,13 +4,17 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
+
+const byElectionKind = "by-election"
 
 // ElectionTotals adds up the latest election of each community, by street. By-elections and recalls are not in it.
 type ElectionTotals struct {
@@ -31,7 +35,8 @@ type StreetTotal struct {
 	Share     string `json:"share" doc:"rounded down to two places"`
 }
 
-func (t *StreetTotal) add(a announced, rulings electing.Rulings) {
+// add counts an election. refilled is when its community began the latest by-election that is completed.
+func (t *StreetTotal) add(a announced, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.main()
 	switch {
@@ -39,6 +44,8 @@ func (t *StreetTotal) add(a announced, rulings electing.Rulings) {
 		t.Waiting++
 	case a.outcome(first).ruled(rulings).State == outcomeFailed:
 		t.Failed++
+	case slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" && refilled.Before(r.At) }):
+		t.Open++
 	case a.outcome(a.ballots[len(a.ballots)-1]).ruled(rulings).State == outcomeDecided:
 		t.Decided++
 	default:
@@ -71,7 +78,11 @@ func (s *Service) totals(ctx context.Context, cases []record.Case, planned []pla
 		return all, err
 	}
 	latest := map[string]int{} // by community
+	refilled := map[string]time.Time{}
 	for i, c := range cases {
+		if c.Kind == byElectionKind && c.State == procedure.Completed && c.StartedAt.After(refilled[planned[i].unit]) {
+			refilled[planned[i].unit] = c.StartedAt
+		}
 		_, whole := s.Cases.Intakes[c.Kind].(electing.Renewer)
 		if !whole || !c.State.Open() && len(planned[i].announced.ballots) == 0 { // or it ended without a vote
 			continue
@@ -89,9 +100,9 @@ func (s *Service) totals(ctx context.Context, cases []record.Case, planned []pla
 		street := units[community].Parent
 		t := streets[street]
 		t.Street = units[street].Name
-		t.add(planned[i].announced, rulings.About(cases[i].Number))
+		t.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
 		streets[street] = t
-		all.Total.add(planned[i].announced, rulings.About(cases[i].Number))
+		all.Total.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
 	}
 	for _, t := range streets {
 		all.Streets = append(all.Streets, t)

@@ -1,0 +1,95 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// untilPlaceWithReserves leaves 主丙 and then 主丁 as reserves.
+func (e *scriptedElection) untilPlaceWithReserves() {
+	e.untilRoll()
+	e.submit("roll", Object{"voters": 1000})
+	e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
+	e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
+		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
+	e.submit("final", Object{})
+	e.place("一站")
+}
+
+func TestOffBallot_AMistakenDeathIsTakenBackAfterThePoll(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceWithReserves()
+		e.leaves("stand_down", "deceased", "主甲").Must()
+		e.to("2026-11-22")
+		e.writeIn("主甲")
+		require.NotContains(t, e.seated(), "主甲")
+		e.refused(e.leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+		e.leaves("late_leave", "reinstated", "主甲").Must()
+		require.Contains(t, e.lastNotice("当选人变动"), "另选得票照常计入当选：主甲")
+		require.NotContains(t, e.lastNotice("当选人变动"), "退出：")
+		require.Contains(t, e.seated(), "主甲")
+		require.Empty(t, e.choices("reinstatable"))
+	})
+}
+
+func TestOffBallot_AReserveIsTakenBack(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceWithReserves()
+		e.send(e.organiser, "stand_down", "submit", Object{"withdrawn": []string{"主乙", "主丙"}, "deceased": []string{}}).Must()
+		require.Contains(t, e.lastNotice("候选人变动"), "主甲、主丁\n")
+		e.submit("stand_down", Object{"reinstated": []string{"主丙"}})
+		require.Contains(t, e.lastNotice("候选人变动"), "仍是候选人：主丙\n主任（应选 1 人）：主甲、主丙\n")
+
+		e.submit("stand_down", Object{"deceased": []string{"主丙", "主丁"}})
+		e.submit("renomination", Object{"reinstated": []string{"主丙", "主丁"}})
+		e.do(e.street, "revetting", "agree", nil)
+		require.Contains(t, e.lastNotice("补充提名"), "现予撤销：主丁\n")
+		require.Equal(t, []string{"主乙"}, e.choices("reinstatable"))
+	})
+}
+
+func TestOffBallot_AMistakenDeathDoesNotBarFromTheRepeatedElection(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站")
+		e.vote(850, scriptedWinners)
+		e.leaves("late_leave", "deceased", "副乙").Must()
+		complaint := e.complain(nil)
+		complaint.do(e.street, "decide", "annul", nil)
+		complaint.do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"副甲"}, "reason": "贿选"})
+		again, people := complaint.repeatOn("2026-12-20"), scriptedPeople("副甲", "副乙")
+		e.refused(again.send(e.organiser, "nomination", "submit", Object{"people": people}), "election.deceased", "登记错了，撤销")
+		e.refused(again.send(e.organiser, "nomination", "submit", Object{"people": people, "reinstated": []string{"副甲"}}), "election.reinstated", "不用撤销")
+		again.send(e.organiser, "nomination", "submit", Object{"people": people, "reinstated": []string{"副乙"}}).Must()
+		again.send(e.organiser, "nomination", "submit", Object{"people": people}).Must()
+	})
+}
+
+func TestElection_TheFilingTaskNamesAVoidBoxThatMatters(t *testing.T) {
+	for voters, want := range map[int]string{300: "第 1 次投票有票箱作废，作废的选票数足以改变结果", 3: ""} {
+		t.Run(want, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				e.untilPoll("一站", "二站")
+				e.sheet("一站", 600, 600, evenVotes(400, fiveWinners...))
+				e.decided(e.street, stageVoidBox, Object{"boxes": []string{"二站"}, "box_voters": voters})
+				e.confirm()
+				if subject := string(e.street.Get("/tasks/" + e.open("review").ID).Must().Body); want == "" {
+					require.NotContains(t, subject, "有票箱作废")
+				} else {
+					require.Contains(t, subject, want)
+				}
+			})
+		})
+	}
+}
+
+func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPlaceWithReserves()
+		preview := string(e.organiser.Post("/tasks/"+e.open("stand_down").ID+"/notices", Object{"answer": "submit", "form": Object{}}).Must().Body)
+		require.Contains(t, preview, "主乙")
+		require.NotContains(t, preview, "没有候选人")
+		e.leaves("stand_down", "withdrawn", "主乙").Must()
+		e.refused(e.leaves("stand_down", "withdrawn", "主乙"), "election.withdrawn", "没有新的变动")
+	})
+}

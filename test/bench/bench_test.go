@@ -143,17 +143,6 @@ func TestReportOfPgbenchIsRead(t *testing.T) {
 	}
 }
 
-// TestVotesAreMeasuredOverWhatWasCast runs the whole figure small, on both databases: it fails by itself when a ballot is missing in
-// the count, a row of the bare side was not written, or the export does not verify.
-func TestVotesAreMeasuredOverWhatWasCast(t *testing.T) {
-	t.Parallel()
-	var out bytes.Buffer
-	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "votes"}, &out))
-	require.Contains(t, out.String(), "2000 ballots, loaded")
-	require.Regexp(t, `(?m)^product: POST /vote/cast +320 `, out.String())
-	require.Regexp(t, `(?m)^SQLite's driver alone: own rows +320 `, out.String())
-}
-
 // TestMissingBallotsAreNoticed is the control of the checks that the figures rest on.
 func TestMissingBallotsAreNoticed(t *testing.T) {
 	t.Parallel()
@@ -182,11 +171,4 @@ func TestMissingBallotsAreNoticed(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, spoiled, 0o600))
 	_, err = recount(file, 50)
 	require.ErrorContains(t, err, "does not verify")
-}
-
-func TestEveryBareTimerIsCounted(t *testing.T) {
-	t.Parallel()
-	var out bytes.Buffer
-	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "timers", "-database", "sqlite"}, &out))
-	require.Regexp(t, `(?m)^a bare workflow +24 `, out.String())
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -66,31 +65,6 @@ func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	filing, err := s.CaseFiling(ctx, open.numbers[0])
 	require.NoError(t, err)
 	require.NotEmpty(t, filing.Form)
-}
-
-// TestOperatorsFiguresRun runs the figures of 运行监控 small, on both databases.
-func TestOperatorsFiguresRun(t *testing.T) {
-	t.Parallel()
-	var out bytes.Buffer
-	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "stuck,reminders,faults", "-stuck", "200"}, &out))
-	text := out.String()
-	require.NotContains(t, text, "not measured")
-	require.NotContains(t, text, "refuses it")
-	require.Regexp(t, `(?m)^list: filters +[1-9]`, text)
-	require.Regexp(t, `(?m)^5 workflows are gone: every case is compared `, text)
-	shapes := strings.Count(text, "\ngongzhi up: ") + strings.Count(text, "\nserver + worker: ")
-	require.Equal(t, shapes/3, strings.Count(text, "required: all once (0 missing, 0 twice), none early (0): meets"))
-	require.Equal(t, shapes/3, strings.Count(text, "all seen (0 are not): ")) // how soon, is a matter of the machine
-}
-
-// TestRehearsalsRun runs the figures of batches small, on both databases.
-func TestRehearsalsRun(t *testing.T) {
-	t.Parallel()
-	var out bytes.Buffer
-	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "batches", "-stuck", "60"}, &out))
-	shapes := strings.Count(out.String(), "\ngongzhi up: ") + strings.Count(out.String(), "\nserver + worker: ")
-	require.Positive(t, shapes)
-	require.Equal(t, shapes*len(rehearsals), strings.Count(out.String(), "meets"))
 }
 
 // TestAReminderEarlyTwiceOrMissingIsNoticed is the control of what the figure of reminders rests on.

@@ -57,6 +57,7 @@ func (c electionCase) hold() (elected procedure.Counted) {
 		c.post(election.NewDay.Name, c.Decide(election.NewDay))
 		c.ageRoll()
 		c.renewRoll()
+		c.replaceRetired()
 	}
 	return elected
 }
@@ -279,6 +280,7 @@ func (c electionCase) elect(n int) (procedure.Counted, int) {
 			return t, n + 1
 		case t.Next == rules.NextAnew:
 			kind = count.Again
+			c.replaceRetired()
 		case t.Next == rules.NextRevote:
 			kind, tied = count.Tied, true
 		default:

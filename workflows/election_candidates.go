@@ -82,6 +82,13 @@ func (c electionCase) rejudge(day calendar.Date) procedure.Counted {
 	return j.Counted
 }
 
+// replaceRetired has further people nominated before a failed ballot is repeated, if those who left during it leave too few (art. 18).
+func (c electionCase) replaceRetired() {
+	if c.Amendments(election.LateLeave) > 0 && c.matter.Short && !c.over() {
+		c.renominate()
+	}
+}
+
 // vetWriteIns has the street vet write-ins who are elected, and reports whether it has voided the election of one.
 func (c electionCase) vetWriteIns() (voided bool) {
 	if c.poll.ballot.unvetted == 0 || c.outdated() || !c.since("write-in vetting") {

@@ -103,3 +103,26 @@ func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
 		require.Contains(t, e.lastNotice("选举日变更公告"), "主任（应选 1 人）：主丙、主甲")
 	})
 }
+
+func TestElection_AFailedBallotIsRepeatedWithEnoughCandidates(t *testing.T) {
+	for name, c := range map[string]struct{ issued, returned int }{"invalid": {850, 851}, "too few": {400, 400}} {
+		t.Run(name, func(t *testing.T) {
+			scriptElection(t, func(e *scriptedElection) {
+				e.untilPoll("一站")
+				e.sheet("一站", c.issued, c.returned, map[string]int{"主甲": 300})
+				e.submit("count", nil)
+				e.leaves("late_leave", "deceased", "主乙").Must()
+				e.W.Observe()
+				e.do(e.witness, "witness", "agree", nil)
+				if c.issued == c.returned {
+					e.do(e.street, "new_day", "submit", Object{"day": "2026-12-06"})
+				}
+				require.Equal(t, []string{"renomination"}, e.openStages())
+				e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
+				e.do(e.street, "revetting", "agree", nil)
+				require.Subset(t, []string{"arrange", "place", "stand_down"}, e.openStages())
+				require.NotEmpty(t, e.openStages())
+			})
+		})
+	}
+}

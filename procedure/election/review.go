@@ -52,9 +52,7 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		k.womanStands(h)
 	case Preselection.Name, Final.Name:
 		k.selection(h)
-		if who.Stage == Final.Name { // a pre-selection's form cannot change the list
-			k.inVoteOrder(h)
-		}
+		k.inVoteOrder(h)
 		k.womanStands(h)
 	case StandDown.Name, EarlyLeave.Name:
 		k.withdrawal(h, who.Stage)

@@ -53,13 +53,3 @@ func carryOver(tx *gorm.DB, rows []sheetRow, round int) error {
 	}
 	return nil
 }
-
-// ReopenStations drops the result of a ballot that is in a round, and sets the sheets of some stations aside. It is idempotent.
-func (w *Writer) ReopenStations(ctx context.Context, number string, n, round int, stations []string) error {
-	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
-		if b.Round != round {
-			return nil
-		}
-		return nextRound(tx, number, b, stations)
-	})
-}

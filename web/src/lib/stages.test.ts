@@ -35,6 +35,12 @@ describe("stage bar", () => {
       ["审定", "ahead", 0],
     ]);
   });
+  it("does not count a later stage that repeats itself", () => {
+    const corrected = [round("formal-review", "受理", 1, at), round("correction", "受理", 1, at)];
+    const roundsOf = (...more: ReturnType<typeof round>[]) => segmentsOf(defs, [...corrected, ...more], "受理", "")[0]?.rounds;
+    expect(roundsOf(round("correction", "受理", 2))).toBe(1);
+    expect(roundsOf(round("decision", "审定", 1, at), round("correction", "受理", 2))).toBe(2);
+  });
   it("says of a closed case what was never reached", () => {
     const rounds = [round("formal-review", "受理", 1, at), round("street-hearing", "听取意见", 1)];
     expect(segmentsOf(defs, rounds, "听取意见", "carried").map((s) => s.state)).toEqual(["done", "done", "skipped"]);

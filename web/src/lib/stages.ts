@@ -17,7 +17,7 @@ export interface Segment {
   title: string;
   /** ended: the case ended there without having been carried through. */
   state: "done" | "now" | "ahead" | "skipped" | "ended";
-  /** The largest round of a stage in it: more than one means that the matter came back. */
+  /** How often the case has come to it. A later stage that only repeats itself, such as a correction, does not count. */
   rounds: number;
   stages: StageRound[];
 }
@@ -44,6 +44,7 @@ export function segmentsOf(
     const running = !end && (own.some((r) => !r.left) || title === current);
     const reached = end === "cut" && i === last ? "ended" : "done";
     const state = running ? "now" : own.length > 0 ? reached : i < last || end ? "skipped" : "ahead";
-    return { title, state, rounds: own.reduce((n, r) => Math.max(n, r.round), 0), stages: own };
+    const visits = own.filter((r) => r.stage === own[0]?.stage || r.stage !== rounds[rounds.indexOf(r) - 1]?.stage);
+    return { title, state, rounds: visits.reduce((n, r) => Math.max(n, r.round), 0), stages: own };
   });
 }

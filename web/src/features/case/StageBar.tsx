@@ -19,6 +19,9 @@ export function StageBar({ detail }: { detail: CaseDetail }) {
     detail.case.segment,
     !detail.case.closed_at ? "" : detail.case.state === "completed" ? "carried" : "cut",
   );
+  // A lot or a renewal begins where the case that it continues has left off.
+  const continues = detail.family?.parent?.kind === detail.case.kind;
+  const inherited = continues ? segments.findIndex((s) => s.stages.length > 0 || s.state === "now") : 0;
   return (
     <ol className="stage-bar" aria-label="办理环节">
       {segments.map((s, i) => (
@@ -34,7 +37,7 @@ export function StageBar({ detail }: { detail: CaseDetail }) {
             {s.title}
             {s.rounds > 1 && <span className="tag tag-grey">第 {s.rounds} 轮</span>}
           </span>
-          <span className="segment-note">{noteOf(s)}</span>
+          <span className="segment-note">{i < inherited ? "在原办件里办理" : noteOf(s)}</span>
         </li>
       ))}
     </ol>

@@ -278,6 +278,9 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 		c.flush(ctx)
 		k := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
 		k.cleanUp(c.cleanup, c.outcome.Result)
+		if c.onEarlyEnd != nil {
+			c.onEarlyEnd(k)
+		}
 		if c.abortNotice != nil && k.since("an early end is announced") {
 			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}

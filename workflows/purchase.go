@@ -27,6 +27,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return Facts{Title: matter.Title, Communities: matter.Communities}, err
 	})
 	c.entrusted = c.agent
+	c.onEarlyEnd = func(k Case) { c.on(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.on(k).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, func(k Case) { c.on(k).post(purchase.PaperContractChange) })
 	c.publishCorrections()

@@ -10,7 +10,7 @@ import (
 // awaitFinalPrices records the time for final prices. It ends early when the buyer calls again, or when the evaluation is over.
 func (c purchaseCase) awaitFinalPrices() {
 	until, calls := c.matter.FinalUntil, c.Amendments(purchase.FinalCall)
-	c.Await(procedure.Waiting{What: purchase.WaitFinal, For: "最后报价截止", Court: procedure.Time, Outside: true, Until: &until,
+	c.Await(procedure.Waiting{What: purchase.WaitFinal, For: "最后报价的最迟时间（各家都提交了就提前开启）", Court: procedure.Time, Outside: true, Until: &until,
 		Basis: purchase.FinalCall.Basis, Segment: purchase.FinalCall.Segment},
 		func() bool {
 			return c.Amendments(purchase.FinalCall) != calls || !slices.Contains(c.openNames(), purchase.Evaluation.Name)

@@ -3,7 +3,9 @@ package workflows
 import (
 	"strings"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/rules"
 )
 
 // post publishes a notice. While suppliers have an invitation or an award, an early end of the case is announced to them.
@@ -22,5 +24,20 @@ func (c purchaseCase) post(what string) {
 		c.abortNotice = &void
 	case purchase.PaperVoid:
 		c.abortNotice = nil
+	}
+}
+
+// remindOfDeposits tells the buyer and the head by when the deposits of a purchase that ends early are to be returned. A closed case has no
+// tasks, so they get a copy, which stays unread until they open it.
+func (c purchaseCase) remindOfDeposits() {
+	held := c.abortNotice != nil && c.matter.Deposit && c.matter.Channel != rules.SoleSource && c.matter.Lots == 0
+	if !held || !c.since("deposits are recalled at an early end") {
+		return
+	}
+	period, err := purchase.Losers.Within.Period(c.filing.Figures)
+	c.fail(err)
+	due := c.daysFrom(c.now(c.ctx), purchase.Losers.Title, period).Day
+	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
+		c.CopyTo("采购已经终止，收到的保证金请在"+due.Long()+"以前全部退还", seat, "")
 	}
 }

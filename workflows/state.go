@@ -46,6 +46,7 @@ type caseState struct {
 	sealed      bool               // no withdrawal from here on
 	approved    bool               // a withdrawal from here on undoes what was approved
 	abortNotice *procedure.Posted  // is published if the case ends early
+	onEarlyEnd  func(Case)         // runs before that
 	cleanup     procedure.Cleanup  // what is still to do when the case ends early
 	expired     bool               // its time has come
 	asks        procedure.Answer   // what its result asks of the case that it is about

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"fmt"
 	"maps"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -248,5 +251,19 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.refused(s.answer(third, "signed", "submit", Object{"parts": []Object{{"day": third.Form()["until"], "price": 900_000_00}}}), "purchase.renewal")
 		s.answer(second, "termination", "submit", Object{}).Must()
 		require.Contains(t, third.Case.Result, "已经提前解除，不再续签")
+	})
+}
+
+func TestWithdrawalRecallsDeposits(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		for deposit, copies := range map[int64]int{9_600_00: 2, 0: 0} {
+			s.announce(Object{"deposit": deposit, "title": fmt.Sprint("助餐服务", deposit)})
+			s.withdraw(s.c).Must()
+			s.w.Observe()
+			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool { return !strings.Contains(c.Why, "保证金请在") })
+			require.Len(t, told, copies)
+		}
+		require.Contains(t, s.public(""), "终止公告")
 	})
 }

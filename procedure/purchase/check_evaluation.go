@@ -24,6 +24,9 @@ func (k *checker) evaluation() {
 		k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		return
 	}
+	if !k.priced() {
+		return
+	}
 	k.soleSupplier("offers", f.valid(), "只列出公示的那一家")
 	if !k.offers() || !k.lowOffers() {
 		return
@@ -91,6 +94,27 @@ func (k *checker) committee() {
 			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
 		}
 	}
+}
+
+// priced reports whether every valid offer has a price, and asks for those that are missing.
+func (k *checker) priced() bool {
+	var missing []string
+	for _, o := range k.form.Offers {
+		if o.Price == 0 && !o.Void {
+			missing = append(missing, k.form.label(o))
+		}
+	}
+	if len(missing) == 0 {
+		return true
+	}
+	way := "请照开标记录填写"
+	if negotiated(k.form.Channel) {
+		way = "先「" + FinalCall.Title + "」，由供应商自己在网上提交；当场交了书面报价的，照报价单填写"
+	} else if !priceIsFinal(k.form.Channel) {
+		way = "请填写商定的价格"
+	}
+	k.Block(rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
+	return false
 }
 
 // offers checks that each offer belongs to a qualified bidder and has the price on record. It reports whether nothing was blocked.

@@ -119,6 +119,9 @@ func (k *checker) standing(b Bidder) Standing {
 	row := Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: BidValid, FirstPrice: known.Price,
 		Sheets: []MemberMarks{}}
 	row.Code, _ = identity.CreditCode(known.Code)
+	if len(b.Members) == 0 {
+		row.NonEnterprise = identity.NonEnterprise(row.Code)
+	}
 	if row.OnRecord, _ = k.finalPriceOf(b); priceIsFinal(f.Channel) {
 		row.OnRecord = known.Price
 	}

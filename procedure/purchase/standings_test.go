@@ -45,6 +45,22 @@ func TestStandings(t *testing.T) {
 	require.Equal(t, []string{"94.20", "20.00", ""}, []string{s.Bidders[0].Total, s.Bidders[1].PriceScore, s.Bidders[1].Total})
 }
 
+func TestStandingsNameNonEnterprise(t *testing.T) {
+	t.Parallel()
+	f := sheeted(t)
+	f.Bidders = []Bidder{{Name: "甲", Code: codeA, Passed: true}, {Name: "乙", Code: codeB, Passed: true}}
+	s := standingsOf(t, f)
+	require.Empty(t, s.Bidders[0].NonEnterprise)
+	require.Contains(t, s.Bidders[1].NonEnterprise, "社会组织")
+}
+
+func TestReportAsksForMissingPrices(t *testing.T) {
+	t.Parallel()
+	r := reported(t, rules.Talks)
+	r.Offers[0].Price, r.Offers[2].Price = 0, 0
+	r.finds(Reported, procedure.Block, rules.CodeMoney, "甲、丙还没有报价：先「征集最后报价」")
+}
+
 func TestMeetingDay(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)

@@ -18,7 +18,7 @@ import (
 func TestExpertsScoreThroughLinks(t *testing.T) {
 	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
-		s.oneContact = true
+		s.oneContact, s.returnsDocuments = true, true
 		s.open(Object{"weight": 20, "deduction": 10, "criteria": []Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}}})
 		s.task(s.c, "report")
 		path, head := "/cases/"+s.c.Number+"/evaluation", s.w.Actor(s.street, procedure.StreetHead)

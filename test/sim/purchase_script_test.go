@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -28,7 +29,8 @@ type scriptedTender struct {
 	filing  Object                    // further fields of the application
 	answers func(stage string) *Actor // nil, or a result of nil: any holder of the post
 
-	oneContact bool // the online bidders name the same contact person
+	returnsDocuments bool // each offer includes the buyer's documents, unchanged
+	oneContact       bool // the online bidders name the same contact person
 }
 
 var scriptedFirms = []struct {
@@ -120,13 +122,23 @@ func (s *scriptedTender) open(scoring Object) {
 		}
 		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {contact}, "phone": {"010-555" + f.price}, "password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
 		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
-		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": f.price, "statement": "每日送餐。"}, File{"files", "方案.txt", []byte("方案" + f.code)}).Must()
+		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": f.price, "statement": "每日送餐。"}, s.offerFiles(firm, f.code)...).Must()
 		s.firms = append(s.firms, firm)
 	}
 	paper := Object{"name": "示例-邻里家政", "price": 256_000_000, "passed": true}
 	s.refused(s.answer(s.c, "open", "submit", Object{"bidders": []Object{{"name": "示例-安康养老", "passed": true}, paper}}), "purchase.ambiguous")
 	s.answer(s.c, "open", "submit", Object{"bidders": []Object{
 		{"name": "示例-安康养老", "code": scriptedFirms[0].code, "passed": true}, {"name": "示例-安康养老", "code": scriptedFirms[1].code, "passed": true}, paper}}).Must()
+}
+
+// offerFiles are a supplier's own plan and, where a script asks for it, what the buyer has published.
+func (s *scriptedTender) offerFiles(firm *Client, code string) []File {
+	files := []File{{"files", "方案.txt", []byte("方案" + code)}}
+	if s.returnsDocuments {
+		link := regexp.MustCompile(`/gys/cg/[^"]+/ws/[^"]+`).FindString(s.public("/cg/" + s.c.Number))
+		files = append(files, File{"files", "招标文件.docx", firm.Get("/" + link).Must().Body})
+	}
+	return files
 }
 
 func scriptedReport(change func(report Object, offers []Object)) Object {

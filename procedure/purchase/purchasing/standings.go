@@ -46,6 +46,8 @@ type Standing struct {
 	Low     string                       `json:"low"` // why its price must be explained as abnormally low
 	Small   bool                         `json:"small"`
 	Mixed   bool                         `json:"mixed,omitempty"` // a consortium whose small firms earn it the deduction for consortia
+	// NonEnterprise is what its credit code says that it is, such as 社会组织, if that is no enterprise.
+	NonEnterprise string `json:"non_enterprise,omitempty"`
 
 	FirstPrice int64  `json:"first_price"` // fen
 	FinalPrice int64  `json:"final_price"` // fen

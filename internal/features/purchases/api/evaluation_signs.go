@@ -70,7 +70,7 @@ func (s *Service) signs(ctx context.Context, m meeting, standings purchasing.Sta
 	return committee.Signs(bids, template), err
 }
 
-// buyersTemplate is the need and the files that the buyer has published in any round.
+// buyersTemplate is the need, and the files and documents that the buyer has published in any round.
 func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	var ids []string
 	for _, r := range m.tender.Rounds {
@@ -86,6 +86,19 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 			}
 			defer blob.Close()
 			return io.ReadAll(blob)
+		}))
+	}
+	if err != nil {
+		return template, err
+	}
+	_, issued, err := s.issuedTo(ctx, m.Case, nil)
+	for _, d := range issued {
+		template.Files = append(template.Files, s.examine(ctx, m.Case+"/"+d.Kind.Key+"/"+d.ID, committee.File{Name: d.Title}, func() ([]byte, error) {
+			file, err := s.Cases.FillIssued(ctx, d.Kind, m.kase, d.Document)
+			if err != nil {
+				return nil, err
+			}
+			return file.Word(), nil
 		}))
 	}
 	return template, err

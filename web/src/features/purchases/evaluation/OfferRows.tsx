@@ -81,7 +81,8 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
             {negotiated ? "首次报价" : "递交的是"} {formatYuan(b.first_price)} 元
           </span>
         )}
-        {(!consortium || offer.small) && (
+        {b.non_enterprise && <span className="muted">{b.non_enterprise}，不是企业，没有价格扣除</span>}
+        {(!(consortium || b.non_enterprise) || offer.small) && (
           <Checkbox checked={offer.small} onChange={(e) => set({ small: e.target.checked })}>
             小微企业
           </Checkbox>

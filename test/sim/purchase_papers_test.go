@@ -134,7 +134,7 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"undo": Object{"seq": 2, "why": "登记错了"}}).Must()
 		s.paper(s.c, "acceptance", "&id="+book.ID+"-2", "已作废")
 
-		secrets := []string{"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。"}
+		secrets := []string{"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。", "第 1 次采购第 1 份：示例-", "采购预算：2,600,000.00 元", "年度资金："}
 		index, texts := s.exported(false)
 		s.says(index, "合同 HT-7 的台账", "质疑答复函.docx", "评标报告.docx", "招标文件.docx")
 		s.says(texts, secrets...)

@@ -49,13 +49,21 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 			name, what := r.Supplier+"的密码重设记录", strings.Join(append([]string{r.What}, r.Since...), "；")
 			list.Add(part, cases.ArchiveFile{Name: name, What: what, At: r.At, Link: page, Label: "供应商的密码重设记录", Content: textFile(name, what)})
 		}
+		if offers.Body.State != "open" && (round < rounds || !c.State.Open()) {
+			if err := s.unopenedOffers(ctx, c, round, part, list); err != nil {
+				return err
+			}
+		}
+		var key []string // what the labels stand for
 		for i, o := range offers.Body.Offers {
 			bidder := procedure.BidderName(o.Supplier, o.Members)
 			label := fmt.Sprintf("第 %d 次采购第 %d 份", round, i+1)
+			key = append(key, label+"："+bidder+" "+o.Code)
 			list.Add(part, cases.ArchiveFile{Name: bidder + "的报价和说明", What: "核对码 " + o.Print, At: o.At, Link: page,
 				Label: label + "的报价和说明", Content: textFile(offerLines(o)...)})
 			for j, f := range o.Files {
 				link := fmt.Sprintf("/api/v1/cases/%s/offers/%d/files/%d?round=%d", url.PathEscape(c.Number), i+1, j+1, round)
+				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
 				which := &offerFileInput{CasePath: rest.CasePath{Number: c.Number}, Round: round, Offer: i + 1, File: j + 1}
 				list.Add(part, cases.ArchiveFile{Name: f.Name, What: bidder + "递交", At: o.At, Link: link, File: true, Label: fmt.Sprintf("%s的第 %d 个文件", label, j+1),
 					Content: func(ctx context.Context) ([]byte, error) {
@@ -63,6 +71,10 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 						return content, err
 					}})
 			}
+		}
+		if len(key) > 0 {
+			name := fmt.Sprintf("第 %d 次采购的响应文件清单", round)
+			list.Add(part, cases.ArchiveFile{Name: name, What: "各份的供应商和文件名", At: *offers.Body.Until, Link: page, Label: name + "（各份的供应商和文件名）", Content: textFile(key...)})
 		}
 		for _, f := range offers.Body.Former {
 			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或者替换，内容不开启"
@@ -75,6 +87,20 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 		}
 	}
 	return nil
+}
+
+// unopenedOffers lists the offers of a round that has ended without an opening, by time and fingerprint only.
+func (s *Service) unopenedOffers(ctx context.Context, c record.Case, round int, part string, list *cases.Archive) error {
+	v, err := s.openedOffers(ctx, c.Number, round)
+	if err != nil || v.last.No == 0 {
+		return err
+	}
+	receipts, err := s.Bidding.Unopened(ctx, v.last)
+	for i, r := range receipts {
+		list.Add(part, cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次采购第 %d 份", round, i+1), What: "核对码 " + r.Fingerprint + "，已经收到；采购在开启以前终止，没有开启",
+			At: r.At, Link: cases.CasePage(c.Number, "")})
+	}
+	return err
 }
 
 func offerLines(o OpenedOffer) []string {
@@ -190,7 +216,10 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 func bookLines(h heldContract, place func(code string) string) []string {
 	b := h.book
 	lines := []string{"合同编号：" + b.Number, "合同名称：" + b.Title, "承接单位：" + b.Provider.Label() + " " + b.Provider.Code, "合同金额：" + rules.Yuan(b.Price) + " 元",
-		"期限：" + b.Term.From + " 至 " + b.Term.Until, fmt.Sprintf("付款期限：%d 日", b.PayWithin)}
+		"期限：" + b.Term.From + " 至 " + b.Term.Until, fmt.Sprintf("付款期限：%d 日", b.PayWithin), "采购预算：" + rules.Yuan(b.Budget) + " 元"}
+	for _, f := range b.Funds {
+		lines = append(lines, fmt.Sprintf("%d 年度资金：%s 元（%s）", f.Year, rules.Yuan(f.Fen), f.Basis))
+	}
 	for _, m := range b.Milestones {
 		for _, item := range m.Items {
 			lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s（%s）：%s %s 元　%s", m.Name, m.Due.Long(), item.Name, rules.Yuan(item.Fen), item.Standard)))

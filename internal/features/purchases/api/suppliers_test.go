@@ -110,7 +110,7 @@ func TestOfferFromPage(t *testing.T) {
 	parts := servertest.Read[[]cases.ArchivePart](t, m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	i := slices.IndexFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" })
 	require.GreaterOrEqual(t, i, 0, "%+v", parts)
-	require.Len(t, parts[i].Papers, 2+len(open.Former), "the offer, its file, and the fingerprints of former offers")
+	require.Len(t, parts[i].Papers, 3+len(open.Former), "the offer, its file, their list, and the fingerprints of former offers")
 	require.Equal(t, "/api/v1"+file+"1?round=1", parts[i].Papers[1].Link)
 	parts = servertest.Read[[]cases.ArchivePart](t, m.As("clerk").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	require.False(t, slices.ContainsFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" }))

@@ -117,6 +117,20 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 	return all, err
 }
 
+// Unopened returns the times and fingerprints of the offers of a round, in order of arrival. It decrypts nothing. The
+// caller must not disclose the result while the round can still be opened.
+func (s Safe) Unopened(ctx context.Context, r Round) (all []Receipt, err error) {
+	key, err := s.Key.Of(ctx, r.Case)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := s.Store.RoundOffers(ctx, key.name(r, ""))
+	for _, k := range kept {
+		all = append(all, Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)})
+	}
+	return all, err
+}
+
 // Open decrypts the offers of a round, in order of arrival. It refuses before the round's deadline.
 func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	key, err := s.Key.Of(ctx, r.Case)

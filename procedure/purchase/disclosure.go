@@ -1,7 +1,9 @@
 package purchase
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -19,6 +21,7 @@ type discloser struct {
 	announced  bool   // the present round has a notice
 	award      string // that stands
 	contracted bool
+	invited    Form // at the last invitation or correction
 }
 
 // Disclose implements purchasing.Discloser.
@@ -58,6 +61,7 @@ func (d *discloser) add(p purchasing.Posting) (err error) {
 		return err
 	}
 	n := p.Notice(d.process(d.failures))
+	n.Agency, n.Repeats = oneLine(f.Agency.Name), Excerpt(p.Text)
 	if d.failures > 0 {
 		n.Retries = d.process(d.failures - 1)
 	} else {
@@ -70,16 +74,23 @@ func (d *discloser) add(p purchasing.Posting) (err error) {
 		n.Step, n.Title, n.Need, n.Budget = purchasing.Planned, f.Title, f.Need, f.Budget
 	case p.What == PaperStart:
 		f.invites(&n, purchasing.Invited)
+		err = d.terms(&n, p)
 	case p.What == PaperChange:
 		f.invites(&n, purchasing.Amended)
+		err = d.terms(&n, p)
 	case awardOf(p.What) > 0:
 		n.Step, err = purchasing.Awarded, d.awards(&n, f, p)
+		if len(n.Awards) > 0 {
+			n.Tenderers = f.tenderers()
+		}
 	case p.What == PaperContract:
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
 			f.invites(&n, purchasing.Contracted)
+			n.Renewal = "原合同的采购方式是" + f.Channel.Label() + "。" + n.Renewal
 			n.Channel, err = rules.SoleSource, d.awards(&n, f, p)
 		}
 		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
+		err = cmp.Or(err, f.publicContract(&n, p))
 	case p.What == PaperVoid && !p.Last:
 		n.Step, n.Withdrawn = purchasing.Failed, d.withdraw()
 		d.failures, d.announced, d.Notices = d.failures+1, false, append(d.Notices, n)
@@ -127,10 +138,64 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, p purchasing.Posting) e
 // invites adds what an invitation states.
 func (f Form) invites(n *purchasing.Notice, step purchasing.Step) {
 	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.period()
+	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
 	if step != purchasing.Contracted && !f.Open.IsZero() && f.Channel != rules.SoleSource {
 		n.Closes = f.Closes()
 	}
 	for _, lot := range f.Lots {
-		n.Lots = append(n.Lots, purchasing.InvitedLot{Title: lot.Title, Need: lot.Need, Budget: lot.Budget})
+		n.Lots = append(n.Lots, purchasing.InvitedLot{Title: lot.Title, Need: lot.Need, Budget: lot.Budget, Ceiling: lot.Ceiling})
 	}
+}
+
+// terms adds the rules of the evaluation, and to a correction what it changes. Contacts are left out: they name people.
+func (d *discloser) terms(n *purchasing.Notice, p purchasing.Posting) error {
+	posted, err := newNotice(p.Posted, p.Form, p.Before)
+	if err != nil {
+		return err
+	}
+	criteria := func(f Form) string {
+		return strings.TrimPrefix(f.scoringNotice(posted.rule, posted.pack), scoringHeading)
+	}
+	was, f := d.invited, posted.form
+	d.invited, n.Criteria = f, criteria(f)
+	if scored(f.Channel) {
+		n.Basis = purchasing.HighestScore
+	} else if f.Channel != rules.SoleSource {
+		n.Basis = purchasing.LowestPrice
+	}
+	if n.Step != purchasing.Amended {
+		return nil
+	}
+	n.Change = joined("\n", Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
+	for _, c := range []struct{ title, old, now string }{
+		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
+		{"地点", oneLine(was.Place), oneLine(f.Place)},
+		{"最高限价", was.ceilingText(), f.ceilingText()},
+		{"评审办法", criteria(was), n.Criteria},
+	} {
+		if c.old != c.now {
+			n.Change = joined("\n", n.Change, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
+		}
+	}
+	return nil
+}
+
+// tenderers returns everybody who was recorded at the opening. A credit code may be known from the evaluation only.
+func (f Form) tenderers() (all []procedure.ConsortiumMember) {
+	for _, b := range f.Bidders {
+		firm := f.firmOf(Offer{Name: b.Name, Code: b.Code})
+		for _, o := range f.Offers {
+			if evaluated := f.firmOf(o); firm.Code == "" && evaluated.Name == firm.Name {
+				firm = evaluated
+			}
+		}
+		all = append(all, procedure.ConsortiumMember{Name: firm.Name, Code: firm.Code})
+	}
+	return all
+}
+
+func (f Form) publicContract(n *purchasing.Notice, p purchasing.Posting) error {
+	h, err := HistoryOf(p.Before)
+	n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title, Signed: f.signingDay(h), Term: f.period()}
+	return err
 }

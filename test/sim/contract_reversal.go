@@ -178,8 +178,8 @@ func (l *ledger) checkArchived(c *Case) {
 }
 
 type openContract struct {
-	ID, Status     string
-	Implementation struct {
+	ID, Status, Description string
+	Implementation          struct {
 		Transactions []struct {
 			Value struct{ Amount *json.Number }
 			Payer struct{ ID string }
@@ -196,7 +196,9 @@ func (l *ledger) checkOpenData(c *Case) {
 	}
 	l.w.Stranger("open data").Get("/public/ocds/" + c.Number).Into(&data)
 	for _, r := range slices.Backward(data.Releases) {
-		i := slices.IndexFunc(r.Contracts, func(o openContract) bool { return o.ID == l.view.Terms.Number })
+		i := slices.IndexFunc(r.Contracts, func(o openContract) bool {
+			return o.ID == l.view.Terms.Number || o.Description == "合同编号："+l.view.Terms.Number
+		})
 		if i < 0 {
 			continue
 		}

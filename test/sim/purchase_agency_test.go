@@ -46,6 +46,10 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		require.Equal(t, agent.User, s.task(s.c, "result").Holder.User)
 		s.answers = func(string) *Actor { return s.clerk() } // the buyer can always step in
 		s.answer(s.c, "result", "publish", nil).Must()
+		published := s.openData(s.c).last(s.c.Number)
+		s.says(published.Tender.String(), `"procuringEntity":{"id":"agency-`+mandate["agency"].(Object)["name"].(string))
+		s.says(published.Parties.String(), `"roles":["procuringEntity"]`, `"roles":["supplier","tenderer"]`)
+		require.NotContains(t, published.Parties.String(), mandate["agency"].(Object)["agent"])
 		signing := s.task(s.c, "signed")
 		require.Equal(t, procedure.Holder{Unit: s.street, UnitName: signing.Holder.UnitName, Role: procedure.StreetOffice, RoleName: "街道社区办"}, signing.Holder)
 		require.Equal(t, http.StatusForbidden, agent.Post("/tasks/"+signing.ID+"/actions", Object{"action": "answer", "answer": "declined", "opinion": "不签。"}).Status)

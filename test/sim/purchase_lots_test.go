@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"net/url"
@@ -142,6 +144,9 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		// A challenge of the documents holds the signing of each lot.
 		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
 		r.Must()
+		s.says(s.openData(s.c).last(s.c.Number).Tender.String(), `"amount":940000.00`, "回访每月两次。", "截止和开启时间现为", "第 2 包\\n更正内容：本包的价格分改为 25 分。",
+			`"awardCriteria":"ratedCriteria"`, "/gys/cg/"+s.c.Number, "/gys/cg/"+baths.Number)
+		require.NotContains(t, s.openData(s.c).last(s.c.Number).Tender.String(), "enderers")
 		s.awardTo(meals, 650_000_00, threeJudges)
 		s.refused(s.withdraw(s.c), "case.sealed")
 		require.NotNil(t, meals.Waiting("remedy"))
@@ -165,6 +170,14 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		proposed := (&Turn{Task: s.task(baths, "report"), By: s.clerk(), Form: baths.Form()}).precheck().Proposed
 		require.Len(t, proposed["judges"], len(threeJudges))
 		s.withdraw(baths).Must()
+
+		data := s.openData(meals)
+		whole, retry := data.last(s.c.Number), data.last(baths.Number+"-r2")
+		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate", strings.Join(data.tags(s.c.Number)[1:], " "))
+		s.says(whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙", `"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
+		s.says(whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
+		s.says(retry.Tender.String(), `"status":"cancelled"`)
+		s.says(retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
 		rows, _ := s.lots()
 		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner})
@@ -203,11 +216,19 @@ func (s *scriptedTender) signYear(c *Case, price int64, number string) (book str
 	s.answer(c, "signed", "submit", Object{"parts": []Object{{"day": c.Form()["until"], "price": price}}}).Must()
 	s.answer(c, "contract_notice", "publish", nil).Must()
 	s.answer(c, "contract_filing", "submit", nil).Must()
+	announced := s.openData(c).last(c.Number)
+	require.Contains(s, announced.Tag, "contract")
+	s.says(announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice", `"dateSigned":"`+s.w.Today().String())
 	var awaited []struct{ Terms Object }
 	var registered struct{ ID string }
 	s.clerk().Get("/contracts/awaited").Into(&awaited)
 	maps.Copy(awaited[0].Terms, Object{"number": number, "pay_within": 30})
 	s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&registered)
+	var before, after []struct{ ID string }
+	continued := s.openData(c).last(c.Number)
+	require.NoError(s, errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
+	require.Equal(s, before, after, "the register continues the contract of the notice")
+	s.says(continued.Contracts.String(), number, `"status":"scheduled"`)
 	return registered.ID
 }
 
@@ -236,7 +257,13 @@ func TestRenewalYearByYear(t *testing.T) {
 		second := s.renewal(s.c)
 		s.clerk().Post("/cases/"+second.Number+"/forecast", Object{}).Must()
 		s.refused(s.answer(second, "signed", "submit", Object{"parts": []Object{{"day": second.Form()["until"], "price": 900_000_01}}}), "purchase.renewal_price")
+		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess", "the renewal is not public yet")
 		book := s.signYear(second, 880_000_00, "HT-2")
+		first, renewed := s.openData(s.c).last(s.c.Number), s.openData(second).last(second.Number)
+		s.says(first.Tender.String(), "最多续签 2 次")
+		s.says(first.Contracts.String(), "renewalProcess", renewed.OCID)
+		s.says(renewed.RelatedProcesses.String(), `"prior"`, first.OCID)
+		s.says(renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式是竞争性磋商")
 		s.paper(second, "contract", "", "第 2 年的续签合同", "合同金额 880,000.00 元")
 		s.refused(s.withdraw(second), "case.sealed")
 		notice := EventsOf[procedure.Posted](second, procedure.NoticePosted)[0]

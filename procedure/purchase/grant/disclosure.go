@@ -37,7 +37,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		case PaperCall, PaperChange:
 			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes = purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
 			if n.Term = (rules.Term{From: f.From.String(), Until: f.Until.String()}); what == PaperChange {
-				n.Step = purchasing.Amended
+				n.Step, n.Change = purchasing.Amended, f.Change
 			}
 		case PaperResult:
 			for i, g := range f.Grants {

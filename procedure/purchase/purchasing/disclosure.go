@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
@@ -43,6 +44,9 @@ type Notice struct {
 	At    time.Time
 	Step  Step
 	Buyer string
+	// Case is the case whose public page shows it under Heading. The end of a case has no heading.
+	Case, Heading string
+	Repeats       bool // it is a lot's copy of a notice of the whole purchase
 	// Process identifies the attempt to award (a round), and Retries the failed one that it follows.
 	Process, Retries string
 	Lot              int // that it is about, where the process has lots
@@ -54,15 +58,41 @@ type Notice struct {
 	Closes            time.Time
 	Lots              []InvitedLot
 
+	Ceiling  int64  // the highest valid price; 0: the budget
+	Agency   string // that conducts the purchase
+	Basis    AwardBasis
+	Criteria string // the rules of the evaluation
+	Renewal  string // whether the contract may be renewed, and which one it renews
+	Change   string // what a correction changes
+
+	Tenderers []procedure.ConsortiumMember // one for each offer, a consortium by its lead; only with an award
+	Contract  *PublicContract
 	Awards    []PublicAward
 	Withdrawn []string // ids of awards
 	Award     string
 }
 
+// AwardBasis is what decides between offers.
+type AwardBasis int
+
+// The bases of an award.
+const (
+	LowestPrice AwardBasis = iota + 1
+	HighestScore
+)
+
+// PublicContract is a contract as its notice states it. Its price is that of the award.
+type PublicContract struct {
+	Number string // may be unknown
+	Title  string
+	Signed calendar.Date
+	Term   rules.Term
+}
+
 // InvitedLot is a part of an invitation that is awarded by itself.
 type InvitedLot struct {
-	Title, Need string
-	Budget      int64
+	Title, Need     string
+	Budget, Ceiling int64
 }
 
 // PublicAward is an award as its notice states it.
@@ -116,7 +146,7 @@ func Postings(filed []byte, events []procedure.Event, child procedure.Kind) (all
 
 // Notice begins the notice of a posting.
 func (p Posting) Notice(process string) Notice {
-	return Notice{ID: fmt.Sprintf("%s-%d", p.Event.Case, p.Event.Seq), At: p.Event.At, Buyer: p.Signed, Process: process}
+	return Notice{ID: fmt.Sprintf("%s-%d", p.Event.Case, p.Event.Seq), At: p.Event.At, Buyer: p.Signed, Case: p.Event.Case, Heading: p.Title, Process: process}
 }
 
 // Aborted reports whether the posting is an end other than by performing or terminating a contract.

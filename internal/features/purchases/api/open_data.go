@@ -76,6 +76,7 @@ func (s *Service) sources(ctx context.Context, number string, pub *contracts.Pub
 		return nil, err
 	}
 	pub.Unit, pub.Buyer = root.Unit, cmp.Or(d.Notices[0].Buyer, root.UnitName)
+	pub.Pages = s.Proxies.Origin(ctx, s.PublicURL) + tenderPath("")
 	if d.Renews != "" {
 		_, prior, err := s.disclosure(ctx, d.Renews)
 		if err != nil {
@@ -104,9 +105,30 @@ func (s *Service) sources(ctx context.Context, number string, pub *contracts.Pub
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, contracts.Source{Notices: part.Notices, Books: books})
+		renewals, err := s.renewalsOf(ctx, member, part)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, contracts.Source{Notices: part.Notices, Books: books, Renewals: renewals})
 	}
 	return all, nil
+}
+
+// renewalsOf returns the first notice of each case that renews the contract of a case.
+func (s *Service) renewalsOf(ctx context.Context, number string, d purchasing.Disclosure) (notices []purchasing.Notice, err error) {
+	if !slices.ContainsFunc(d.Notices, func(n purchasing.Notice) bool { return n.Contract != nil }) {
+		return nil, nil
+	}
+	for _, child := range d.Parts {
+		_, next, err := s.disclosure(ctx, child)
+		if err != nil {
+			return nil, err
+		}
+		if next.Renews == number && len(next.Notices) > 0 {
+			notices = append(notices, next.Notices[0])
+		}
+	}
+	return notices, nil
 }
 
 // booksOf returns every book that was begun for a case, oldest first.

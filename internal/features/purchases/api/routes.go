@@ -59,7 +59,7 @@ func (s *Service) routes() []rest.Route {
 			Described("开放合同数据标准 1.1 的一个 release package，只有最新的一个 release，没有经办人姓名。"),
 		rest.Get("/public/ocds", "publicPurchases", access.Public, "有开放数据的采购", rest.Bind(s.publicPurchases)),
 		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "一项采购的开放数据（OCDS 1.1）", rest.Bind(s.publicReleases)).
-			Described("从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开。"),
+			Described("从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同以后用同一个 id 补上节点、验收和支付。"),
 		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.openData)),
 		rest.Post("/open-data", "setOpenData", rest.Policy{Who: rest.InRole, Roles: publishers}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
 		rest.Post("/contracts/{id}/entries", "writeContract", buy, "登记服务、验收、支付、变更和退还", rest.Once(s.writeContract)).

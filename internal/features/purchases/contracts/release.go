@@ -44,6 +44,16 @@ type ocdsPlanning struct {
 	Budget    struct {
 		Amount ocdsValue `json:"amount"`
 	} `json:"budget,omitzero"`
+	Documents []ocdsDocument `json:"documents,omitempty"`
+}
+
+type ocdsDocument struct {
+	ID        string    `json:"id"`
+	Type      string    `json:"documentType"`
+	Title     string    `json:"title"`
+	URL       string    `json:"url"`
+	Published time.Time `json:"datePublished"`
+	Format    string    `json:"format"`
 }
 
 type ocdsRelated struct {
@@ -83,6 +93,14 @@ type ocdsTender struct {
 	Term        ocdsPeriod      `json:"contractPeriod,omitzero"`
 	Lots        []ocdsLot       `json:"lots,omitempty"`
 	Amendments  []ocdsAmendment `json:"amendments,omitempty"`
+
+	Rationale       string         `json:"procurementMethodRationale,omitempty"`
+	Entity          ocdsRef        `json:"procuringEntity,omitzero"`
+	Criteria        string         `json:"awardCriteria,omitempty"`
+	CriteriaDetails string         `json:"awardCriteriaDetails,omitempty"`
+	Tenderers       []ocdsRef      `json:"tenderers,omitempty"`
+	TendererCount   int            `json:"numberOfTenderers,omitempty"`
+	Documents       []ocdsDocument `json:"documents,omitempty"`
 }
 
 type ocdsLot struct {
@@ -94,12 +112,13 @@ type ocdsLot struct {
 }
 
 type ocdsAward struct {
-	ID        string    `json:"id"`
-	Status    string    `json:"status"`
-	Date      time.Time `json:"date,omitzero"`
-	Value     ocdsValue `json:"value"`
-	Suppliers []ocdsRef `json:"suppliers"`
-	Lots      []string  `json:"relatedLots,omitempty"`
+	ID        string         `json:"id"`
+	Status    string         `json:"status"`
+	Date      time.Time      `json:"date,omitzero"`
+	Value     ocdsValue      `json:"value"`
+	Suppliers []ocdsRef      `json:"suppliers"`
+	Lots      []string       `json:"relatedLots,omitempty"`
+	Documents []ocdsDocument `json:"documents,omitempty"`
 }
 
 type ocdsContract struct {
@@ -115,6 +134,11 @@ type ocdsContract struct {
 		Transactions []ocdsTransaction `json:"transactions"`
 		Milestones   []ocdsMilestone   `json:"milestones"`
 	} `json:"implementation"`
+	Description string         `json:"description,omitempty"`
+	Documents   []ocdsDocument `json:"documents,omitempty"`
+	Related     []ocdsRelated  `json:"relatedProcesses,omitempty"`
+
+	number string // in the register; empty: it is known from its notice only
 }
 
 type ocdsPeriod struct {
@@ -155,6 +179,11 @@ type ocdsValue struct {
 type decimal int64
 
 // MarshalJSON writes 912000.00.
-func (d decimal) MarshalJSON() ([]byte, error) { return fmt.Appendf(nil, "%d.%02d", d/100, d%100), nil }
+func (d decimal) MarshalJSON() ([]byte, error) {
+	if d < 0 {
+		return fmt.Appendf(nil, "-%d.%02d", -d/100, -d%100), nil
+	}
+	return fmt.Appendf(nil, "%d.%02d", d/100, d%100), nil
+}
 
 func cny(fen int64) ocdsValue { return ocdsValue{decimal(fen), "CNY"} }

@@ -1,11 +1,13 @@
 package contracts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -19,9 +21,70 @@ func period(t rules.Term) ocdsPeriod {
 	return ocdsPeriod{from.Start(), until.End().Add(-time.Second)}
 }
 
+// announcedContract maps a contract that is known from its notice only.
+func announcedContract(a award) ocdsContract {
+	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: period(a.contract.Term), Value: cny(a.Fen), DateSigned: a.contract.Signed.Start()}
+	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
+	return c
+}
+
+// sign applies the notice of a contract. It fixes the contract's id: the number, or the award's id if that is unknown or taken.
+func (p *process) sign(n purchasing.Notice) (tags []string) {
+	a := p.award(n.Award)
+	if a == nil || n.Contract == nil {
+		return nil
+	}
+	a.contract, a.contractID, a.contractNotices = n.Contract, n.Contract.Number, p.document(n, "contractNotice")
+	if a.contractID == "" || slices.ContainsFunc(p.awards, func(o award) bool { return o.ID != a.ID && o.contractID == a.contractID }) {
+		a.contractID = a.ID
+	}
+	return []string{"contract"}
+}
+
+// contractOf returns the contract on an award: from the register, or else from the notice.
+func (p *process) contractOf(a award) (c ocdsContract, found bool) {
+	switch {
+	case a.book != nil:
+		c = a.book.contract(a.ID, p.buyer, a.suppliers[0])
+	case a.contract != nil:
+		c = announcedContract(a)
+	default:
+		return c, false
+	}
+	c.ID, c.Documents, c.Related = cmp.Or(a.contractID, c.ID), a.contractNotices, a.renewals
+	if c.number != "" && c.number != c.ID {
+		c.Description = "合同编号：" + c.number
+	}
+	if a.cancelled {
+		c.Status = "terminated"
+	}
+	return c, true
+}
+
+// transactions lists payments and returns. A reversed one stays, and a transaction with the negative amount offsets it.
+func (b *Book) transactions(buyer, supplier ocdsRef) []ocdsTransaction {
+	all := []ocdsTransaction{}
+	for _, e := range b.Entries {
+		var t ocdsTransaction
+		switch s := b.Subject(e); {
+		case s.Payment != nil:
+			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Payment.Day.Start(), cny(s.Payment.Fen), buyer, supplier}
+		case s.Return != nil:
+			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Return.Day.Start(), cny(s.Return.Fen), supplier, buyer}
+		default:
+			continue
+		}
+		if e.Undo != nil {
+			t.ID, t.Date, t.Value.Amount = t.ID+"-reversal", second(e.At), -t.Value.Amount
+		}
+		all = append(all, t)
+	}
+	return all
+}
+
 // contract maps the entries of a book that stand.
 func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
-	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: period(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start()}
+	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: period(b.Term), Value: cny(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
 	if b.closing != nil {
 		c.Value = cny(b.closing.total)
 	}
@@ -34,7 +97,7 @@ func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 	} else if t != nil && t.Day.String() < b.Term.Until {
 		c.Period.End = t.Day.End().Add(-time.Second)
 	}
-	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
+	c.Implementation.Transactions, c.Implementation.Milestones = b.transactions(buyer, supplier), []ocdsMilestone{}
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			c.Implementation.Milestones = append(c.Implementation.Milestones, b.milestone(i+1, s))
@@ -46,10 +109,6 @@ func (b *Book) contract(award string, buyer, supplier ocdsRef) ocdsContract {
 			c.Amendments = append(c.Amendments, ocdsAmendment{id, at, rationale, fmt.Sprintf(format, args...)})
 		}
 		switch {
-		case e.Payment != nil:
-			c.Implementation.Transactions = append(c.Implementation.Transactions, ocdsTransaction{id, e.Payment.Day.Start(), cny(e.Payment.Fen), buyer, supplier})
-		case e.Return != nil:
-			c.Implementation.Transactions = append(c.Implementation.Transactions, ocdsTransaction{id, e.Return.Day.Start(), cny(e.Return.Fen), supplier, buyer})
 		case e.Supplement != nil:
 			amend(e.Supplement.Signed.Start(), "追加相同的服务", "签订补充合同 %s，增加 %s 元。", e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
 		case e.Change != nil:

@@ -23,13 +23,15 @@ type Publication struct {
 	URI    string
 	Unit   string // code of the buyer
 	Buyer  string // its name, where no notice gives one
+	Pages  string // the address of the public page of a case, less its number
 	Renews string // the process whose contract is renewed
 }
 
 // Source is a case with the books of its contracts.
 type Source struct {
-	Notices []purchasing.Notice
-	Books   []StoredBook
+	Notices  []purchasing.Notice
+	Books    []StoredBook
+	Renewals []purchasing.Notice // of the contracts that renew its own
 }
 
 // StoredBook is a book with its id.
@@ -69,7 +71,7 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	processes, err := replay(pub, sources, b.ID)
 	at := slices.IndexFunc(processes, func(p *process) bool {
 		return slices.ContainsFunc(p.releases, func(r ocdsRelease) bool {
-			return slices.ContainsFunc(r.Contracts, func(c ocdsContract) bool { return c.ID == b.Number })
+			return slices.ContainsFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number })
 		})
 	})
 	if at < 0 && err == nil {
@@ -80,7 +82,7 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	}
 	releases := processes[max(at, 0)].releases
 	r := releases[len(releases)-1]
-	if i := slices.IndexFunc(r.Contracts, func(c ocdsContract) bool { return c.ID == b.Number }); i >= 0 {
+	if i := slices.IndexFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number }); i >= 0 {
 		j := slices.IndexFunc(r.Awards, func(a ocdsAward) bool { return a.ID == r.Contracts[i].AwardID })
 		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] = r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
 	}
@@ -109,7 +111,11 @@ func (pub Publication) pack(releases []ocdsRelease) Release {
 func replay(pub Publication, sources []Source, preview string) ([]*process, error) {
 	var changes []change
 	for _, s := range sources {
+		var signed purchasing.Notice
 		for _, n := range s.Notices {
+			if n.Contract != nil {
+				n.Contract, signed = s.numbered(n, preview), n
+			}
 			changes = append(changes, change{n.ID, n.Process, n.At, n.Retries, func(p *process) ([]string, error) { return p.announce(n), nil }})
 		}
 		for _, b := range s.Books {
@@ -117,9 +123,37 @@ func replay(pub Publication, sources []Source, preview string) ([]*process, erro
 				changes = append(changes, b.changes(n)...)
 			}
 		}
+		for _, n := range s.Renewals {
+			changes = append(changes, change{id: n.ID, process: signed.Process, at: n.At, apply: func(p *process) ([]string, error) {
+				if a := p.award(signed.Award); a != nil {
+					a.renewals = append(a.renewals, pub.relation(n.Process, "renewalProcess"))
+				}
+				return []string{"contractUpdate"}, nil
+			}})
+		}
 	}
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	return run(pub, changes)
+}
+
+// numbered returns the contract of a notice with the number under which it was registered by then, if it was. A previewed book always
+// gives its number: released clients read it from the id.
+func (s Source) numbered(n purchasing.Notice, preview string) *purchasing.PublicContract {
+	c := *n.Contract
+	for _, b := range s.Books {
+		if own, found := s.noticeOf(b.Book, false); !found || own.ID != n.ID {
+			continue
+		}
+		if b.ID == preview {
+			c.Number = b.Number
+			break
+		}
+		voided := slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Void != nil && !e.At.After(n.At) })
+		if !b.Entries[0].At.After(n.At) && !voided {
+			c.Number = b.Number
+		}
+	}
+	return &c
 }
 
 // noticeOf returns the notice that has made a contract public. That is the one on the award which stood when the book was begun, or the only
@@ -148,18 +182,20 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 			}
 			tag, at = "contract", n.At
 		}
+		if tag == "contract" && n.Contract != nil { // the notice has published it
+			tag = "contractUpdate"
+		}
 		if tag == "" {
 			continue
 		}
 		all = append(all, change{id: fmt.Sprintf("%s-%d", b.ID, e.Seq), process: n.Process, at: at, apply: func(p *process) ([]string, error) {
 			then, err := Fold(b.Entries[:i+1])
-			j := slices.IndexFunc(p.awards, func(a award) bool { return a.ID == n.Award })
-			switch {
-			case err != nil || j < 0:
+			switch a := p.award(n.Award); {
+			case err != nil || a == nil:
 			case !then.Void:
-				p.awards[j].book, p.awards[j].bookID = then, b.ID
-			case p.awards[j].bookID == b.ID:
-				p.awards[j].book = nil
+				a.book, a.bookID = then, b.ID
+			case a.bookID == b.ID:
+				a.book = nil
 			}
 			return []string{tag}, err
 		}})
@@ -175,7 +211,7 @@ func (b StoredBook) alone() []change {
 			if i == 0 {
 				p.tender = ocdsTender{ID: cmp.Or(b.Case, b.ID), Title: b.Item, Status: "complete", Value: cny(b.Budget), Category: "services",
 					Method: method(b.Channel, b.Case != "" && b.Channel == rules.Grant), Details: b.Channel.Label()}
-				p.awards = []award{{PublicAward: purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price}}}
+				p.awards = []award{p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price})}
 			}
 			tags, err := c.apply(p)
 			if b.Void && i == len(all)-1 {
@@ -217,10 +253,14 @@ func run(pub Publication, changes []change) (all []*process, err error) {
 }
 
 func (pub Publication) begin(c change) *process {
-	p := &process{id: c.process, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
+	p := &process{id: c.process, pages: pub.Pages, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
 	if other := cmp.Or(c.retries, pub.Renews); other != "" {
 		relationship := map[bool]string{true: "unsuccessfulProcess", false: "prior"}[c.retries != ""]
-		p.related = []ocdsRelated{{other, []string{relationship}, "ocid", pub.Prefix + "-" + other}}
+		p.related = []ocdsRelated{pub.relation(other, relationship)}
 	}
 	return p
+}
+
+func (pub Publication) relation(process, relationship string) ocdsRelated {
+	return ocdsRelated{process, []string{relationship}, "ocid", pub.Prefix + "-" + process}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/features/purchases/contracts/ocdstest"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -83,7 +84,10 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	require.NotContains(t, string(raw), "周六")
 	latest, err := json.Marshal(last)
 	require.NoError(t, err)
-	require.Contains(t, string(latest), `{"date":null,"id":"3","payee"`, "a merge must delete the reversed payment")
+	require.Contains(t, string(latest), `"id":"3-reversal"`)
+	paid := c.Implementation.Transactions
+	require.Equal(t, []ocdsValue{cny(456_000_00), cny(-456_000_00), cny(400_000_00)}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
+	ocdstest.Validate(t, raw)
 	if *sampleFile != "" {
 		require.NoError(t, os.WriteFile(*sampleFile, raw, 0o644))
 	}
@@ -102,6 +106,36 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	preview, err := LatestRelease(publication, sources, sources[1].Books[1])
 	require.NoError(t, err)
 	require.Equal(t, c, preview.Releases[0].Contracts[0])
+}
+
+func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
+	t.Parallel()
+	registered := care(t).Number
+	for _, c := range []struct {
+		name, stated string
+		notice       int // its hour; the first registration is at 8, and is void at 10
+		id           string
+	}{
+		{"stated", "HT-X", 7, "HT-X"},
+		{"unknown", "", 7, "L1-9"},
+		{"registered before", "", 9, registered},
+		{"void before", "", 11, "L1-9"},
+	} {
+		sources := twoLots(t)
+		n := &sources[1].Notices[1]
+		n.At, n.Contract = hour(c.notice), &purchasing.PublicContract{Number: c.stated, Title: "照护", Signed: care(t).Signed, Term: care(t).Term}
+		all, err := Releases(publication, sources)
+		require.NoError(t, err)
+		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
+		require.Equal(t, []any{n.ID, []string{"contract"}, cny(912_000_00)}, []any{all.Releases[first].ID, all.Releases[first].Tag, all.Releases[first].Contracts[0].Value}, c.name)
+		for _, r := range all.Releases[first+1 : len(all.Releases)-2] { // the last two are of the other lot's second round
+			require.Equal(t, c.id, r.Contracts[0].ID, c.name)
+			require.NotContains(t, r.Tag, "contract", c.name)
+		}
+		own, err := LatestRelease(publication, sources, sources[1].Books[1])
+		require.NoError(t, err)
+		require.Equal(t, registered, own.Releases[0].Contracts[0].ID, c.name)
+	}
 }
 
 func TestReleaseOfAGrant(t *testing.T) {

@@ -3,7 +3,9 @@ package contracts
 import (
 	"cmp"
 	"fmt"
+	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/procedure"
@@ -19,12 +21,16 @@ const (
 
 // process is the state of one contracting process.
 type process struct {
-	id       string
-	buyer    ocdsRef
-	planning ocdsPlanning
-	tender   ocdsTender
-	related  []ocdsRelated
-	awards   []award
+	id        string
+	buyer     ocdsRef
+	planning  ocdsPlanning
+	tender    ocdsTender
+	related   []ocdsRelated
+	awards    []award
+	pages     string // see Publication.Pages
+	agency    string
+	tenderers []ocdsRef
+	codeless  []ocdsRef // the firms without a credit code
 
 	releases []ocdsRelease
 	last     any // the state at the last release, as a JSON tree
@@ -38,6 +44,48 @@ type award struct {
 	cancelled bool
 	book      *Book // of its contract; nil: none is registered, or it is not public
 	bookID    string
+	suppliers []ocdsRef // one for each firm
+	notices   []ocdsDocument
+
+	contract        *purchasing.PublicContract // nil: it has no notice
+	contractID      string
+	contractNotices []ocdsDocument
+	renewals        []ocdsRelated
+}
+
+func (p *process) award(id string) *award {
+	if i := slices.IndexFunc(p.awards, func(a award) bool { return a.ID == id }); i >= 0 {
+		return &p.awards[i]
+	}
+	return nil
+}
+
+func (p *process) newAward(public purchasing.PublicAward) award {
+	a := award{PublicAward: public}
+	for i, firm := range a.Firms {
+		a.suppliers = append(a.suppliers, p.ref(firm, fmt.Sprintf("%s-%d", a.ID, i+1)))
+	}
+	return a
+}
+
+// ref identifies a firm by its credit code. One without a code keeps the id that it got when it was first named.
+func (p *process) ref(firm procedure.ConsortiumMember, id string) ocdsRef {
+	if firm.Code != "" {
+		return ocdsRef{firm.Code, firm.Name}
+	}
+	i := slices.IndexFunc(p.codeless, func(o ocdsRef) bool { return o.Name == firm.Name })
+	if i < 0 {
+		i, p.codeless = len(p.codeless), append(p.codeless, ocdsRef{id, firm.Name})
+	}
+	return p.codeless[i]
+}
+
+// document links to a notice on the public page of its case. It is empty for what has no notice of its own.
+func (p *process) document(n purchasing.Notice, kind string) []ocdsDocument {
+	if n.Heading == "" || n.Repeats {
+		return nil
+	}
+	return []ocdsDocument{{n.ID, kind, n.Heading, p.pages + url.PathEscape(n.Case), second(n.At), "text/html"}}
 }
 
 // method maps a channel. With a public invitation anybody can take part, whatever the channel is called.
@@ -55,6 +103,9 @@ func method(c rules.Channel, invited bool) string {
 func (p *process) announce(n purchasing.Notice) (tags []string) {
 	t := &p.tender
 	p.buyer.Name = cmp.Or(n.Buyer, p.buyer.Name)
+	if n.Channel != "" || len(n.Awards) > 0 {
+		p.agency = cmp.Or(n.Agency, p.agency)
+	}
 	for i := range p.awards {
 		if slices.Contains(n.Withdrawn, p.awards[i].ID) {
 			p.awards[i].cancelled, tags = true, []string{"awardCancellation"}
@@ -64,9 +115,13 @@ func (p *process) announce(n purchasing.Notice) (tags []string) {
 	case n.Step == purchasing.Planned:
 		tags = []string{map[bool]string{true: "planning", false: "planningUpdate"}[t.Status == ""]}
 		t.Title, t.Status, t.Category, p.planning.Rationale = n.Title, "planning", "services", n.Need
+		kind := "hearingNotice"
 		if n.Budget > 0 {
-			t.Status, p.planning.Budget.Amount = "planned", cny(n.Budget)
+			t.Status, p.planning.Budget.Amount, kind = "planned", cny(n.Budget), "plannedProcurementNotice"
 		}
+		p.planning.Documents = slices.Concat(p.planning.Documents, p.document(n, kind))
+	case n.Step == purchasing.Amended && n.Lot > 0:
+		tags = append(tags, p.amendLot(n))
 	case n.Channel != "" && n.Lot == 0: // a lot only repeats the invitation
 		tags = append(tags, p.invite(n))
 	case n.Step == purchasing.Failed:
@@ -76,34 +131,84 @@ func (p *process) announce(n purchasing.Notice) (tags []string) {
 		tags = append(tags, map[bool]string{true: "tenderCancellation", false: "tenderUpdate"}[n.Lot == 0])
 		p.end(n.Lot, "cancelled")
 	}
-	for _, a := range n.Awards {
-		p.awards = append(p.awards, award{PublicAward: a, at: second(n.At), lot: n.Lot})
+	if kind := tenderDocuments[n.Step]; kind != "" {
+		t.Documents = slices.Concat(t.Documents, p.document(n, kind))
+	}
+	for _, public := range n.Awards {
+		a := p.newAward(public)
+		if a.at, a.lot = second(n.At), n.Lot; n.Step == purchasing.Awarded {
+			a.notices = p.document(n, "awardNotice")
+		}
+		p.awards = append(p.awards, a)
+	}
+	for i, firm := range n.Tenderers {
+		ref := p.ref(firm, fmt.Sprintf("%s-t%d", n.ID, i+1))
+		if !slices.ContainsFunc(p.tenderers, func(o ocdsRef) bool { return o.ID == ref.ID }) {
+			p.tenderers = append(p.tenderers, ref)
+		}
 	}
 	if len(n.Awards) > 0 {
 		tags = append(tags, "award")
 		p.end(n.Lot, "complete")
 	}
-	return tags
+	return append(tags, p.sign(n)...)
 }
+
+// tenderDocuments are the document types of the notices that belong to the tender.
+var tenderDocuments = map[purchasing.Step]string{purchasing.Invited: "tenderNotice", purchasing.Amended: "tenderNotice",
+	purchasing.Failed: "cancellationDetails", purchasing.Cancelled: "cancellationDetails"}
+
+var awardCriteria = map[purchasing.AwardBasis]string{purchasing.LowestPrice: "priceOnly", purchasing.HighestScore: "ratedCriteria"}
 
 func (p *process) invite(n purchasing.Notice) (tag string) {
 	t := &p.tender
-	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(n.Budget), "services", period(n.Term)
+	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", period(n.Term)
+	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, cny(n.Budget)
+	defer p.sumLots()
 	if t.Method, t.Details = method(n.Channel, true), n.Channel.Label(); n.Step == purchasing.Contracted {
-		t.Details = "续签"
+		t.Details, t.Rationale = "续签", n.Renewal
+	} else if n.Renewal != "" {
+		t.Description = strings.TrimSpace(t.Description + "\n续签：" + n.Renewal)
 	}
 	if !n.Closes.IsZero() {
 		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, second(n.At)), second(n.Closes)}
 	}
 	if n.Step == purchasing.Amended {
-		t.Amendments = append(slices.Clone(t.Amendments), ocdsAmendment{ID: n.ID, Date: second(n.At), Rationale: "澄清、修改采购文件", Description: "更正公告"})
+		p.amend(n, "")
 		return "tenderAmendment"
 	}
 	t.Status, t.Lots = "active", nil
 	for i, lot := range n.Lots {
-		t.Lots = append(t.Lots, ocdsLot{fmt.Sprint(i + 1), lot.Title, lot.Need, "active", cny(lot.Budget)})
+		t.Lots = append(t.Lots, ocdsLot{fmt.Sprint(i + 1), lot.Title, lot.Need, "active", cny(cmp.Or(lot.Ceiling, lot.Budget))})
 	}
 	return "tender"
+}
+
+func (p *process) amend(n purchasing.Notice, scope string) {
+	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{n.ID, second(n.At), "澄清、修改采购文件", scope + cmp.Or(n.Change, "更正公告")})
+}
+
+// amendLot applies the correction of one lot.
+func (p *process) amendLot(n purchasing.Notice) (tag string) {
+	if t := &p.tender; n.Lot <= len(t.Lots) {
+		t.Lots = slices.Clone(t.Lots)
+		t.Lots[n.Lot-1].Value = cny(cmp.Or(n.Ceiling, n.Budget))
+		p.sumLots()
+	}
+	if !n.Repeats {
+		p.amend(n, fmt.Sprintf("第 %d 包\n", n.Lot))
+	}
+	return "tenderAmendment"
+}
+
+// sumLots sets the value of a tender with lots to the sum of theirs.
+func (p *process) sumLots() {
+	if t := &p.tender; len(t.Lots) > 0 {
+		t.Value = cny(0)
+		for _, lot := range t.Lots {
+			t.Value.Amount += lot.Value.Amount
+		}
+	}
 }
 
 // end sets the status of a lot, or with 0 that of the tender and its open lots. A tender with lots ends with the last of them.
@@ -129,33 +234,42 @@ func (p *process) state() ocdsRelease {
 	r := ocdsRelease{InitiationType: "tender", Language: "zh", Buyer: p.buyer, Planning: p.planning, Tender: p.tender, Related: p.related,
 		Parties: []ocdsParty{{p.buyer, ocdsIdentifier{unitScheme, p.buyer.ID, p.buyer.Name}, []string{"buyer"}}}}
 	for _, a := range p.awards {
-		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: cny(a.Fen)}
+		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: cny(a.Fen), Suppliers: a.suppliers, Documents: a.notices}
 		if a.lot > 0 {
 			o.Lots = []string{fmt.Sprint(a.lot)}
 		}
 		for i, firm := range a.Firms {
-			ref := ocdsRef{cmp.Or(firm.Code, fmt.Sprintf("%s-%d", a.ID, i+1)), firm.Name}
 			if i == 0 && firm.Code == "" && a.book != nil { // only the register has asked for it
 				firm.Code = a.book.Provider.Code
 			}
-			r.party(ref, firm.Code, "supplier")
-			o.Suppliers = append(o.Suppliers, ref)
+			r.party(a.suppliers[i], firm.Code, "supplier")
 		}
 		if a.cancelled {
 			o.Status = "cancelled"
 		}
-		if r.Awards = append(r.Awards, o); a.book == nil {
+		r.Awards = append(r.Awards, o)
+		c, signed := p.contractOf(a)
+		if !signed {
 			continue
-		}
-		c := a.book.contract(a.ID, p.buyer, o.Suppliers[0])
-		if a.cancelled {
-			c.Status = "terminated"
 		}
 		for _, t := range c.Implementation.Transactions {
 			r.party(t.Payer, "", "payer")
 			r.party(t.Payee, "", "payee")
 		}
 		r.Contracts = append(r.Contracts, c)
+	}
+	// These come last: released clients find the supplier in the second place.
+	r.Tender.Tenderers, r.Tender.TendererCount = p.tenderers, len(p.tenderers)
+	for _, ref := range p.tenderers {
+		code := ref.ID
+		if slices.Contains(p.codeless, ref) {
+			code = ""
+		}
+		r.party(ref, code, "tenderer")
+	}
+	if p.agency != "" {
+		r.Tender.Entity = ocdsRef{"agency-" + p.agency, p.agency}
+		r.party(r.Tender.Entity, "", "procuringEntity")
 	}
 	return r
 }

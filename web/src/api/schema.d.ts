@@ -3639,7 +3639,7 @@ export interface paths {
         };
         /**
          * 一项采购的开放数据（OCDS 1.1）
-         * @description 从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开。
+         * @description 从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同以后用同一个 id 补上节点、验收和支付。
          */
         get: operations["publicReleases"];
         put?: never;
@@ -5073,6 +5073,7 @@ export interface components {
             members?: components["schemas"]["ProcedureConsortiumMember"][];
             mixed?: boolean;
             name: string;
+            non_enterprise?: string;
             /** Format: int64 */
             on_record: number;
             other_score: string;
@@ -5901,6 +5902,7 @@ export interface components {
         ContractOcdsAward: {
             /** Format: date-time */
             date?: string;
+            documents?: components["schemas"]["ContractOcdsDocument"][];
             id: string;
             relatedLots?: string[];
             status: string;
@@ -5912,12 +5914,24 @@ export interface components {
             awardID: string;
             /** Format: date-time */
             dateSigned: string;
+            description?: string;
+            documents?: components["schemas"]["ContractOcdsDocument"][];
             id: string;
             implementation: components["schemas"]["OcdsContractImplementationStruct"];
             period: components["schemas"]["ContractOcdsPeriod"];
+            relatedProcesses?: components["schemas"]["ContractOcdsRelated"][];
             status: string;
             title: string;
             value: components["schemas"]["ContractOcdsValue"];
+        };
+        ContractOcdsDocument: {
+            /** Format: date-time */
+            datePublished: string;
+            documentType: string;
+            format: string;
+            id: string;
+            title: string;
+            url: string;
         };
         ContractOcdsIdentifier: {
             id: string;
@@ -5953,6 +5967,7 @@ export interface components {
         };
         ContractOcdsPlanning: {
             budget?: components["schemas"]["OcdsPlanningBudgetStruct"];
+            documents?: components["schemas"]["ContractOcdsDocument"][];
             rationale?: string;
         };
         ContractOcdsRef: {
@@ -5983,15 +5998,23 @@ export interface components {
         };
         ContractOcdsTender: {
             amendments?: components["schemas"]["ContractOcdsAmendment"][];
+            awardCriteria?: string;
+            awardCriteriaDetails?: string;
             contractPeriod?: components["schemas"]["ContractOcdsPeriod"];
             description?: string;
+            documents?: components["schemas"]["ContractOcdsDocument"][];
             id: string;
             lots?: components["schemas"]["ContractOcdsLot"][];
             mainProcurementCategory: string;
+            /** Format: int64 */
+            numberOfTenderers?: number;
             procurementMethod: string;
             procurementMethodDetails: string;
+            procurementMethodRationale?: string;
+            procuringEntity?: components["schemas"]["ContractOcdsRef"];
             status: string;
             tenderPeriod?: components["schemas"]["ContractOcdsPeriod"];
+            tenderers?: components["schemas"]["ContractOcdsRef"][];
             title: string;
             value: components["schemas"]["ContractOcdsValue"];
         };

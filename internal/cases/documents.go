@@ -64,6 +64,9 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 	if c.Notices, err = s.Reader.CaseNotices(ctx, c.Number); err != nil {
 		return c, err
 	}
+	for i, n := range c.Notices {
+		c.Notices[i].Text = s.noticeText(m.proc, n.Text)
+	}
 	c.Units, err = s.Access.Units(ctx)
 	return c, err
 }

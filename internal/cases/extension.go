@@ -22,6 +22,8 @@ type Extension struct {
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// Archive adds the documents that the module keeps to the archive of a case.
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
+	// NoticeText completes the recorded text of a notice for display and print.
+	NoticeText func(text string) string
 	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
 	MayReadBallotFiles func(ctx context.Context, number string) error
 	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.

@@ -37,11 +37,13 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	today := s.Clock.Today()
 	views := make([]NoticeView, 0, len(notices))
 	for _, n := range notices {
+		p, _ := s.Procedure(n.Kind)
+		n.Text = s.noticeText(p, n.Text)
 		v := NoticeView{
 			Notice: n, DistrictName: units[n.District].Name, Open: n.Open(today), MayObject: n.MayObject(today), CaseVisible: visible[n.Case],
 			Body: noticedoc.Blocks(n.Text),
 		}
-		if p, _ := s.Procedure(n.Kind); p.Board != "" {
+		if p.Board != "" {
 			v.PublicPage = rest.PublicPage(n.Case)
 		}
 		if v.MayObject {
@@ -50,6 +52,14 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 		views = append(views, v)
 	}
 	return views, nil
+}
+
+// noticeText returns the text of a notice as it is shown and printed.
+func (s *Service) noticeText(p procedure.Procedure, text string) string {
+	if complete := s.extension(p).NoticeText; complete != nil {
+		return complete(text)
+	}
+	return text
 }
 
 // recorded returns the opinion that an answer leaves in the event log. A notice states the facts, whatever is added to them.

@@ -113,6 +113,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 			text = strings.Trim(text+"\n"+named, "\n")
 		}
+		text = s.noticeText(m.proc, text)
 		p := NoticePreview{Series: n.Series, No: n.No, Title: n.Title, Body: noticedoc.Blocks(text), Signed: n.Signed, Day: s.Clock.Today()}
 		if n.Subject != "" {
 			p.Title = n.Subject

@@ -3,7 +3,6 @@ package purchase
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -99,35 +98,13 @@ func (f Form) corrections(book *procedure.ContractBook, h History, events []proc
 	unrecorded := purchasing.Unrecorded(book, events)
 	for _, m := range book.Milestones {
 		if slices.ContainsFunc(unrecorded, func(c procedure.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			lines = append(lines, correctedResult(m))
+			lines = append(lines, f.correctionText(m, events))
 		}
 	}
 	if len(lines) > 0 {
 		fields["corrected"] = append(slices.Clone(f.Corrected), strings.Join(lines, "\n"))
 	}
 	return fields
-}
-
-// correctedResult is the present result of a milestone, for the public.
-func correctedResult(m procedure.BookedMilestone) string {
-	if len(m.Items) == 0 {
-		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
-	}
-	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + said(Judged([]procedure.BookedMilestone{m})) + "。"
-	if len(m.Group) > 0 {
-		text += "验收小组：" + strings.Join(m.Group, "、") + "。"
-	}
-	if m.Asked > 0 {
-		text += fmt.Sprintf("服务对象 %d 人参加，%d 人满意。", m.Asked, m.Satisfied)
-	}
-	return text
-}
-
-// correctedAcceptance writes the notice of the latest correction.
-func (n *notice) correctedAcceptance() {
-	n.contractHead()
-	n.Section("更正内容", n.form.Corrected[max(len(n.form.Corrected)-1, 0):]...)
-	n.Item("更正日期", calendar.DateOf(n.posted.From).Long())
 }
 
 // payBy is the last day on which the book wants some milestones paid; nil: nothing is owed for an acceptance.

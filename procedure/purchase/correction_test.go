@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -26,6 +27,16 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 	require.Equal(t, []string{change}, unpublished([]string{revoked, change}, notices(change, revoked)))
 }
 
+func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	first := written(t, f, PaperAccepted)
+	second := strings.NewReplacer("第 1 期", "第 2 期", "送餐", "陪诊").Replace(first)
+	events := []procedure.Event{postedOn(t, "2027-06-01", PaperAccepted, first), postedOn(t, "2027-12-01", PaperAccepted, second)}
+	says(t, f.correctionText(procedure.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, events), "首次公告日期：2027年6月1日", "原内容：送餐")
+	says(t, f.correctionText(procedure.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, events), "首次公告日期：2027年12月1日", "原内容：陪诊")
+}
+
 func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	t.Parallel()
 	f := Form{Parts: []Part{{}}}
@@ -33,7 +44,7 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 		Corrections: []procedure.BookCorrection{{Milestone: "全年", Text: "冲销支付"}}}
 	require.NotContains(t, f.corrections(book, History{Paid: 1}, nil), "corrected")
 	book.Corrections = append(book.Corrections, procedure.BookCorrection{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
-	require.Equal(t, []string{"“全年”原来的验收结果撤销，重新验收以后另行公布。"}, f.corrections(book, History{Paid: 1}, nil)["corrected"])
+	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, f.corrections(book, History{Paid: 1}, nil)["corrected"])
 	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
 	require.NotContains(t, f.corrections(book, History{Paid: 1}, recorded), "corrected")
 }

@@ -7,17 +7,22 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
+// ProjectNumber is the 项目编号 on the documents of a case: a lot has that of its project.
+func (f Form) ProjectNumber(number string) string {
+	if f.IsLot() {
+		return f.Origin.Case
+	}
+	return number
+}
+
 // project returns the facts of a form that documents print. number is that of its case.
 func (f Form) project(number string) purchasing.Project {
-	p := purchasing.Project{Number: number, Title: f.Title, Need: f.Need, Communities: f.Communities, Channel: f.Channel, Budget: f.Budget, Ceiling: f.Ceiling,
+	p := purchasing.Project{Number: f.ProjectNumber(number), Title: f.Title, Need: f.Need, Communities: f.Communities, Channel: f.Channel, Budget: f.Budget, Ceiling: f.Ceiling,
 		Deposit: f.Deposit, From: f.From, Until: f.Until, Renewal: f.RenewalText(),
 		Contact:   purchasing.Party{Name: f.Contact.Name, Phone: f.Contact.Phone, Address: f.Contact.Address},
 		Agency:    purchasing.Party{Name: f.Agency.Name, Phone: f.Agency.Phone, Address: f.Agency.Address},
 		AgencyFee: f.Agency.Fee, WinnerPays: f.Agency.WinnerPays, Qualifications: f.Qualifications, Consortia: f.AdmitsConsortia(),
 		Closes: f.Open, ClosesAt: f.OpenAt, Place: f.Place}
-	if f.IsLot() {
-		p.Number = f.Origin.Case
-	}
 	for n, l := range f.Lots {
 		p.Lots = append(p.Lots, purchasing.LotTerms{Title: l.Title, Need: l.Need, Communities: l.Communities, Budget: l.Budget, Ceiling: l.Ceiling,
 			Deposit: f.LotForm(n + 1).Deposit})

@@ -44,6 +44,7 @@ type Form struct {
 	Awardee     Awardee      `json:"awardee,omitzero"`     // read it with AwardeeOf
 	ContractNo  string       `json:"contract_no,omitempty"`
 	Booked      Booked       `json:"booked,omitzero"`
+	Served      string       `json:"served,omitempty"` // the names of the communities, for notices
 
 	Reserve   Reserve `json:"reserve,omitempty"`
 	Kept      int64   `json:"kept,omitempty"`       // for small and medium firms

@@ -53,7 +53,7 @@ func (f Form) LotForm(n int) Form {
 	f.Title = fmt.Sprintf("%s（第 %d 包：%s）", f.Title, n, lot.Title)
 	f.Need, f.Budget, f.Ceiling, f.Lots = f.Need+"\n本包："+lot.Need, lot.Budget, lot.Ceiling, nil
 	if len(lot.Communities) > 0 {
-		f.Communities = lot.Communities
+		f.Communities, f.Served = lot.Communities, ""
 	}
 	return f
 }

@@ -32,8 +32,38 @@ func (f Form) announces(body string, o Offer) bool {
 		line, _, _ := strings.Cut(after, "\n")
 		return line
 	}
-	return found && strings.HasPrefix(rest, inYuan(o.Price)) && f.firmOf(o).Same(identity.Firm{Name: value(winnerName), Code: value(winnerCode)})
+	named := identity.Firm{Name: value(winnerName), Code: value(winnerCode)}
+	if named.Name == f.supplierName(o) { // a consortium is matched by its lead firm
+		named.Name = f.firmOf(o).Name
+	}
+	return found && strings.HasPrefix(rest, inYuan(o.Price)) && f.firmOf(o).Same(named)
 }
+
+// supplierName names the firm or the consortium that made an offer, as its contract does.
+func (f Form) supplierName(o Offer) string {
+	return oneLine(procedure.BidderName(f.firmOf(o).Name, f.MembersOf(o)))
+}
+
+// committee lists those who evaluated, and marks the buyer's representatives.
+func (f Form) committee() string {
+	var names []string
+	for _, j := range f.Judges {
+		if !j.Expert && Lawful(f.Channel) {
+			j.Name += "（采购人代表）"
+		}
+		names = append(names, j.Name)
+	}
+	return strings.Join(names, "、")
+}
+
+// A result with the field declarationField makes those attachments of its answer public that have declarationWord in their names.
+const (
+	declarationField = "《中小企业声明函》"
+	declarationWord  = "声明函"
+)
+
+// partField names the part of the service that a notice of acceptance is about.
+const partField = "本次验收"
 
 // consortium lists the members of the consortium that made an offer; empty: a single firm did.
 func (f Form) consortium(o Offer) string {
@@ -71,13 +101,13 @@ func (n *notice) result(place int) error {
 	if !standings.Scored && f.competes() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
-	n.Section("成交信息", Field(winnerName, oneLine(firm.Name)), Field(winnerCode, firm.Code), f.consortium(won),
+	n.Section("成交信息", Field(winnerName, f.supplierName(won)), Field(winnerCode, firm.Code), f.consortium(won),
 		Field("供应商地址", oneLine(AwardeeOf(f, n.before).Address)), Field(winnerPrice, inYuan(won.Price)), score)
-	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()))
+	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.place())
 	if f.Channel == rules.SoleSource {
-		n.Item("单一来源采购人员名单", strings.Join(f.experts(), "、"))
+		n.Item("单一来源采购人员名单", f.committee())
 	} else {
-		n.Item("评审专家名单", strings.Join(f.experts(), "、"))
+		n.Item("评审专家名单", f.committee())
 	}
 	n.Item("代理服务收费标准及金额", f.Agency.feeLine())
 	if Lawful(f.Channel) {
@@ -98,7 +128,7 @@ func (n *notice) result(place int) error {
 	if Lawful(f.Channel) {
 		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.pack.Figures["challenge"].Value))
 	}
-	n.Section("其他补充事宜", append(notes, Field("《中小企业声明函》", won.Declared))...)
+	n.Section("其他补充事宜", append(notes, Field(declarationField, won.Declared))...)
 	n.contacts()
 	return nil
 }
@@ -113,7 +143,7 @@ func (n *notice) contractHead() Offer {
 	won, _ := f.winner(n.rule, n.history)
 	awardee := AwardeeOf(f, n.before)
 	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),
-		Field("供应商（乙方）", oneLine(f.firmOf(won).Name)), Field(winnerCode, f.firmOf(won).Code), f.consortium(won),
+		Field("供应商（乙方）", f.supplierName(won)), Field(winnerCode, f.firmOf(won).Code), f.consortium(won),
 		Field("乙方地址", oneLine(awardee.Address)), Field("乙方联系方式", oneLine(awardee.Phone)))
 	return won
 }
@@ -125,7 +155,7 @@ func (n *notice) contract() {
 	f := n.form
 	price := inYuan(n.contractHead().Price)
 	n.Section("合同主要信息", Field("主要标的名称", oneLine(f.Item)), Field("服务要求", f.Need), Field("主要标的数量", "1 项"), Field("主要标的单价", price),
-		Field("合同金额", price), Field("履约期限", n.term()), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
+		Field("合同金额", price), Field("履约期限", n.term()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
 	signed := f.SignedOn
 	if at, _, found := lastAnswer(n.before, Signed); found && signed.IsZero() { // a form without the day was signed on the day of the answer
 		signed = calendar.DateOf(n.before[at].At)
@@ -153,7 +183,7 @@ func (n *notice) acceptance() {
 	if i := n.history.Paid; len(f.Parts) > 1 && i < len(f.Parts) {
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
-	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), Field("本次验收", part))
+	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.term()), n.place(), Field(partField, part))
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()

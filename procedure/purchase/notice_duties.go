@@ -30,6 +30,13 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 		if at, _, found := lastAnswer(events[:i], Contract.Name); found && p.What == PaperContract && strings.Contains(e.Note, "\n"+contractFileLine) {
 			d.Files = events[at].Files
 		}
+		if at, _, found := lastAnswer(events[:i], Notice.Name); found && awardOf(p.What) > 0 && strings.Contains(e.Note, "\n"+declarationField+"：") {
+			d.Files, d.FileWord = events[at].Files, declarationWord
+		}
+		if p.What == PaperAccepted {
+			d.Part, _, _ = strings.Cut(fieldOf(e.Note, partField), "（")
+		}
+		d.EndsContract = p.What == PaperTerminated
 		if own, day := calendar.DateOf(e.At), placed[p.Notice]; d.Required && day.After(own) {
 			recount, short, err := n.recount(cal, p.What, day, events[i+1:], placed)
 			if err != nil {

@@ -44,6 +44,10 @@ func (k *checker) noticeFields(stage string) {
 		if oneLine(f.Awardee.Address) == "" && Lawful(f.Channel) {
 			k.Warn("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 		}
+		if won, found := f.candidate(k.rule, k.Candidate); found && strings.TrimSpace(won.Declared) != "" {
+			k.Warn("purchase.declaration_file", "awardee", "请把%s的《中小企业声明函》作为附件上传，它须随结果公开（%s第十三条）。文件名里有“%s”的附件任何人都能下载，其他附件不公开",
+				f.label(won), lawSmall, declarationWord)
+		}
 	case Signature.Name:
 		k.within("contract_no", "合同编号", f.ContractNo, 60)
 	}
@@ -93,9 +97,16 @@ func (k *checker) soleNotice() {
 	k.Findings = append(k.Findings, f.Finance.Check("finance", "财政部门")...)
 }
 
-// addNoticeFields adds to a check what the notices need and is known already: proposals from the street's earlier purchases, and the
-// ledger's details of an acceptance.
+// addNoticeFields adds to a check what the notices need and is known already: proposals from the street's earlier purchases, the
+// place of service, and the ledger's details of an acceptance.
 func (i intake) addNoticeFields(ctx context.Context, check *procedure.Check, f Form, who procedure.Filer, c Context) error {
+	if slices.Contains([]string{Invitation.Name, Notice.Name, Signature.Name, Acceptance.Name}, who.Stage) && len(f.Communities) > 0 {
+		names, err := i.UnitNames(ctx, f.Communities...)
+		if err != nil {
+			return err
+		}
+		check.Derived = withValue(check.Derived, "served", strings.Join(names, "、"))
+	}
 	if who.Stage == Acceptance.Name {
 		book, err := i.ContractBook(ctx, who.Case)
 		if book != nil {

@@ -74,7 +74,7 @@ func (n *notice) invitation() {
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", n.title(), documents, f.closingMoment(), offer))
 	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", n.title()), Field("采购方式", f.Channel.Label()),
 		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), f.LotsText(),
-		Field("合同履行期限", n.term()), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
+		Field("合同履行期限", n.term()), n.place(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
 	if Lawful(f.Channel) {
 		n.Section("申请人的资格要求", "1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
 			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents)))
@@ -137,7 +137,7 @@ func (f Form) reserveText() string {
 func (n *notice) soleSource() {
 	f := n.form
 	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.number()), Field("项目名称", n.title()), Field("拟采购的服务的说明", f.Need),
-		Field("服务期限", n.term()), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
+		Field("服务期限", n.term()), n.place(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
 	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
 	n.Section("公示期限", n.period("single_notice"))

@@ -52,6 +52,16 @@ func Field(name, value string) string {
 	return name + "：" + value
 }
 
+// fieldOf returns the value of the last line of a body that Field has written under a name.
+func fieldOf(body, name string) string {
+	at := strings.LastIndex(body, "\n"+name+"：")
+	if at < 0 {
+		return ""
+	}
+	line, _, _ := strings.Cut(body[at+1:], "\n")
+	return strings.TrimPrefix(line, name+"：")
+}
+
 // Lines returns the lines of a contact in a notice.
 func (c Contact) Lines() string {
 	return joined("\n", Field("联系人", oneLine(c.Name)), Field("联系电话", oneLine(c.Phone)), Field("联系地址", oneLine(c.Address)))
@@ -71,7 +81,7 @@ func inYuan(fen int64) string {
 	return rules.Yuan(fen) + " 元"
 }
 
-// pagePath starts the path of a case's public page. Recorded notices name the page by its path; whoever copies one adds the origin.
+// pagePath starts the path of a case's public page. Recorded notices name the page by its path; whoever shows one adds the origin.
 const pagePath = "/gys/cg/"
 
 // notice is a notice of a purchase that is being written.
@@ -108,6 +118,8 @@ func (n *notice) number() string {
 func (n *notice) title() string { return oneLine(n.form.Title) }
 
 func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
+
+func (n *notice) place() string { return Field("服务地点", n.form.Served) }
 
 // contacts adds the closing section of most notices.
 func (n *notice) contacts() {

@@ -63,8 +63,10 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	f.Booked = Booked{Day: day(t, "2027-06-01"), Group: []string{"周六", "王居民"}, Asked: 20, Satisfied: 18, Opinion: "菜再软些"}
 	f.Bidders[2].Members = []procedure.ConsortiumMember{{Name: "丙", Share: 60, Small: true}, {Name: "戊", Share: 40, Small: true}}
 	result := written(t, f, "result-1")
-	says(t, result, "供应商名称：丙\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一、二、三、四、五",
+	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")
+	require.True(t, f.announces(result, f.Offers[2]))
+	require.False(t, f.announces(result, f.Offers[1]))
 	require.NotContains(t, result, "864,000", "the prices of the others are not public")
 	says(t, written(t, f, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
 	for what, contents := range map[string][]string{
@@ -72,7 +74,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 		PaperIntent: {"预算金额：960,000.00 元（96 万元）", "预计采购时间：2026年11月", "初步安排"},
 		PaperStart: {"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
 			"截止时间：2026年10月12日（周一） 09:30", "地点：街道办事处 301 室", "保证金：10,000.00 元", "【评审办法】综合评分，满分 100 分，其中价格 20 分", "名称：梧桐里街道", "项目联系人：周六"},
-		PaperContract: {"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：丙", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元", "合同签订日期：2026年11月18日"},
+		PaperContract: {"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：联合体（丙、戊）", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元", "合同签订日期：2026年11月18日"},
 		PaperAccepted: {"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元"},
 	} {
 		says(t, written(t, f, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)

@@ -191,7 +191,7 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	for n, row := range r.Form.Lots {
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
 		if own := records[n]; own != nil {
-			lot.Case, lot.Ceiling = own.Filed.Number, own.Form.Ceiling
+			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, Passed(own.Events, Termination.Name)
 			if won, found := own.Form.winner(rule, own.History); found && !own.History.Announced.IsZero() {
 				lot.Winner, lot.Price = own.Form.label(won), won.Price
 			}

@@ -35,6 +35,8 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 		switch own := all[round]; {
 		case p.Stage == Start && p.Answer == procedure.Publish:
 			round, opened, reported = round+1, false, false
+		case own != nil && own.Won && p.Stage == Termination.Name && p.Answer == procedure.Submit:
+			own.Won, own.Verdict = false, "与贵单位的合同已经解除"
 		case p.Amends != nil:
 			opened, reported = opened || p.Stage == Open, reported || p.Stage == Reported
 		case own != nil && own.Won && (p.Stage == Decided || p.Stage == Again.Name || p.What == PaperVoid):

@@ -143,7 +143,7 @@ func Procedure() procedure.Procedure {
 		Segments:  []string{"需求", "审查", "采购", "签约", "履约", "归档"},
 		AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。",
 		Early:     scoringFields, // the earlier the scoring rules are known, the better
-		Computed:  []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected"},
+		Computed:  []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "served"},
 		Schema:    schema, UI: ui,
 	}
 }

@@ -144,7 +144,7 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 // fixed before the opening (政府采购法 art. 36, 实施条例 art. 34, 财政部令第87号 art. 57, 59, 63).
 func (p *purchaseRun) checkAward(place int, notice string) {
 	named := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool {
-		return !strings.Contains(notice, "供应商名称："+b.name) || p.namesake(b) && !strings.Contains(notice, b.code)
+		return !strings.Contains(strings.Replace(notice, "供应商名称：联合体（", "供应商名称：", 1), "供应商名称："+b.name) || p.namesake(b) && !strings.Contains(notice, b.code)
 	})
 	if len(named) == 0 {
 		p.W.Fatalf("purchase.notice.result", p.Number, "the notice names no bidder: %s", notice)

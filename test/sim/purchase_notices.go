@@ -5,12 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
 )
 
-// placeNotice records, corrects or retracts where some notice appeared, now and then with a day to come.
+// placeNotice records, corrects or retracts where some notice appeared, now and then with a day to come or one before the notice.
 func (p *purchaseRun) placeNotice() {
 	w, path := p.W, "/cases/"+p.Number+"/placements"
 	if !w.Upset(4) {
@@ -23,14 +24,17 @@ func (p *purchaseRun) placeNotice() {
 	if !before.May || len(before.Notices) == 0 {
 		return
 	}
-	at, future, retract := w.Between(0, len(before.Notices)-1), w.Chance(20), w.Chance(20)
+	at, wrong, retract := w.Between(0, len(before.Notices)-1), w.Chance(20), w.Chance(20)
 	n, day := before.Notices[at], w.Today()
-	if future {
+	if wrong {
 		day = day.AddDays(1)
+		if i := slices.IndexFunc(p.Notices, func(v cases.NoticeView) bool { return v.ID == n.ID }); i >= 0 && w.Chance(50) {
+			day = calendar.DateOf(p.Notices[i].From).AddDays(-1)
+		}
 	}
 	where := fmt.Sprintf("https://ccgp.example/%d", len(n.History))
 	r := p.clerk().Post(path, Object{"notice": n.ID, "medium": "政府采购网", "where": where, "day": day.String(), "why": "网址写错", "retract": retract})
-	if r.OK() == (future && !retract) {
+	if r.OK() == (wrong && !retract) {
 		w.Fatalf("purchase.placement", p.Number, "placed on %s, retracted %t: %s", day, retract, r)
 	}
 	if !r.OK() {

@@ -40,13 +40,13 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		path, notices := "/cases/"+s.c.Number+"/placements", s.placements().Notices
 		start, today := notices[2], s.w.Today()
 		require.Equal(t, []bool{false, true, true}, []bool{notices[0].Required, notices[1].Required, start.Required})
-		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+s.c.Number+".*https?://[^ ]+/gys/cg/"+s.c.Number+".*地点：301 室", start.Copy)
+		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+s.c.Number+".* ＿+/gys/cg/"+s.c.Number+".*地点：301 室", start.Copy)
 		entry := func(where, why string, days int) Object {
 			return Object{"notice": start.ID, "medium": "政府采购网", "where": where, "day": today.AddDays(days).String(), "why": why}
 		}
 		require.Equal(t, http.StatusForbidden, s.w.Auditor.Post(path, entry("第 1 号", "", 0)).Status)
 		s.refused(s.clerk().Post(path, entry("第 1 号", "", 1)), "placement.day")
-		s.refused(s.clerk().Post(path, entry("第 1 号", "", -400)), "placement.day")
+		s.refused(s.clerk().Post(path, entry("第 1 号", "", -31)), "placement.day") // the day before the notice
 		s.refused(s.clerk().Post(path, entry(" ", "", 0)), "placement.incomplete")
 		s.refused(s.clerk().Post(path, Object{"notice": "other", "retract": true}), "placement.notice")
 		for range 2 {

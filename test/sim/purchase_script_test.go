@@ -248,6 +248,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		s.answer(s.c, "contract_filing", "submit", nil).Must()
 		s.answer(s.c, "termination_notice", "publish", nil).Must()
 		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除", "the clerk's opinion does not replace the facts")
+		require.NotContains(t, s.says(s.page(1), "与贵单位的合同已经解除"), "贵单位成交")
 	})
 }
 

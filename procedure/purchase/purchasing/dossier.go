@@ -198,6 +198,7 @@ type Contract struct {
 type Remedy struct {
 	Purchase string // number of the case
 	Project  string // its title
+	Number   string // its 项目编号
 	By, Code string
 	Received calendar.Date
 	About    string

@@ -14,11 +14,14 @@ type Advertiser interface {
 
 // NoticeDuty is what the law asks of one notice.
 type NoticeDuty struct {
-	Required bool     // it must appear in the designated medium
-	Early    bool     // it precedes the invitation of suppliers
-	Invites  bool     // it invites suppliers
-	Repeats  bool     // it repeats for a lot what the purchase has published
-	Files    []string // the attachments that are public with it
+	Required     bool     // it must appear in the designated medium
+	Early        bool     // it precedes the invitation of suppliers
+	Invites      bool     // it invites suppliers
+	Repeats      bool     // it repeats for a lot what the purchase has published
+	Files        []string // the attachments that are public with it
+	FileWord     string   // if set, only those of Files that have it in their names are public
+	Part         string   // of the service that it is about, if there are several
+	EndsContract bool     // it announces that the contract was terminated
 	// Late explains a period that was counted from the notice's own day although it appeared there later. Short tells that the period
 	// is not kept, or has yet to be waited out.
 	Late  string

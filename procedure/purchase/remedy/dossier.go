@@ -39,7 +39,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	if err != nil {
 		return d, err
 	}
-	d.Remedy.Project, d.Channel = of.Title, of.Channel
+	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel
 	reply, err := readReply(r, d.Remedy, unsent)
 	if err != nil || reply == nil {
 		return d, err

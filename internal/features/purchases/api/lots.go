@@ -63,7 +63,7 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 	switch {
 	case c.State == procedure.Rejected:
 		return "没有成交"
-	case c.State == procedure.Revoked:
+	case c.State == procedure.Revoked || lot.Terminated:
 		return "合同解除"
 	case !c.State.Open():
 		return c.State.Ending()
@@ -135,6 +135,8 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	switch v.Path, v.Status = own[0].Path, lotStatus(c, v.Lot); {
 	case own[0].Taking:
 		v.Status = own[0].Until + " 截止"
+	case v.Winner != "" && v.Terminated:
+		v.Status += " · 原成交供应商：" + v.Winner
 	case v.Winner != "":
 		v.Status += " · " + v.Winner + "，" + rules.Yuan(v.Price) + " 元"
 	}

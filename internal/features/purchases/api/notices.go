@@ -18,15 +18,17 @@ import (
 
 // CasePlacements are the notices of a case, with where they appeared outside.
 type CasePlacements struct {
-	May     bool           `json:"may" doc:"the session may record a placement"`
-	Today   string         `json:"today" doc:"civil day"`
-	Notices []PlacedNotice `json:"notices" doc:"oldest first"`
+	May       bool           `json:"may" doc:"the session may record a placement"`
+	Today     string         `json:"today" doc:"civil day"`
+	NoAddress bool           `json:"no_address,omitempty" doc:"no public address is set, so notices and documents leave a blank for it"`
+	Notices   []PlacedNotice `json:"notices" doc:"oldest first"`
 }
 
 // PlacedNotice is a notice with its placements.
 type PlacedNotice struct {
 	ID       string          `json:"id"`
 	Title    string          `json:"title"`
+	Label    string          `json:"label" doc:"the title, with what tells the notice from others of that title"`
 	Copy     string          `json:"copy" doc:"title and text, to paste into the official platform"`
 	Required bool            `json:"required" doc:"the law wants it in the designated medium"`
 	Late     string          `json:"late,omitempty" doc:"it appeared there after the day from which a period was counted"`
@@ -138,11 +140,6 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 	return "", nil
 }
 
-// withOrigin completes the paths of public pages in the text of a notice.
-func withOrigin(text, origin string) string {
-	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
-}
-
 func viewPlacement(p placement.Placement) PlacementView {
 	v := PlacementView{Medium: p.Medium, Where: p.Where, Link: p.Link(), Text: p.Text(), By: p.By.Title(), At: p.At}
 	if !p.Day.IsZero() {
@@ -171,15 +168,16 @@ func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	out := CasePlacements{Today: s.Clock.Today(), Notices: []PlacedNotice{}}
+	out := CasePlacements{Today: s.Clock.Today(), NoAddress: s.PublicURL == "", Notices: []PlacedNotice{}}
 	if _, out.May, err = s.noticePublisher(ctx, c); err != nil {
 		return nil, err
 	}
-	origin := s.Proxies.Origin(ctx, s.PublicURL)
 	for _, n := range p.notices {
 		duty := p.duties[n.ID]
-		v := PlacedNotice{ID: n.ID, Title: n.Title, Required: duty.Required, Late: duty.Late, Short: duty.Short, History: []PlacementView{},
-			Copy: strings.Join([]string{n.Title, withOrigin(n.Text, origin), n.Signed, calendar.DateOf(n.From).Long()}, "\n")}
+		v := PlacedNotice{ID: n.ID, Title: n.Title, Label: p.label(n), Required: duty.Required, Late: duty.Late, Short: duty.Short, History: []PlacementView{}}
+		if v.Copy, err = s.noticeCopy(ctx, n, duty); err != nil {
+			return nil, err
+		}
 		for _, r := range p.records {
 			if r.Notice == n.ID {
 				v.History = append(v.History, viewPlacement(r))
@@ -218,11 +216,7 @@ func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Re
 	entry := placement.Placement{ID: rest.Digest(call.User, call.Key), Notice: n.ID, Why: strings.TrimSpace(b.Why), By: by, At: s.Clock.Now()}
 	if !b.Retract {
 		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day
-		first := calendar.DateOf(c.StartedAt)
-		if p.duties[n.ID].Early { // an intention may have been published before the case was filed
-			first = first.AddMonths(-12)
-		}
-		if err := entry.Check(first, calendar.DateOf(entry.At)); err != nil {
+		if err := entry.Check(calendar.DateOf(n.From), calendar.DateOf(entry.At)); err != nil {
 			return nil, err
 		}
 	}
@@ -234,14 +228,14 @@ func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Re
 	case placed && entry.Why == "":
 		return nil, rest.Invalid("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
 	}
-	if err := s.Placements.AddPlacement(ctx, c.Number, n.Title, entry); err != nil {
+	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {
 		return nil, err
 	}
 	out, err := s.casePlacements(ctx, &in.CasePath)
 	if err != nil {
 		return nil, err
 	}
-	return out, s.Cases.LogPlacement(ctx, c, by, "《"+n.Title+"》"+entry.Text()+out.Body.Notices[at].Late)
+	return out, s.Cases.LogPlacement(ctx, c, by, "《"+p.label(n)+"》"+entry.Text()+out.Body.Notices[at].Late)
 }
 
 // placementFiles adds to an archive where each notice appeared, and which lack that record.
@@ -263,7 +257,7 @@ func (s *Service) placementFiles(ctx context.Context, c record.Case, list *cases
 			continue
 		}
 		text := strings.Join(append([]string{n.Title, what, ""}, lines...), "\n") + "\n"
-		list.Add("公告", cases.ArchiveFile{Name: n.Title + "的发布记录", What: what, At: at, Link: cases.CasePage(c.Number, "?tab=notices"),
+		list.Add("公告", cases.ArchiveFile{Name: p.label(n) + "的发布记录", What: what, At: at, Link: cases.CasePage(c.Number, "?tab=notices"),
 			Content: func(context.Context) ([]byte, error) { return []byte(text), nil }})
 	}
 	return err

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"net/url"
 	"slices"
 	"sync"
 	"time"
@@ -18,9 +17,10 @@ import (
 
 // publicNotice is a notice as anybody sees it.
 type publicNotice struct {
-	Title, Text, Signed, Day string
-	Files                    []publicFile
-	Placed                   *publicPlacement
+	Title, Label, Text, Signed, Day string
+	EndsContract                    bool
+	Files                           []publicFile
+	Placed                          *publicPlacement
 }
 
 type publicFile struct{ Name, Path string }
@@ -39,18 +39,17 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	}
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
-		view := publicNotice{Title: n.Title, Text: withOrigin(n.Text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long()}
+		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(n.Text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
+			EndsContract: p.duties[n.ID].EndsContract}
 		if placed, is := p.current[n.ID]; is {
 			view.Placed = &publicPlacement{placed.Medium, placed.Where, placed.Link(), placed.Day.Long()}
 		}
-		if ids := p.duties[n.ID].Files; len(ids) > 0 {
-			files, err := s.Reader.Attachments(ctx, ids)
-			if err != nil {
-				return nil, err
-			}
-			for _, f := range files {
-				view.Files = append(view.Files, publicFile{f.Name, tenderPath(number) + "/notices/" + url.PathEscape(f.ID)})
-			}
+		files, err := s.publicFiles(ctx, p.duties[n.ID])
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range files {
+			view.Files = append(view.Files, publicFile{f.Name, noticeFilePath(number, f)})
 		}
 		all = append(all, view)
 	}
@@ -98,13 +97,13 @@ func (s *Service) publicFile(ctx context.Context, number, id string) (record.Att
 	if err != nil {
 		return record.Attachment{}, err
 	}
-	if slices.ContainsFunc(p.notices, func(n record.Notice) bool { return slices.Contains(p.duties[n.ID].Files, id) }) {
-		files, err := s.Reader.Attachments(ctx, []string{id})
+	for _, n := range p.notices {
+		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
 			return record.Attachment{}, err
 		}
-		if len(files) == 1 {
-			return files[0], nil
+		if at := slices.IndexFunc(files, func(f record.Attachment) bool { return f.ID == id }); at >= 0 {
+			return files[at], nil
 		}
 	}
 	return record.Attachment{}, none
@@ -185,31 +184,23 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 	if err != nil {
 		return page, err
 	}
-	today, f := calendar.DateOf(s.Clock.Now()), record.CaseFilter{Limit: 200}
-	for kind := range s.Cases.Intakes {
-		if s.advertises(kind) {
-			f.Kinds = append(f.Kinds, kind)
-		}
+	all, err := s.casesOf(ctx, s.advertises, nil)
+	if err != nil {
+		return page, err
 	}
-	for first := len(f.Kinds) > 0; first || f.After != ""; first = false {
-		found, err := s.Reader.Cases(ctx, access.Everything, f)
+	today := calendar.DateOf(s.Clock.Now())
+	for _, c := range all {
+		old := c.ClosedAt != nil && calendar.DateOf(*c.ClosedAt).DaysUntil(today) > recentDays
+		if old || slices.ContainsFunc(page.Open, func(t tenderView) bool { return t.Number == c.Number }) {
+			continue
+		}
+		list, err := s.listed(ctx, c)
 		if err != nil {
 			return page, err
 		}
-		for _, c := range found.Items {
-			old := c.ClosedAt != nil && calendar.DateOf(*c.ClosedAt).DaysUntil(today) > recentDays
-			if old || slices.ContainsFunc(page.Open, func(t tenderView) bool { return t.Number == c.Number }) {
-				continue
-			}
-			list, err := s.listed(ctx, c)
-			if err != nil {
-				return page, err
-			}
-			if len(list) > 0 {
-				page.Board.add(c, list[len(list)-1], today)
-			}
+		if len(list) > 0 {
+			page.Board.add(c, list[len(list)-1], today)
 		}
-		f.After = found.Next
 	}
 	for _, list := range [][]listedNotice{page.Board.Hearings, page.Board.Intents, page.Board.Recent} {
 		slices.SortStableFunc(list, func(a, b listedNotice) int { return b.from.Compare(a.from) })

@@ -128,11 +128,11 @@ func (s *Service) viewTender(c record.Case, t procedure.Tender) tenderView {
 	return v
 }
 
-// invitations are the purchases that have invited suppliers, whoever looks.
-func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
+// casesOf returns all cases of the wanted kinds, whoever looks. open is that of record.CaseFilter.
+func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
-	for kind, in := range s.Cases.Intakes {
-		if _, is := in.(purchasing.Tenderer); is {
+	for kind := range s.Cases.Intakes {
+		if wanted(kind) {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
@@ -141,16 +141,28 @@ func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range page.Items {
-			t, invites, err := s.tenderOf(ctx, c)
-			if err != nil {
-				return nil, err
-			}
-			if invites {
-				all = append(all, s.viewTender(c, t))
-			}
+		all, f.After = append(all, page.Items...), page.Next
+	}
+	return all, nil
+}
+
+// invitations are the purchases that have invited suppliers, whoever looks.
+func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
+	found, err := s.casesOf(ctx, func(kind procedure.Kind) bool {
+		_, is := s.Cases.Intakes[kind].(purchasing.Tenderer)
+		return is
+	}, open)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range found {
+		t, invites, err := s.tenderOf(ctx, c)
+		if err != nil {
+			return nil, err
 		}
-		f.After = page.Next
+		if invites {
+			all = append(all, s.viewTender(c, t))
+		}
 	}
 	slices.SortFunc(all, func(a, b tenderView) int {
 		return cmp.Or(a.last.Until.Compare(b.last.Until), cmp.Compare(a.Number, b.Number))

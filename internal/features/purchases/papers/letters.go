@@ -82,7 +82,7 @@ func (f file) replies() []paper[Reply] {
 		return nil
 	}
 	r, reply := f.Remedy, f.Remedy.Reply
-	d := Reply{Head: f.head(reply.Act, purchasing.Project{Number: r.Purchase, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
+	d := Reply{Head: f.head(reply.Act, purchasing.Project{Number: r.Number, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
 		By: r.By, Received: day(r.Received), About: r.About, Points: lines(r.Points), Reasons: lines(orBlank(reply.Reasons)), Ruling: orBlank(reply.Ruling),
 		Authority: cmp.Or(reply.Authority, "本级财政部门"), Complaint: f.Figures["complaint"], ComplainBy: when(!reply.ComplainBy.IsZero(), day(reply.ComplainBy))}
 	return []paper[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}

@@ -32,6 +32,8 @@ type Source struct {
 	Contracts contracts.Reader
 	// Medium says where a notice that invites suppliers was published; empty: that is not recorded.
 	Medium func(ctx context.Context, c document.Case, notice string) (string, error)
+	// Page returns the address of the public page of a case.
+	Page func(number string) string
 }
 
 // Kinds returns the kinds of document in the order of a purchase.
@@ -72,10 +74,14 @@ func unsentIn(ctx context.Context) purchasing.Unsent {
 type file struct {
 	document.Case
 	purchasing.Dossier
+	page string // the address of its public page
 }
 
 func (s Source) read(ctx context.Context, c document.Case) (f file, err error) {
 	f.Case = c
+	if s.Page != nil {
+		f.page = s.Page(c.Number)
+	}
 	if intake, is := s.Intake(c.Kind).(purchasing.Documenter); is {
 		f.Dossier, err = intake.Dossier(ctx, c.Number, unsentIn(ctx))
 	}

@@ -52,7 +52,7 @@ func samples() (purchase, grant file) {
 		Awards: []purchasing.Award{{Act: act(3, 17), Project: p, Place: 1, Winner: bids[0], SignBy: sampleDay(4, 16)}},
 		Contracts: []purchasing.Contract{{Act: act(4, 8), Project: p, Place: 1, Provider: bids[0], SignedOn: sampleDay(4, 8),
 			Parts: []purchasing.ContractPart{{Due: sampleDay(8, 31), Fen: 450_000_00}, {Due: sampleDay(12, 31), Fen: 450_000_00}}}},
-		Remedy: &purchasing.Remedy{Purchase: p.Number, Project: p.Title, By: bids[1].Name, Received: sampleDay(3, 19), About: "质疑采购结果", Points: "成交供应商的业绩得分过高，请求复核。",
+		Remedy: &purchasing.Remedy{Purchase: p.Number, Number: p.Number, Project: p.Title, By: bids[1].Name, Received: sampleDay(3, 19), About: "质疑采购结果", Points: "成交供应商的业绩得分过高，请求复核。",
 			Reply: &purchasing.Reply{Act: act(3, 23), Ruling: "质疑不成立。", Reasons: "经复核，业绩得分与证明材料相符，符合磋商文件规定的评审办法。", Authority: "区财政局"}},
 	}
 	grant.Dossier = purchasing.Dossier{Figures: map[string]int64{"payment": 10, "refund": 10}, Channel: rules.Grant, Contracts: []purchasing.Contract{{

@@ -25,6 +25,7 @@ type Solicitation struct {
 	Deposit     string       `doc:"保证金" help:"元；不收取的为空"`
 	Closes      string       `doc:"截止时间,required" help:"日期和钟点，也是开启的时间"`
 	Place       string       `doc:"开启地点" help:"没有填写的留空"`
+	Page        string       `doc:"供应商网页" help:"本项目网页的网址；没有设置本系统网址的，前一半留空"`
 	Contact     string       `doc:"联系方式" help:"采购人的联系人、电话和地址，也用来接收质疑"`
 	AgencyTerms string       `doc:"代理事项" help:"代理机构的地址、电话和代理费"`
 	Special     []string     `doc:"特定资格要求" help:"法定条件以外的，一行一项"`
@@ -113,7 +114,7 @@ func (f file) solicitations() (all []paper[Solicitation]) {
 
 func (f file) solicitationData(s purchasing.Solicitation) Solicitation {
 	d := Solicitation{Head: f.head(s.Act, s.Project, "供审查使用，尚未发布"), Scoring: scoringOf(s.Project), Clauses: f.clauses(s.Act, s.Project, 0),
-		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: closing(s.Project), Place: orBlank(s.Place),
+		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: closing(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
 		Special: lines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirms(s.Project), Competes: s.TieRule != "", Negotiated: negotiated(s.Channel),
 		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"]}

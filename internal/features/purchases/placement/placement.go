@@ -49,8 +49,8 @@ func (p Placement) Same(o Placement) bool {
 	return p.Medium == o.Medium && p.Where == o.Where && p.Day == o.Day
 }
 
-// Check refuses a placement that is incomplete, or dated outside of first to today.
-func (p Placement) Check(first, today calendar.Date) error {
+// Check refuses a placement that is incomplete, or dated before its notice was issued or after today.
+func (p Placement) Check(issued, today calendar.Date) error {
 	switch {
 	case p.Medium == "" || p.Where == "":
 		return procedure.Errorf(procedure.Invalid, "placement.incomplete", "请填写发布的媒体，以及网址或者公告编号。")
@@ -58,8 +58,8 @@ func (p Placement) Check(first, today calendar.Date) error {
 		return procedure.Errorf(procedure.Invalid, "placement.day", "请填写发布的日期。")
 	case p.Day.After(today):
 		return procedure.Errorf(procedure.Invalid, "placement.day", "发布的日期不能晚于今天：请在发布以后再登记。")
-	case p.Day.Before(first):
-		return procedure.Errorf(procedure.Invalid, "placement.day", "发布的日期不能早于%s，请核对。", first.Long())
+	case p.Day.Before(issued):
+		return procedure.Errorf(procedure.Invalid, "placement.day", "这份公告%s才形成，发布的日期不能早于那一天。请核对日期，或者是不是选错了公告。", issued.Long())
 	}
 	return nil
 }

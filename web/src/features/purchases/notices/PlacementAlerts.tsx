@@ -14,7 +14,7 @@ export function PlacementAlerts({ number }: { number: string }) {
   return (
     <div className="placement-alerts">
       {short.map((n) => (
-        <Alert key={n.id} type="warning" showIcon title={`${n.title}发布晚了`} description={n.late} />
+        <Alert key={n.id} type="warning" showIcon title={`${n.label}发布晚了`} description={n.late} />
       ))}
       {lacking.length > 0 && (
         <Alert

@@ -1,20 +1,24 @@
 import { Alert } from "antd";
 import type { SlotProps } from "../../../app/feature";
 import { usePlacements } from "./api";
+import { NoAddressAlert } from "./NoAddressAlert";
 import "./placements.css";
 
 /** Tells whoever answers a task of late placements, and whoever publishes a notice of the designated medium. */
 export default function PlacementBrief({ detail, stage, answer }: SlotProps["answerBrief"]) {
-  const short = usePlacements(detail.case.number).data?.notices.filter((n) => n.short) ?? [];
+  const { data } = usePlacements(detail.case.number);
+  const short = data?.notices.filter((n) => n.short) ?? [];
   const publishes = answer === "publish" && detail.filing.form.channel !== "below_limit";
-  if (!publishes && short.length === 0) {
+  const lacksAddress = data?.no_address && answer === "publish" && (stage === "start" || stage === "contract_notice");
+  if (!publishes && !lacksAddress && short.length === 0) {
     return null;
   }
   return (
     <div className="placement-alerts">
       {short.map((n) => (
-        <Alert key={n.id} type="warning" showIcon title={`${n.title}发布晚了`} description={n.late} />
+        <Alert key={n.id} type="warning" showIcon title={`${n.label}发布晚了`} description={n.late} />
       ))}
+      {lacksAddress && <NoAddressAlert />}
       {publishes && (
         <Alert type="info" showIcon title="本系统的网页不能代替财政部门指定的媒体。请当天在「公告」里复制、发布到那里，再登记网址。" />
       )}

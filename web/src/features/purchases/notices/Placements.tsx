@@ -5,6 +5,7 @@ import type { CaseProps } from "../../../app/feature";
 import { copied } from "../../../lib/clipboard";
 import { longDay, moment } from "../../../lib/dates";
 import { usePlacements } from "./api";
+import { NoAddressAlert } from "./NoAddressAlert";
 import { PlacementForm } from "./PlacementForm";
 import "./placements.css";
 
@@ -23,6 +24,7 @@ export default function Placements({ detail }: CaseProps) {
         公告已在<a href={`/gys/cg/${encodeURIComponent(number)}`}>供应商网页</a>上公开。
         {data.notices.some((n) => n.required) && "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
       </p>
+      {data.no_address && data.notices.some((n) => n.copy.includes("/gys/cg/")) && <NoAddressAlert />}
       <ul>
         {[...data.notices].reverse().map((n) => (
           <Row key={n.id} notice={n} onEdit={data.may ? () => setEditing(n) : undefined} />
@@ -54,7 +56,7 @@ function Row({ notice: n, onEdit }: { notice: PlacedNotice; onEdit: (() => void)
   return (
     <li>
       <p>
-        <strong>{n.title}</strong> {n.required && !placed && <span className="tag tag-yellow">还没有登记</span>}
+        <strong>{n.label}</strong> {n.required && !placed && <span className="tag tag-yellow">还没有登记</span>}
       </p>
       {placed && (
         <p>

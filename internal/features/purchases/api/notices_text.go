@@ -1,0 +1,68 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// blankOrigin is filled in by hand.
+const blankOrigin = "＿＿＿＿＿＿＿＿"
+
+// printedOrigin is the origin of the public pages in a text that leaves the system. That of the request will not do: officials often work
+// on an internal address.
+func (s *Service) printedOrigin() string {
+	return cmp.Or(strings.TrimSuffix(s.PublicURL, "/"), blankOrigin)
+}
+
+// printedText is the text of a notice as it leaves the system.
+func (s *Service) printedText(text string) string { return withOrigin(text, s.printedOrigin()) }
+
+// withOrigin completes the paths of public pages in the text of a notice.
+func withOrigin(text, origin string) string {
+	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
+}
+
+// label is the title of a notice, with its position, part and day if the case has others of that title.
+func (p published) label(n record.Notice) string {
+	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
+	if len(same) < 2 {
+		return n.Title
+	}
+	about := fmt.Sprintf("第 %d 份", 1+slices.IndexFunc(same, func(o record.Notice) bool { return o.ID == n.ID }))
+	if part := p.duties[n.ID].Part; part != "" {
+		about += "，" + part
+	}
+	day := calendar.DateOf(n.From)
+	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day)
+}
+
+// publicFiles returns the attachments that are public with a notice.
+func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
+	if len(duty.Files) == 0 {
+		return nil, nil
+	}
+	files, err := s.Reader.Attachments(ctx, duty.Files)
+	return slices.DeleteFunc(files, func(f record.Attachment) bool { return !strings.Contains(f.Name, duty.FileWord) }), err
+}
+
+func noticeFilePath(number string, f record.Attachment) string {
+	return tenderPath(number) + "/notices/" + url.PathEscape(f.ID)
+}
+
+// noticeCopy is a notice as it is pasted into the official platform, with the addresses of its public files.
+func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchasing.NoticeDuty) (string, error) {
+	lines := []string{n.Title, s.printedText(n.Text)}
+	files, err := s.publicFiles(ctx, duty)
+	for _, f := range files {
+		lines = append(lines, "附件："+f.Name+" "+s.printedOrigin()+noticeFilePath(n.Case, f))
+	}
+	return strings.Join(append(lines, n.Signed, calendar.DateOf(n.From).Long()), "\n"), err
+}

@@ -1,0 +1,112 @@
+package sim
+
+import (
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/document/documenttest"
+)
+
+func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		places, rows := s.w.CommunitiesOf(s.street), twoLots()
+		rows[0]["communities"] = []string{places[1].Code}
+		s.announce(Object{"lots": rows, "communities": []string{places[0].Code, places[1].Code}})
+		require.True(t, s.placements().NoAddress)
+		start := s.placements().Notices[2]
+		require.Regexp(t, "服务地点：.*"+places[0].Name+"、.*"+places[1].Name, start.Copy)
+		for _, path := range []string{"/notices/" + start.ID + "/docx", "/documents/notice/docx?case=" + s.c.Number} {
+			s.says(documenttest.TextOf(t, s.clerk().Get(path).Must().Body), "＿/gys/cg/"+s.c.Number)
+		}
+		s.paper(s.c, "solicitation", "", "＿/gys/cg/"+s.c.Number)
+
+		project := s.c
+		_, lots := s.lots()
+		s.c = lots[0]
+		ownPlace := "地点：[^、\n]*" + places[1].Name + "\n"
+		require.Regexp(t, "服务"+ownPlace, s.public("/cg/"+s.c.Number))
+		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
+		r.Must()
+		s.answer(challenge, "answer", "object", nil).Must()
+		s.paper(challenge, "challenge_reply", "", "项目编号 "+project.Number)
+
+		s.awardTo(s.c, 650_000_00, threeJudges)
+		s.answer(s.c, "bond_losers", "submit", nil).Must()
+		s.task(s.c, "signed")
+		today := s.w.Today().String()
+		s.answer(s.c, "signed", "submit", Object{"signed_on": today, "parts": []Object{{"day": s.c.Form()["until"], "price": 650_000_00}}}).Must()
+		s.answer(s.c, "contract_notice", "publish", nil).Must()
+		page := s.says(s.public("/cg/"+s.c.Number), "评一、评二、评三（采购人代表）", "示例-甲，650,000.00 元")
+		require.Regexp(t, "(?s)履约"+ownPlace+".*服务时间：[^\n]*\n服务"+ownPlace, page)
+		require.NotContains(t, page, "已经解除")
+
+		var awaited []struct{ Terms Object }
+		var book struct{ ID string }
+		s.clerk().Get("/contracts/awaited").Into(&awaited)
+		awaited[0].Terms["pay_within"], awaited[0].Terms["number"] = 30, "HT-1"
+		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业"}}).Must()
+		s.answer(s.c, "termination", "submit", Object{}).Must()
+		s.says(s.public("/cg/"+s.c.Number), "合同解除 · ")
+		s.answer(s.c, "bond_winner", "submit", nil).Must()
+		s.answer(s.c, "contract_filing", "submit", nil).Must()
+		s.answer(s.c, "termination_notice", "publish", nil).Must()
+		page = s.says(s.public("/cg/"+s.c.Number), "本项目的合同已经解除", "合同解除 · 原成交供应商：示例-甲")
+		require.NotContains(t, page, "示例-甲，650,000.00 元")
+	})
+}
+
+func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		const ended, refund = "这个项目已经终止", "应当退还的保证金"
+		s.announce(nil)
+		f := scriptedFirms[0]
+		firm := s.w.Stranger(f.code)
+		s.firms = append(s.firms, firm)
+		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {"示例-联系人"}, "phone": {"010-5550100"},
+			"password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
+		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
+		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "900000", "statement": "每日送餐。"}, File{"files", "方案.txt", []byte("方案")}).Must()
+		require.NotContains(t, s.says(s.page(0), "开启以后，对方")+s.public("/cg/"+s.c.Number), ended)
+		s.withdraw(s.c).Must()
+		s.says(s.public("/cg/"+s.c.Number), ended, refund)
+		require.NotContains(t, s.says(s.page(0), ended+"，您递交的响应文件不再开启"), "开启以后，对方")
+
+		s.announce(Object{"deposit": 0, "item": "助浴"})
+		s.withdraw(s.c).Must()
+		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), "终止公告"), refund)
+	})
+}
+
+func TestWinnersDeclarationIsPublic(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		s.announce(nil)
+		var bidders, offers []Object
+		for i, name := range []string{"示例-甲", "示例-乙", "示例-丙"} {
+			bidders = append(bidders, Object{"name": name, "price": 900_000_00 + i*i*100_00, "passed": true})
+			offers = append(offers, Object{"name": name, "price": 900_000_00 + i*i*100_00, "points": "200"})
+		}
+		bidders[0]["code"], offers[0]["small"], offers[0]["declared"] = scriptedFirms[0].code, true, "小型企业"
+		s.answer(s.c, "open", "submit", Object{"bidders": bidders}).Must()
+		s.answer(s.c, "report", "submit", Object{"offers": offers, "judges": threeJudges}).Must()
+		s.answer(s.c, "decide", "agree", nil).Must()
+		task := "/tasks/" + s.task(s.c, "result").ID
+		s.says(string(s.clerk().Post(task+"/check", Object{"form": s.c.Form()}).Must().Body), "purchase.declaration_file")
+		var declaration struct{ ID string }
+		s.clerk().Upload("/attachments", nil, File{"file", "中小企业声明函.txt", []byte("属于小型企业")}).Must().Into(&declaration)
+		other := s.clerk().Attach()
+		s.clerk().Post(task+"/actions", Object{"action": "answer", "answer": "publish", "files": []string{declaration.ID, other}}).Must()
+		path := "/cg/" + s.c.Number + "/notices/"
+		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), path+declaration.ID), other)
+		require.Equal(t, "属于小型企业", s.public(path+declaration.ID))
+		require.Equal(t, http.StatusNotFound, s.w.Stranger("公众").Get("//gys"+path+other).Status)
+		notices := s.placements().Notices
+		s.says(notices[len(notices)-1].Copy, "附件：中小企业声明函.txt")
+	})
+}

@@ -5391,6 +5391,8 @@ export interface components {
         CasePlacements: {
             /** @description the session may record a placement */
             may: boolean;
+            /** @description no public address is set, so notices and documents leave a blank for it */
+            no_address?: boolean;
             /** @description oldest first */
             notices: components["schemas"]["PlacedNotice"][];
             /** @description civil day */
@@ -9275,6 +9277,8 @@ export interface components {
             /** @description every record, oldest first */
             history: components["schemas"]["PlacementView"][];
             id: string;
+            /** @description the title, with what tells the notice from others of that title */
+            label: string;
             /** @description it appeared there after the day from which a period was counted */
             late?: string;
             /** @description the law wants it in the designated medium */

@@ -20,10 +20,18 @@ export default function PlacementBrief({ detail, stage, answer }: SlotProps["ans
       ))}
       {lacksAddress && <NoAddressAlert />}
       {publishes && (
-        <Alert type="info" showIcon title="本系统的网页不能代替财政部门指定的媒体。请当天在「公告」里复制、发布到那里，再登记网址。" />
+        <Alert
+          type="info"
+          showIcon
+          title="本系统的网页不能代替财政部门指定的媒体。请当天在「公告」里复制、发布到那里，再登记网址。"
+        />
       )}
       {stage === "contract_notice" && (
-        <Alert type="warning" showIcon title="请附上删去国家秘密、商业秘密以后的合同文本。这里附的文件任何人都能下载。" />
+        <Alert
+          type="warning"
+          showIcon
+          title="请附上删去国家秘密、商业秘密以后的合同文本。这里附的文件任何人都能下载。"
+        />
       )}
     </div>
   );

@@ -33,7 +33,14 @@ export function PlacementForm({ number, notice, medium, today, onClose }: Props)
       },
     );
   return (
-    <Modal open title={notice.label} okText="保存" confirmLoading={place.isPending} onOk={form.submit} onCancel={onClose}>
+    <Modal
+      open
+      title={notice.label}
+      okText="保存"
+      confirmLoading={place.isPending}
+      onOk={form.submit}
+      onCancel={onClose}
+    >
       <Form
         form={form}
         name="placement"

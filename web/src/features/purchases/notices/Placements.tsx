@@ -22,7 +22,8 @@ export default function Placements({ detail }: CaseProps) {
       <h3 id="placements-title">对外发布</h3>
       <p className="muted">
         公告已在<a href={`/gys/cg/${encodeURIComponent(number)}`}>供应商网页</a>上公开。
-        {data.notices.some((n) => n.required) && "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
+        {data.notices.some((n) => n.required) &&
+          "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
       </p>
       {data.no_address && data.notices.some((n) => n.copy.includes("/gys/cg/")) && <NoAddressAlert />}
       <ul>

@@ -25,7 +25,10 @@ func (a *agenda) contract() {
 		if err != nil {
 			return err
 		}
-		return c.Do(b.ctx, http.MethodPost, "/contracts", terms, &b.contract)
+		if err := c.Do(b.ctx, http.MethodPost, "/contracts", terms, &b.contract); err != nil {
+			return err
+		}
+		return b.writes(deciding, "review", contracts.Review{Seq: contracts.Registration, Approved: true})
 	})
 	a.in(18, func() error {
 		return b.writes(directors[0], "work", contracts.Work{Milestone: 1, Community: "0101", Day: week(18), People: 23, Text: "修水管、换灯具，逐户检查燃气"})

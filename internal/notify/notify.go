@@ -31,7 +31,7 @@ const (
 	Vote      Kind = "vote"      // 组织者的表决提醒
 	TermEnds  Kind = "term_ends" // 届满提醒：街道的几个社区该换届了
 	Owing     Kind = "owing"     // 合同到期提醒：该付款、退还保证金或者验收了
-	Funding   Kind = "funding"   // 合同增加的年度预算等第二个人复核
+	Funding   Kind = "funding"   // 没有办件的合同、增加的年度预算等第二个人复核
 	Written   Kind = "written"   // 供应商来函：询问或者质疑，等街道登记
 	Mandate   Kind = "mandate"   // 供应商的授权委托书或者重设密码的申请，等待核实
 	Prepared  Kind = "prepared"  // 代拟稿等着签发
@@ -52,7 +52,7 @@ func Kinds() []Kind {
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
-	Funding: "预算待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
+	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 }
 
 // Title returns the display name of the kind.

@@ -135,7 +135,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
 		return lacks("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。", strings.Join(book.Left, "；"))
 	case stage == FinalAccount.Name:
-		return &purchasing.Settlement{Says: "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。" + strings.Join(book.Returns, "")}, nil
+		says := "合同台账里没有应付的款项。"
+		if *book.Spent > 0 {
+			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
+		}
+		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 	case stage == TerminationNotice.Name && len(Judged(book.Milestones)) > 0: // the termination has ended the tasks that publish them
 		return &purchasing.Settlement{Says: book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。"}, nil
 	case ending:

@@ -65,6 +65,7 @@ type contractView struct {
 type stageView struct {
 	Advance        bool
 	Due            calendar.Date
+	PayBy          string `json:"pay_by"`
 	Accepted, Paid int64
 	Items          []struct {
 		Verdict string
@@ -90,7 +91,8 @@ func (w *World) contractWithoutCase(street string) {
 	terms := Object{"title": "小额服务", "item": purchase.item, "communities": l.communities, "channel": l.channel, "price": l.price, "budget": l.budget, "signed": l.signed.String(),
 		"term":       Object{"from": l.from.String(), "until": l.until.String(), "fixed": false, "continuous": false, "funded": false, "stable": false},
 		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)}}
-	r := l.clerk().Post("/contracts", l.complete(terms))
+	by := l.clerk()
+	r := by.Post("/contracts", l.complete(terms))
 	if !r.OK() {
 		if !strings.HasPrefix(r.Problem.Code, "rules.") { // only the limits stand against it
 			w.Failf("refused.contract", "", "%s", r)
@@ -99,6 +101,7 @@ func (w *World) contractWithoutCase(street string) {
 	}
 	r.Into(&l.view)
 	w.checkSplit(l.view.ID, purchase)
+	l.confirm(by)
 	l.settle()
 	for due := today.AddDays(-30); l.open(); due = l.until {
 		l.accept(due)
@@ -118,6 +121,9 @@ func (l *ledger) complete(terms Object) Object {
 	w := l.w
 	terms["number"], terms["pay_within"] = fmt.Sprintf("HT-%d", w.requests), 30
 	terms["provider"] = Object{"name": l.provider.name, "code": l.provider.code}
+	if slices.ContainsFunc(w.suppliers(), func(s *supplier) bool { return s.name == l.provider.name && s.code != l.provider.code }) {
+		terms["renamed"] = "两家单位同名"
+	}
 	var funds []Object
 	for year := range 4 {
 		funds = append(funds, Object{"year": l.signed.Year + year, "fen": l.budget, "basis": "部门预算"})
@@ -246,7 +252,8 @@ func (l *ledger) accept(due calendar.Date) {
 		}
 		asked := w.Between(10, 40)
 		for _, day := range l.days() {
-			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意"}, day != w.Today()) {
+			if l.write("acceptance", Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意",
+				"why_early": whyEarly(day, s.Due)}, day != w.Today()) {
 				l.acceptances, l.lastVerdicts, l.heard = append(l.acceptances, movement{i + 1, day, fen, l.view.Lines[0].Seq, ""}), verdicts, asked
 				l.check()
 				break

@@ -65,7 +65,7 @@ func (p *projectRun) answer(t *Turn) {
 	case "agreement":
 		p.agree(t)
 	case "second":
-		p.book.accept(p.form.Mid)
+		p.acceptSecond(t.Task.Day)
 		p.book.settle()
 	case "first", "rest", "refund", "closing":
 		p.book.settle()
@@ -110,6 +110,19 @@ func (p *projectRun) settleEarly() {
 	}
 	if p.book.write("settlement", Object{"spent": 0, "day": w.Today().String(), "text": "票据已核对"}, true) {
 		w.Fatalf("project.settled-early", p.Number, "the project runs until %s, and is settled", p.form.Until)
+	}
+}
+
+// acceptSecond accepts the second instalment. While its task is in time, the book has the task's day for the payment.
+func (p *projectRun) acceptSecond(due string) {
+	p.book.register()
+	p.book.reaccept()
+	before := p.book.view.Stages
+	p.book.accept(p.form.Mid)
+	for i, s := range p.book.view.Stages {
+		if before[i].Accepted == 0 && s.Accepted > 0 && due >= p.W.Today().String() && s.PayBy != due {
+			p.Failf("project.two-days", "the second instalment is due on %s in the case and on %s in the book", due, s.PayBy)
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
@@ -237,11 +238,16 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		var awaited []struct{ Terms Object }
 		var book struct{ ID string }
 		s.clerk().Get("/contracts/awaited").Into(&awaited)
+		var papers any
+		s.clerk().Get("/cases/" + s.c.Number + "/documents").Must().Into(&papers)
+		require.Contains(t, fmt.Sprint(papers), "登记合同以后")
 		maps.Copy(awaited[0].Terms, Object{"number": "HT-1", "pay_within": 30})
 		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
 		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"}}).Must()
 		s.w.Observe()
 		require.True(t, s.c.At("termination"), "the entry in the book opens it")
+		s.clerk().Get("/cases/" + s.c.Number + "/documents").Must().Into(&papers)
+		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
 		s.refused(s.answer(s.c, "termination", "submit", Object{"terminated_on": s.w.Today().String()}), "purchase.terminated_on")
 		s.answer(s.c, "termination", "submit", Object{}).Must()
 		require.Equal(t, answered.String(), s.c.Form()["terminated_on"])

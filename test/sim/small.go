@@ -158,7 +158,7 @@ func (p *smallRun) accept(t *Turn) {
 		return
 	}
 	t.Form["final"] = Pick(w, []int64{f.Amount / 2, f.Amount - 1, f.Amount + 1, secondTier, thirdTier, purchaseLimit})
-	t.Form["why_over"] = "现场增加了数量"
+	t.Form["why_over"], t.Form["why_unmet"] = "现场增加了数量", "当天来不及重新报批"
 	t.Doubtful = t.Doubtful || slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
 }
 

@@ -47,7 +47,8 @@ func (s scriptedSmall) refuses(code string, yuan int64, fields Object) {
 }
 
 func (s scriptedSmall) accept(c *Case, yuan int64) *Response {
-	return s.answer(c, "acceptance", "submit", Object{"accepted_on": s.w.Today().String(), "final": yuan * 100, "why_over": "临时加了话筒"})
+	return s.answer(c, "acceptance", "submit", Object{"accepted_on": s.w.Today().String(), "final": yuan * 100, "why_over": "临时加了话筒",
+		"why_unmet": "当天来不及重新报批"})
 }
 
 func (s scriptedSmall) pay(c *Case, voucher string) *Response {
@@ -138,8 +139,9 @@ func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 		require.Contains(t, s.paper(c, "small.acceptance"), "原因：临时加了话筒。")
 		s.answer(c, "overrun_approval", "object", nil).Must()
 		require.False(t, c.At("payment"))
+		s.refused(s.answer(c, "acceptance", "submit", Object{"accepted_on": s.w.Today().String(), "final": 30_000_00, "why_over": "临时加了话筒"}), "small.unmet")
 		s.accept(c, 30_000).Must()
-		require.Contains(t, c.Form()["variance"], "请注意：第三档须事先签订书面合同")
+		require.Contains(t, c.Form()["variance"], "请注意：第三档须有 3 家报价，这次只有 1 家；须事先签订书面合同，这次没有签订。理由：当天来不及重新报批。")
 		s.answer(c, "overrun_approval", "agree", nil).Must()
 		s.answer(c, "overrun_meeting", "agree", nil).Must()
 		require.False(t, c.At("payment"), "it is on display")

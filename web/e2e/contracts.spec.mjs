@@ -44,6 +44,7 @@ const at = serving(async (url) => {
       { name: "下半年", due: day(290), items: [{ name: "上门照护", standard: "每月 400 人次", fen: 45_600_000 }] },
     ],
   });
+  await play.ask("jd01.shao", "POST", `/contracts/${contract.id}/entries`, { review: { seq: 1, approved: true } });
 });
 
 const stage = (page, name) => page.getByRole("region", { name: new RegExp(`^${name}`) });

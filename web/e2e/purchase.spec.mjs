@@ -256,7 +256,7 @@ for (const size of ["wide", "phone"]) {
         await page.locator(".act textarea").last().fill("供应商停业。");
         await shot(page, `purchase-termination-${size}`);
         await page.locator(".act-buttons").getByRole("button", { name: "合同已解除，停止履行" }).click();
-        await page.getByText(/没有履行的部分不再履行，已履行的部分结算 0.00 元/).first().waitFor();
+        await page.getByText(/没有履行的部分不再履行。/).first().waitFor();
       }));
   });
 }
@@ -285,6 +285,9 @@ describe("小额采购", () => {
       await play.answer(head, number, "approval", "agree");
 
       await page.locator(".actions").getByRole("button", { name: /^办理：.*验收/ }).click();
+      await page.locator(".answers").waitFor();
+      assert.equal(await page.locator(".answers input:checked").count(), 0, "no verdict is preselected");
+      await page.locator(".answers").getByText("验收合格", { exact: true }).click();
       await page.getByText("实际金额与批准的相同").first().waitFor(); // the day and the sum are proposed
       await answer("验收合格");
       await page.locator(".actions").getByRole("button", { name: /^办理：付款/ }).click();

@@ -29,7 +29,7 @@ func TestContractBook(t *testing.T) {
 		return book
 	}
 	require.Nil(t, read(terms.Case))
-	for i, e := range []contracts.Entry{{Agreed: &terms}, {Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, PayBy: today, Asked: 20, Satisfied: 12,
+	for i, e := range []contracts.Entry{{Agreed: &terms}, {Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", PayBy: today, Asked: 20, Satisfied: 12,
 		Opinion: "送得晚", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Rework, Why: "常常晚到"}}}}} {
 		e.Key, e.By, e.At = string(rune('a'+i)), procedure.Actor{User: "zhou", Unit: "XW-01", Role: procedure.StreetOffice}, storetest.Now.UTC()
 		_, err := s.WriteContract(t.Context(), "c1", e, limits, today)

@@ -44,8 +44,9 @@ type SmallForm struct {
 
 	AcceptedOn calendar.Date `json:"accepted_on,omitzero"`
 	Final      int64         `json:"final,omitempty"`
-	WhyOver    string        `json:"why_over,omitempty"` // why Final is above Amount
-	Variance   string        `json:"variance,omitempty"` // computed: how Final compares with Amount
+	WhyOver    string        `json:"why_over,omitempty"`  // why Final is above Amount
+	WhyUnmet   string        `json:"why_unmet,omitempty"` // why the quotes or the contract that the tier of Final requires are missing
+	Variance   string        `json:"variance,omitempty"`  // computed: how Final compares with Amount
 
 	PaidOn  calendar.Date `json:"paid_on,omitzero"`
 	Voucher string        `json:"voucher,omitempty"`

@@ -86,7 +86,7 @@ func (k *checker) application() {
 	k.timing(t.tier)
 	k.similarItems(t)
 	k.sameSupplier(t)
-	summary := fmt.Sprintf("%s，属于%s（%s）：%s%s", t, t.tier.name(), t.tier.bounds(k.Pack), t.tier.steps(true), t.tier.source(k.Pack))
+	summary := fmt.Sprintf("%s，%s", t, t.tier.Describe(k.Pack))
 	k.derived["assessment"] = k.withWarnings(summary)
 	k.Fine("small.tier", "amount", "%s", summary)
 }
@@ -104,7 +104,7 @@ func (k *checker) withWarnings(summary string) string {
 
 // clearLaterStages removes what was entered on an approval that the revision replaces.
 func (k *checker) clearLaterStages() {
-	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"] = nil, nil, nil, nil
+	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
 	if k.Stored.Variance != "" {
 		k.derived["variance"] = "申请已经修改，原来的验收不再算数。"
 	}

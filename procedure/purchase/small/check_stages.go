@@ -63,7 +63,7 @@ func (k *checker) acceptance() {
 		summary = k.overrun()
 	}
 	if f.Final <= f.Amount {
-		k.derived["why_over"] = nil
+		k.derived["why_over"], k.derived["why_unmet"] = nil, nil
 	}
 	k.derived["variance"] = k.withWarnings(summary)
 	if summary != "" {
@@ -84,18 +84,35 @@ func (k *checker) overrun() string {
 	if !isReason(f.WhyOver) {
 		k.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
-	if have := int64(len(f.Quotes)) + 1; have < t.tier.Quotes {
-		k.Warn("small.few_quotes", "final", "%s须有 %d 家报价，这次只有 %d 家", t.tier.name(), t.tier.Quotes, have)
-	}
-	if t.tier.Contract {
-		k.Warn("small.no_contract", "final", "%s须事先签订书面合同，这次没有签订", t.tier.name())
-	}
+	k.unmet(t.tier)
 	for _, q := range f.Quotes {
 		if q.Price >= f.Amount && q.Price < f.Final {
 			k.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
 	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s，属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount), t, t.tier.name(), t.tier.steps(false))
+}
+
+// unmet asks why a purchase lacks the quotes and the contract that the tier of its final sum requires.
+func (k *checker) unmet(t Tier) {
+	f := k.form
+	var lacks []string
+	if have := int64(len(f.Quotes)) + 1; have < t.Quotes && !isReason(f.WhyFew) {
+		lacks = append(lacks, fmt.Sprintf("须有 %d 家报价，这次只有 %d 家", t.Quotes, have))
+	}
+	if t.Contract {
+		lacks = append(lacks, "须事先签订书面合同，这次没有签订")
+	}
+	departure := t.name() + strings.Join(lacks, "；")
+	switch k.limitText("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500); {
+	case len(lacks) == 0:
+		k.derived["why_unmet"] = nil
+	case isReason(f.WhyUnmet):
+		k.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
+	default:
+		k.Block("small.unmet", "why_unmet", "%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
+			departure, shortestReason, revise.Label)
+	}
 }
 
 func (k *checker) payment() {

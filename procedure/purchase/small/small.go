@@ -98,7 +98,7 @@ var (
 var (
 	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: workdays("acceptance"), RemindDays: 2,
-		Corrects: true, Asks: []string{"accepted_on", "final", "why_over"}, Anew: true, Binding: true,
+		Corrects: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "验收合格", Said: "合格", Effect: procedure.Forward, After: "支付；实际金额超过批准的，先重新审批"},
 			{Answer: Rework, Label: "不合格，要求整改", Said: "不合格", Effect: procedure.Stop, Opinion: true, After: "供应商整改以后再次验收，合格以前不付款"},

@@ -91,6 +91,11 @@ func (t Tier) steps(beforePurchase bool) string {
 	return strings.Join(said, "，")
 }
 
+// Describe says in Chinese which tier it is, what it requires, and on whose authority.
+func (t Tier) Describe(pack rules.Pack) string {
+	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.bounds(pack), t.steps(true), t.source(pack))
+}
+
 // source cites the local documents that set the tier, or the platform's default.
 func (t Tier) source(pack rules.Pack) string {
 	local := pack.Local.Note("tier2_from", "tier3_from", fmt.Sprintf("tier%d_approver", t.No), fmt.Sprintf("tier%d_quotes", t.No),

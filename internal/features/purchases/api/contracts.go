@@ -52,6 +52,7 @@ type ContractView struct {
 	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
 	Finished    bool                   `json:"finished"`
 	Void        bool                   `json:"void,omitempty" doc:"it was registered by mistake"`
+	Rejected    bool                   `json:"rejected,omitempty" doc:"it has no case and its reviewer has refused it, so it cannot be paid"`
 	Closed      bool                   `json:"closed,omitempty" doc:"its case is archived, so it takes no more entries"`
 	Small       bool                   `json:"small,omitempty" doc:"its case is a small purchase, so it takes no supplement"`
 	Unrecorded  bool                   `json:"unrecorded,omitempty" doc:"its case has yet to record a correction"`
@@ -102,7 +103,8 @@ type ContractLine struct {
 	Undo     bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
 	Reverse  bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
 	Reversed bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
-	Pending  bool                `json:"pending,omitempty" doc:"it adds budget and awaits its review"`
+	Pending  bool                `json:"pending,omitempty" doc:"it adds budget, or registers a contract without a case, and awaits its review"`
+	Demands  string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
 	Review   bool                `json:"review,omitempty" doc:"the session may review it"`
 }
 
@@ -224,7 +226,9 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.viewCase(ctx, h.book, &v); err != nil {
 		return nil, err
 	}
-	v.offerActions(h)
+	if err := s.offerActions(ctx, h, &v); err != nil {
+		return nil, err
+	}
 	v.Said, err = s.heard(ctx, h)
 	return rest.Answer(v), err
 }
@@ -240,7 +244,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
 		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Freed}
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Freed, Rejected: b.Rejected()}
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}
@@ -258,7 +262,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: e.What(), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
-			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq)}
+			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands}
 		if e.Acceptance != nil && v.Group == nil {
 			v.Group = e.Acceptance.Group
 		}
@@ -273,12 +277,20 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 }
 
 // offerActions says of each line what the session can do with it.
-func (v *ContractView) offerActions(h heldContract) {
+func (s *Service) offerActions(ctx context.Context, h heldContract, v *ContractView) error {
 	for i := range v.Lines {
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
 		line.Reverse = undoable && (v.May.Buy || e.Work != nil && h.serves(e.Work.Community))
-		line.Review = line.Pending && v.May.Review && e.By.User != h.reviewer.User
+		if !line.Pending || v.Closed {
+			continue
+		}
+		by, may, err := s.reviewerOf(ctx, h, line.Seq)
+		if err != nil {
+			return err
+		}
+		line.Review = may && e.By.User != by.User
 	}
+	return nil
 }

@@ -48,31 +48,34 @@ func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.T
 }
 
 // withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units
-// merged into it have bought.
-func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) error {
+// merged into it have bought. It returns what a case would have required.
+func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) (string, error) {
 	var earlier []rules.Bought
 	for _, in := range s.Cases.Intakes {
 		if purchaser, ok := in.(purchasing.Purchaser); ok {
 			bought, err := purchaser.Purchases(ctx, who)
 			if err != nil {
-				return err
+				return "", err
 			}
 			earlier = append(earlier, bought...)
 		}
 	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return err
+		return "", err
 	}
 	for _, code := range slices.Sorted(maps.Keys(units)) {
 		if code != terms.Unit && units[code].MergedInto != terms.Unit {
 			continue
 		}
 		if earlier, err = contracts.Purchases(ctx, s.Contracts, code, id, earlier); err != nil {
-			return err
+			return "", err
 		}
 	}
-	return terms.CheckWithoutCase(l, earlier)
+	if err := terms.CheckWithoutCase(l, earlier); err != nil {
+		return "", err
+	}
+	return s.demands(ctx, terms, who, l, earlier)
 }
 
 // checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers

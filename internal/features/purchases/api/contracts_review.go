@@ -3,12 +3,15 @@ package api
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/small"
+	"gongzhi/rules"
 )
 
 // reviewing are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
@@ -19,18 +22,97 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
 	}
-	first := b.Entries[r.Seq-1]
-	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "增加年度预算", Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
+	first, title := b.Entries[r.Seq-1], "增加年度预算"
+	if r.Seq == contracts.Registration {
+		title = "直接登记合同"
+	}
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
 }
 
-// askForBudgetReview tells the head of the street about added budget that awaits its review.
-func (s *Service) askForBudgetReview(ctx context.Context, id string, b *contracts.Book) error {
+// demands says in Chinese what a case would have required of a contract that has none.
+func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought) (string, error) {
+	if t.Channel == rules.Grant {
+		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
+	}
+	total, err := t.YearTotal(l, earlier)
+	if err != nil {
+		return "", err
+	}
+	text := "同一品目全年的预算合计 " + rules.Yuan(total) + " 元，"
+	if t.Channel != rules.BelowLimit {
+		return text + t.Channel.Label() + "的审批、评审和成交结果不在本系统里。", nil
+	}
+	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
+		return "", err
+	}
+	pack, err := who.Load(contracts.PackID)
+	return text + "按小额采购" + small.TierOf(pack, total).Describe(pack) + "。", err
+}
+
+// headAvailable reports whether the buyer has a head who did not register the contract.
+func (s *Service) headAvailable(ctx context.Context, b *contracts.Book) (bool, error) {
+	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
+	if err != nil || !manned {
+		return false, err
+	}
+	posts, err := s.Reader.PostsOf(ctx, b.Entries[0].By.User, s.Clock.Today())
+	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
+}
+
+// reviewerOf returns as whom the session may review an entry. The contract itself is for the head of the street or the district's
+// government office, and for a colleague of the clerk only where no head is available.
+func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by procedure.Actor, may bool, err error) {
+	if seq != contracts.Registration {
+		return h.reviewer, h.may.Review, nil
+	}
+	seats := access.From(ctx).Seats("")
+	if by, may = access.Acting(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
+		return by, true, nil
+	}
+	for _, seat := range seats {
+		if seat.Post.Role == procedure.GovernmentOffice && access.DistrictOf(seat.Post.Unit, h.units) == access.DistrictOf(h.book.Unit, h.units) {
+			return seat.Actor, true, nil
+		}
+	}
+	available, err := s.headAvailable(ctx, h.book)
+	return h.reviewer, h.may.Review && !available, err
+}
+
+// toldOfContract returns who is asked to review a contract without a case.
+func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book) ([]procedure.Holder, error) {
+	if available, err := s.headAvailable(ctx, b); err != nil || available {
+		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	above, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		District: access.DistrictOf(b.Unit, units), Day: s.Clock.Today()})
+	return append(above, procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice}), err
+}
+
+// tellReviewers tells the reviewers about the entries that await them.
+func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Book) (err error) {
 	var list []notify.Message
 	for _, e := range b.Entries {
-		if b.AwaitsReview(e.Seq) {
-			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title, From: e.By.Title(),
-				Contract: id, To: procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}})
+		if !b.AwaitsReview(e.Seq) {
+			continue
 		}
+		told, what := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, "增加的年度预算"
+		if e.Seq == contracts.Registration {
+			what = "没有办件的合同"
+			if told, err = s.toldOfContract(ctx, b); err != nil {
+				return err
+			}
+		}
+		for _, to := range told {
+			list = append(list, notify.Message{Source: fmt.Sprintf("contract.%s.review.%d", id, e.Seq), Kind: notify.Funding, At: e.At, Title: b.Title,
+				TaskTitle: what, From: e.By.Title(), Contract: id, To: to})
+		}
+	}
+	if len(list) == 0 {
+		return nil
 	}
 	return s.Outbox.Tell(ctx, list)
 }

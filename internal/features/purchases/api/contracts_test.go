@@ -36,6 +36,7 @@ func TestContractFromPage(t *testing.T) {
 	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, long)), 422, "rules.term_too_long")
 	require.Contains(t, p.Detail, "第二十四条")
 
+	purchasestest.Confirm(w, id)
 	work := `{"work":{"milestone":1,"community":"0101","day":"2026-09-01","people":30,"text":"助餐 30 份"}}`
 	v := servertest.Read[purchaseapi.ContractView](t, write("director", work))
 	require.Equal(t, purchaseapi.ContractRights{Serve: true}, v.May)
@@ -60,7 +61,7 @@ func TestContractFromPage(t *testing.T) {
 
 	v = servertest.Read[purchaseapi.ContractView](t, w.As("auditor").Do(http.MethodGet, "/contracts/"+id, nil))
 	require.Equal(t, purchaseapi.ContractRights{}, v.May)
-	require.Len(t, v.Lines, 4)
+	require.Len(t, v.Lines, 5)
 	sum := int64(0)
 	for _, a := range v.Accounts {
 		sum += a.Fen
@@ -193,7 +194,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	const code = "91350100M000100Y43"
 	require.NoError(t, accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
 	register := func(number, name string) *httptest.ResponseRecorder {
-		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": number, "provider": contracts.Provider{Name: name, Code: code}}))
+		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": number, "renamed": "上次写错了", "provider": contracts.Provider{Name: name, Code: code}}))
 	}
 	require.Equal(t, 200, register("HT-1", "示例-暖阳服务").Code, "anybody can open an account")
 	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.Now}))
@@ -216,6 +217,7 @@ func TestGrantFromPage(t *testing.T) {
 	w.Stock()
 	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"channel": "grant"})))
 	require.True(t, v.Settles)
+	purchasestest.Confirm(w, v.ID)
 	write := func(body string) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts/"+v.ID+"/entries", body)
 	}

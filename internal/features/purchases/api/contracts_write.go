@@ -139,15 +139,19 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	if err != nil {
 		return nil, err
 	}
+	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
 	if terms.Case != "" {
 		terms, err = s.fromPurchase(ctx, id, terms)
 	} else {
-		err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
+		entry.Demands, err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if err := s.checkProviderCode(ctx, terms.Provider); err != nil {
+		return nil, err
+	}
+	if err := terms.CheckProvider(ctx, s.Contracts); err != nil {
 		return nil, err
 	}
 	terms.Bonds = slices.Clone(terms.Bonds)
@@ -159,7 +163,11 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 			return nil, err
 		}
 	}
-	if _, err := s.write(ctx, id, by, terms, contracts.Entry{Agreed: &terms}); err != nil {
+	book, err := s.write(ctx, id, by, terms, entry)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.tellReviewers(ctx, id, book); err != nil {
 		return nil, err
 	}
 	return s.getContract(ctx, &rest.IDPath{ID: id})
@@ -180,7 +188,12 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	case work != nil:
 		by, may = h.server, h.may.Serve
 	case b.Review != nil:
-		by, may = h.reviewer, h.may.Review
+		if by, may, err = s.reviewerOf(ctx, h, b.Review.Seq); err != nil {
+			return nil, err
+		}
+		if !may && b.Review.Seq == contracts.Registration {
+			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
+		}
 	}
 	if !may {
 		return nil, errNotBuying
@@ -200,7 +213,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 		}
 	}
 	if b.Acceptance != nil {
-		if b.Acceptance.PayBy, err = s.after(ctx, b.Acceptance.Day, h.book.PayWithin, calendar.Day); err != nil {
+		if b.Acceptance.PayBy, err = s.payBy(ctx, h.book, e); err != nil {
 			return nil, err
 		}
 	}
@@ -208,7 +221,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 		if err := s.checkSettlement(ctx, h.book); err != nil {
 			return nil, err
 		}
-		if b.Settlement.PayBy, err = s.after(ctx, b.Settlement.Day, h.book.PayWithin, calendar.Day); err != nil {
+		if b.Settlement.PayBy, err = s.payBy(ctx, h.book, e); err != nil {
 			return nil, err
 		}
 	}
@@ -238,7 +251,7 @@ func (s *Service) followUp(ctx context.Context, id string, b *contracts.Book, ke
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
 	case e.Fund != nil:
-		return s.askForBudgetReview(ctx, id, b)
+		return s.tellReviewers(ctx, id, b)
 	case e.Undo != nil && (b.Subject(e).Supplement != nil || b.Subject(e).Change != nil):
 		return s.revokeChange(ctx, b)
 	case e.Corrects:

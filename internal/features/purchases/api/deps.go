@@ -79,6 +79,7 @@ func (s *Service) Module() module.Module {
 type Reader interface {
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
+	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)

@@ -100,14 +100,14 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if err := b.judge(e, l, today); err != nil {
 		return b, false, err
 	}
-	e.Seq, e.Pending = len(b.Entries)+1, e.Fund != nil
+	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
 	return next, err == nil, err
 }
 
 // same reports whether two entries say the same, whoever writes them when.
 func (e Entry) same(o Entry) bool {
-	e.Seq, e.By, e.At, e.Pending, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Corrects
+	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)
@@ -141,7 +141,7 @@ func (b *Book) apply(e Entry) {
 		b.Stages[e.Change.Milestone-1].Due = e.Change.Due
 	case e.Fund != nil && !e.Pending:
 		b.grant(e.Seq, *e.Fund)
-	case e.Review != nil && e.Review.Approved:
+	case e.Review != nil && e.Review.Approved && e.Review.Seq != Registration:
 		b.grant(e.Seq, *b.Entries[e.Review.Seq-1].Fund)
 	case e.Refund != nil:
 		b.post(e.Seq, Held, Given, b.bond(e.Refund.Kind).Fen-e.Refund.Kept)

@@ -10,14 +10,14 @@ import (
 	"gongzhi/rules"
 )
 
-// Review is a second person's decision on added budget (复核).
+// Review is a second person's decision on added budget or on a contract without a case (复核).
 type Review struct {
-	Seq      int    `json:"seq" doc:"of the entry that adds the budget"`
+	Seq      int    `json:"seq" doc:"of the entry that adds the budget, or 1 for the contract itself"`
 	Approved bool   `json:"approved"`
 	Why      string `json:"why,omitempty" maxLength:"500" doc:"of a refusal"`
 }
 
-// review returns the entry that has decided on added budget, or nil.
+// review returns the entry that has decided on a pending one, or nil.
 func (b *Book) review(seq int) *Entry {
 	if i := slices.IndexFunc(b.Entries, func(e Entry) bool { return e.Review != nil && e.Review.Seq == seq }); i >= 0 {
 		return &b.Entries[i]
@@ -25,12 +25,12 @@ func (b *Book) review(seq int) *Entry {
 	return nil
 }
 
-// AwaitsReview reports whether an entry adds budget on which no second person has decided.
+// AwaitsReview reports whether an entry needs a second person, and none has decided.
 func (b *Book) AwaitsReview(seq int) bool {
 	return seq >= 1 && seq <= len(b.Entries) && b.Entries[seq-1].Pending && !b.Undone(seq) && b.review(seq) == nil
 }
 
-func (b *Book) refusedFund(seq int) bool {
+func (b *Book) refused(seq int) bool {
 	r := b.review(seq)
 	return r != nil && !r.Review.Approved
 }
@@ -39,7 +39,7 @@ func (b *Book) refusedFund(seq int) bool {
 func (b *Book) grantedFunds() []Fund {
 	funds := slices.Clone(b.Entries[0].Agreed.Funds)
 	for _, e := range b.Standing() {
-		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.refusedFund(e.Seq) {
+		if e.Fund != nil && !b.AwaitsReview(e.Seq) && !b.refused(e.Seq) {
 			funds = append(funds, *e.Fund)
 		}
 	}
@@ -64,7 +64,7 @@ func (b *Book) judgeFund(f Fund, today calendar.Date) error {
 	}
 	have := b.FundsOf(f.Year)
 	for _, e := range b.Standing() {
-		if e.Fund == nil || e.Fund.Year != f.Year || b.refusedFund(e.Seq) {
+		if e.Fund == nil || e.Fund.Year != f.Year || b.refused(e.Seq) {
 			continue
 		}
 		if e.Fund.Fen == f.Fen && identity.SameReference(e.Fund.Basis, f.Basis) {
@@ -85,7 +85,9 @@ func (b *Book) judgeReview(e Entry) error {
 	r := e.Review
 	switch {
 	case !b.AwaitsReview(r.Seq):
-		return conflict(CodeEntry, "第 %d 笔不是等待复核的预算：它已经复核或者冲销。请刷新页面。", r.Seq)
+		return conflict(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
+	case r.Seq == Registration && b.Entries[0].By.User == e.By.User:
+		return conflict(CodeSecond, "直接登记的合同须由登记人以外的人复核：%s。", Confirmers)
 	case b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflict(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
 	case !r.Approved && blank(r.Why):

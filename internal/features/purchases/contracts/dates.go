@@ -44,6 +44,15 @@ func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
 	return nil
 }
 
+// checkEarly refuses to pass work before the milestone's day without a reason.
+func (s Stage) checkEarly(a Acceptance) error {
+	if s.Early(a) == "" || isReason(a.WhyEarly) {
+		return nil
+	}
+	return invalid(CodeDay, "“%s”到%s才期满，还有 %d 日。确实已经做完的，请填写「提前完成的情况」（至少 %d 个字），或者先「变更完成日期」；没有做完的，做完再验收。",
+		s.Name, s.Due.Long(), a.Day.DaysUntil(s.Due), shortestReason)
+}
+
 // judgePaymentDay refuses a payment that would make the sum paid by some day exceed the sum accepted by that day.
 func (b *Book) judgePaymentDay(p Payment) error {
 	s := b.Stages[p.Milestone-1]

@@ -3,6 +3,7 @@ package contracts
 import (
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -31,8 +32,11 @@ type Entry struct {
 	Termination *Termination `json:"termination,omitempty"`
 	Review      *Review      `json:"review,omitempty"`
 
-	// Pending marks added budget that counts only after its Review. Earlier releases added budget without one.
+	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case is paid only after it.
+	// Earlier releases wrote both without one.
 	Pending bool `json:"pending,omitempty"`
+	// Demands tells the reviewer of a contract without a case what a case would have required.
+	Demands string `json:"demands,omitempty"`
 	// Corrects marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Corrects bool `json:"corrects,omitempty"`
 }
@@ -82,6 +86,7 @@ type Acceptance struct {
 	Satisfied int64         `json:"satisfied" doc:"of them"`
 	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"what they say"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
+	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" doc:"how the work came to be done early; needed to pass an item before the milestone's day"`
 	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 
@@ -150,6 +155,8 @@ func (e Entry) What() string {
 		return "退回结余"
 	case e.Termination != nil:
 		return "解除合同"
+	case e.Review != nil && e.Review.Seq == Registration:
+		return "复核合同"
 	case e.Review != nil:
 		return "复核预算"
 	}
@@ -174,3 +181,11 @@ func (e Entry) milestone() int {
 func (e Entry) movesMoney() bool { return e.Payment != nil || e.Return != nil }
 
 func blank(text string) bool { return strings.TrimSpace(text) == "" }
+
+// shortestReason is in characters.
+const shortestReason = 4
+
+// isReason reports whether a text can be a reason. A word such as 无 is none.
+func isReason(text string) bool {
+	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason
+}

@@ -126,7 +126,7 @@ func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
 	if a.PayBy.Before(a.Day) {
 		return invalid(CodeDay, "付款期限早于验收日。")
 	}
-	return first(checkGroup(a.Group), b.judgeAcceptanceDay(a, today))
+	return first(checkGroup(a.Group), b.judgeAcceptanceDay(a, today), s.checkEarly(a))
 }
 
 func (b *Book) judgePayment(p Payment, today calendar.Date) error {
@@ -134,7 +134,7 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
-	if err := first(ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
+	if err := first(b.checkConfirmed(), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
 		return err
 	}
 	if blank(p.Voucher) {

@@ -126,10 +126,14 @@ func (t Terms) checkGrant(from calendar.Date, l Limits) error {
 	return nil
 }
 
+func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
+	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
+		Approved: !blank(t.Approval)}, earlier, l.Thresholds)
+}
+
 // checkChannel refuses a method that the year's sum of the item closes.
 func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
-	choice, err := rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
-		Approved: !blank(t.Approval)}, earlier, l.Thresholds)
+	choice, err := t.chooseChannel(earlier, l)
 	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
 		return err
 	}

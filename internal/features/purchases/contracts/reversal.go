@@ -35,7 +35,7 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && !b.refusedFund(seq)
+	return e.Agreed == nil && e.Undo == nil && e.Review == nil && !b.refused(seq)
 }
 
 // frozen reports whether the final sum was computed from an entry.

@@ -28,7 +28,7 @@ type Summary struct {
 	Void        bool          `json:"void,omitempty"`
 	Terminated  bool          `json:"terminated,omitempty"` // ended early
 	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
-	Review      bool          `json:"review,omitempty"`     // added budget awaits its review
+	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
 }
 
 // Of reports whether this is the contract in force of a case.

@@ -122,5 +122,8 @@ func (b *Book) terminated(t Termination) string {
 	if in := b.Termination(); in == nil || *in != t { // it was reversed
 		return text
 	}
+	if b.closing.total == 0 { // nobody has stated what the work so far is worth
+		return text + "没有履行的部分不再履行。"
+	}
 	return text + fmt.Sprintf("没有履行的部分不再履行，已履行的部分结算 %s 元。", rules.Yuan(b.closing.total))
 }

@@ -31,6 +31,7 @@ const (
 	CodeVoid      = "contract.void"      // taken back, or too late to be
 	CodeBroken    = "contract.broken"    // changed in the database
 	CodePurchase  = "contract.purchase"  // not the contract to which its purchase has led
+	CodeProvider  = "contract.provider"  // name and credit code do not match those of an earlier contract
 	CodeSecond    = "contract.second"    // another person must decide
 	CodeClosed    = "contract.closed"    // its case is archived
 	CodeMoved     = "contract.moved"     // the same key for something else
@@ -48,6 +49,7 @@ type Terms struct {
 	Approval    string        `json:"approval,omitempty" maxLength:"80" doc:"of a contract without a case: the paper by which finance has admitted another method than a tender"`
 	Distinct    string        `json:"distinct,omitempty" maxLength:"200" doc:"of a contract without a case: why its item is not that of a purchase with a similar name"`
 	Provider    Provider      `json:"provider"`
+	Renamed     string        `json:"renamed,omitempty" maxLength:"200" doc:"why the provider's name or credit code differs from that in an earlier contract of the buyer"`
 	Price       int64         `json:"price" doc:"fen, as all money here"`
 	Budget      int64         `json:"budget" doc:"of the purchase"`
 	Signed      calendar.Date `json:"signed"`

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -16,7 +17,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
 	case e.Agreed != nil:
-		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) + e.Agreed.distinction()
+		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) + e.Agreed.distinction() + e.Agreed.renaming()
 	case e.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.heard()
 	case e.Acceptance != nil:
@@ -37,6 +38,10 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s", on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
 	case e.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)
+	case e.Review != nil && e.Review.Seq == Registration && e.Review.Approved:
+		return "复核同意这份直接登记的合同。" + b.Entries[0].Demands + e.Review.Why
+	case e.Review != nil && e.Review.Seq == Registration:
+		return "复核不同意这份直接登记的合同：" + e.Review.Why
 	case e.Review != nil && e.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔增加的预算。", e.Review.Seq)
 	case e.Review != nil:
@@ -97,12 +102,16 @@ func (b *Book) accepted(a Acceptance) string {
 }
 
 // Early says how long before the milestone's end an acceptance has passed work in full; empty: it has not. Finishing early is lawful,
-// so it is shown to those who pay and audit, and not refused.
+// so it is shown with its reason to those who pay and audit.
 func (s Stage) Early(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""
 	}
-	return fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
+	text := fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
+	if blank(a.WhyEarly) { // earlier releases asked for none
+		return text
+	}
+	return text + "提前完成的情况：" + procedure.FullStop(a.WhyEarly)
 }
 
 // Due is an obligation with a deadline.

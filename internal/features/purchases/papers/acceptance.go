@@ -2,6 +2,7 @@ package papers
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -44,9 +45,15 @@ func (s Source) acceptance() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
 		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
 		Template: template("acceptance"), Sample: sample.acceptances(sampleBooks())[0].data, OnePage: true,
-		List: list(s, withBooks(s, file.acceptances), func(f file) (string, string) {
-			return "", when(!f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
-		}),
+		List: func(ctx context.Context, c document.Case) ([]document.Document[Acceptance], error) {
+			registered := false // a book in force that has no certificate was ended before any acceptance, so none will come
+			return list(s, withBooks(s, func(f file, books []book) []paper[Acceptance] {
+				registered = slices.ContainsFunc(books, func(b book) bool { return b.Summary(b.id).Of(f.Number) })
+				return f.acceptances(books)
+			}), func(f file) (string, string) {
+				return "", when(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
+			})(ctx, c)
+		},
 	})
 }
 

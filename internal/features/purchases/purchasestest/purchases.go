@@ -52,8 +52,15 @@ func registers(w *servertest.World) string {
 	return servertest.Read[purchaseapi.ContractView](w.T, w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
 }
 
+// Confirm has a new head of the street approve a contract without a case.
+func Confirm(w *servertest.World, id string) {
+	w.T.Helper()
+	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+	servertest.Read[purchaseapi.ContractView](w.T, w.As("chief").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"review":{"seq":1,"approved":true}}`))
+}
+
 // AcceptedAll is the request body that accepts the first milestone in full.
-const AcceptedAll = `{"acceptance":{"milestone":1,"day":"2026-09-20","items":[{"item":1,"verdict":"passed"}],"asked":20,"satisfied":19,"opinion":"菜可以再软一些"}}`
+const AcceptedAll = `{"acceptance":{"milestone":1,"day":"2026-09-20","items":[{"item":1,"verdict":"passed"}],"asked":20,"satisfied":19,"opinion":"菜可以再软一些","why_early":"全年的份数已经送完"}}`
 
 // Bought is the case number of the sample purchase.
 const Bought = "XW-ZR-2026-014" // the case of the world, as a purchase

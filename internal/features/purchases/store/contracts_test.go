@@ -41,7 +41,7 @@ func testContracts(t *testing.T, b bundle) {
 	bad := purchasestest.AContract("HT\x00")
 	storetest.Refused(t, write("c4", "k1", contracts.Entry{Agreed: &bad}), db.CodeText)
 
-	accepted := contracts.Entry{Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
+	accepted := contracts.Entry{Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
 		Asked: 20, Satisfied: 19, Opinion: "菜可以再软一些", PayBy: today.AddDays(30)}}
 	require.NoError(t, write("c1", "k3", accepted))
 	var crowd errgroup.Group

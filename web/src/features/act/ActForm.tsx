@@ -61,6 +61,9 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
     if (prepared) {
       return allowed.find((o) => o.answer === prepared.content.answer);
     }
+    if (offers.some((o) => o.answer === "rework")) {
+      return undefined; // the verdict of an acceptance is never proposed
+    }
     return offers.length === 1 ? allowed[0] : allowed.find((o) => o.needs.form);
   });
   const corrects = chosen?.needs.form ?? false;

@@ -9,7 +9,7 @@ import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
 import { ContractEntries } from "./ContractEntries";
 import { EntryForm, type EntryTarget } from "./EntryForm";
-import { grounds, providerName, surplusOf } from "./labels";
+import { grounds, providerName, registration, surplusOf } from "./labels";
 import { MemberList } from "./Members";
 import { Stages } from "./Stages";
 import "./contracts.css";
@@ -79,7 +79,7 @@ function View({ of: c }: { of: Contract }) {
   );
 }
 
-/** Says that the book is closed, that its case has a correction to record, or that added budget awaits its review. */
+/** Says that the book is closed, that its case has a correction to record, or that it or added budget awaits its review. */
 function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   return (
     <>
@@ -107,8 +107,9 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           }
         />
       )}
+      <Confirmation of={c} onDo={onDo} />
       {c.lines
-        .filter((l) => l.pending && !c.void && !c.closed)
+        .filter((l) => l.pending && l.seq !== registration && !c.void && !c.closed)
         .map((l) => (
           <Alert
             key={l.seq}
@@ -127,6 +128,36 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           />
         ))}
     </>
+  );
+}
+
+/** A contract without a case is paid only after a second person has reviewed it. */
+function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
+  const line = c.lines.find((l) => l.seq === registration);
+  if (c.rejected && !c.void) {
+    return <Alert type="warning" showIcon title="复核没有通过，不能支付。请「作废登记」，改正以后重新登记，或者先办理采购。" />;
+  }
+  if (!line?.pending) {
+    return null;
+  }
+  return (
+    <Alert
+      type="info"
+      showIcon
+      title={`${line.by}直接登记了这份合同，复核同意以后才能支付`}
+      description={
+        <>
+          <p>{line.demands}</p>
+          {line.review ? (
+            <Button type="primary" onClick={() => onDo({ kind: "review", seq: line.seq, text: `${line.text}${line.demands ?? ""}` })}>
+              复核合同
+            </Button>
+          ) : (
+            "等街道负责人或者区政府办复核。负责人空缺或者就是登记人的，社区办的另一位同事也可以复核。"
+          )}
+        </>
+      }
+    />
   );
 }
 
@@ -285,7 +316,7 @@ function Terms({ of: c }: { of: Contract }) {
         <dd>{t.item}</dd>
         <dt>采购方式</dt>
         <dd>
-          {c.channel} {!t.case && <span className="tag">直接登记，本系统里没有审批记录</span>}
+          {c.channel} {!t.case && <span className="tag">直接登记，没有办件</span>}
         </dd>
         <dt>{t.provider.members?.length ? "联合体成员" : "统一社会信用代码"}</dt>
         <dd className="num">{t.provider.members?.length ? <MemberList of={t.provider.members} /> : t.provider.code}</dd>

@@ -111,7 +111,7 @@ function Row({ of: c }: { of: ContractRow }) {
         {c.owed > 0 && <span className="muted">，待付 {formatYuan(c.owed)} 元</span>}
       </div>
       <div>
-        {c.review && <span className="tag">预算待复核</span>}{" "}
+        {c.review && <span className="tag">待复核</span>}{" "}
         {c.finished ? (
           <span className="tag tag-grey">{c.void ? "已作废" : c.terminated ? "已解除" : "已办结"}</span>
         ) : (

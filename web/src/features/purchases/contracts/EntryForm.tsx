@@ -7,7 +7,7 @@ import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
 import { write } from "./api";
 import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, ReviewFields, Short, TerminationFields } from "./fields";
-import { type Ground, isOpen, namesOf, surplusOf, type Verdict } from "./labels";
+import { type Ground, isOpen, namesOf, registration, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
@@ -39,6 +39,7 @@ export interface Values {
   earned?: number;
   group: string;
   approved: boolean;
+  early?: string;
 }
 
 const titles: Record<EntryTarget["kind"], string> = {
@@ -88,6 +89,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           asked: v.asked ?? 0,
           satisfied: v.satisfied ?? 0,
           opinion: v.text ?? "",
+          ...(v.early ? { why_early: v.early } : {}),
           ...(v.group ? { group: namesOf(v.group) } : {}),
         },
       };
@@ -152,7 +154,8 @@ export function EntryForm({ contract: c, target, onClose }: { contract: Contract
         }
       : {}),
   }));
-  const title = titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
+  const confirms = target.kind === "review" && target.seq === registration;
+  const title = confirms ? "复核合同" : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
   const create = async (values: Values) => {
     const body = entryOf(target, c, values);
     await write(c.id, body, header(body));
@@ -233,7 +236,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
         </>
       );
     case "review":
-      return <ReviewFields text={target.text} />;
+      return <ReviewFields text={target.text} against={target.seq === registration ? "合同和纸质的审批材料" : "批复文件"} />;
     case "void":
       return (
         <>

@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Input, InputNumber, Select } from "antd";
 import { useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
-import { errorMessage } from "../../../api/errors";
+import { ApiError, errorMessage } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { ContractTerms } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
@@ -65,11 +65,13 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
   const { header, answered } = useIdempotencyKey();
   const [f, setF] = useState(() => initialTerms(today, known));
   const set = (more: Partial<TermsForm>) => setF((old) => ({ ...old, ...more }));
+  const [providerDiffers, setProviderDiffers] = useState(false);
   const save = useMutation({
     mutationFn: () => {
       const body = termsOf(f);
       return register(body, header(body));
     },
+    onError: (error) => setProviderDiffers((was) => was || (error instanceof ApiError && error.code === "contract.provider")),
     onSuccess: async (c) => {
       answered();
       await client.invalidateQueries({ queryKey: keys.contracts() });
@@ -97,6 +99,7 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
       <Money f={f} set={set} known={known} dated={dated} />
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
       {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
+      {providerDiffers && <Text label="名称或者代码不同的原因" value={f.renamed} onChange={(renamed) => set({ renamed })} long />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>
           登记合同，金额 {formatYuan(sumOf(f.lines))} 元
@@ -152,7 +155,7 @@ function What({ f, set, known }: Part) {
           showIcon
           title={
             <>
-              这里只登记已经在别处批准的合同，不经任何人审批。还没有批准的，请办 <Link to="/launch/small-purchase">小额采购</Link>。
+              这里只登记已经在别处批准的合同，街道负责人复核以后才能支付。还没有批准的，请办 <Link to="/launch/small-purchase">小额采购</Link>。
             </>
           }
         />

@@ -71,11 +71,11 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
   </>
 );
 
-/** The fields for a second person's decision on added budget. */
-export const ReviewFields = ({ text }: { text: string }) => (
+/** The fields for a second person's decision on added budget or on a contract without a case. */
+export const ReviewFields = ({ text, against }: { text: string; against: string }) => (
   <>
     <p>{text}</p>
-    <Form.Item name="approved" label="对照批复文件，是否同意" rules={[{ required: true, message: "请选择是否同意" }]}>
+    <Form.Item name="approved" label={`对照${against}，是否同意`} rules={[{ required: true, message: "请选择是否同意" }]}>
       <Radio.Group
         options={[
           { value: true, label: "同意" },
@@ -175,6 +175,13 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
           </Form.Item>
         </fieldset>
       ))}
+      <Form.Item noStyle shouldUpdate>
+        {({ getFieldValue }) =>
+          stage &&
+          getFieldValue("day") < stage.due &&
+          items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && <Long name="early" label="提前完成的情况" />
+        }
+      </Form.Item>
       {belowLimit && <p className="muted">买的是物品，或者没有服务对象的，下面三项不用填。</p>}
       <People name="asked" label="参加验收的服务对象（人）" free={belowLimit} />
       <People name="satisfied" label="其中满意的（人）" free={belowLimit} />

@@ -3,6 +3,9 @@ import { formatYuan } from "../../../lib/money";
 
 type ItemState = ContractStage["items"][number];
 
+/** The number of the entry that registers a contract. */
+export const registration = 1;
+
 /** Whether an item still awaits a verdict. */
 export const isOpen = (item: Pick<ItemState, "verdict">): boolean => !item.verdict || item.verdict === "rework";
 

@@ -17,6 +17,7 @@ export interface TermsForm {
   case: string;
   approval: string;
   distinct: string;
+  renamed: string;
   budget: number | undefined;
   signed: string;
   term: ContractTerms["term"];
@@ -45,6 +46,7 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
     case: known?.case ?? "",
     approval: "",
     distinct: "",
+    renamed: "",
     budget: known?.budget,
     signed: known?.signed || today,
     term: known?.term ?? { from: "", until: "", fixed: false, continuous: false, funded: false, stable: false },
@@ -83,6 +85,7 @@ export function termsOf(f: TermsForm): ContractTerms {
     milestones: milestonesOf(f.lines),
     ...(f.approval.trim() ? { approval: f.approval.trim() } : {}),
     ...(f.distinct.trim() ? { distinct: f.distinct.trim() } : {}),
+    ...(f.renamed.trim() ? { renamed: f.renamed.trim() } : {}),
     ...(f.case.trim() ? { case: f.case.trim() } : {}),
   };
 }

@@ -1,0 +1,48 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/purchase/grant"
+	"gongzhi/procedure/purchase/grant/project"
+)
+
+// payBy returns the last day for the money that an acceptance or a settlement makes due. A grant's project has periods of its own, and its
+// book keeps to them.
+func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
+	var day calendar.Date
+	stage := project.Second
+	switch {
+	case e.Acceptance != nil:
+		day = e.Acceptance.Day
+	case e.Settlement.Spent < b.Balances[contracts.Paid]:
+		day, stage = e.Settlement.Day, project.Refund
+	default:
+		day, stage = e.Settlement.Day, project.Rest
+	}
+	kase, err := s.caseOf(ctx, b)
+	if err != nil {
+		return day, err
+	}
+	if kase.Kind != grant.Project {
+		return s.after(ctx, day, b.PayWithin, calendar.Day)
+	}
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, b.Case)
+	if err != nil {
+		return day, err
+	}
+	for _, t := range desk.Tasks {
+		if due, err := calendar.ParseDate(t.Day); err == nil && t.Stage == stage.Name && t.State == record.TaskOpen && !due.Before(day) {
+			return due, nil
+		}
+	}
+	filed, err := s.Cases.Filed(ctx, b.Case)
+	if err != nil {
+		return day, err
+	}
+	return s.after(ctx, day, int(filed.Figures[stage.Within.Figure]), stage.Within.Unit)
+}

@@ -1,0 +1,128 @@
+package api_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
+)
+
+const (
+	payAll  = `{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-21","voucher":"P1"}}`
+	confirm = `{"review":{"seq":1,"approved":true}}`
+)
+
+// directContract registers a contract without a case, and returns its page and a function that writes to it.
+func directContract(t *testing.T, w *servertest.World) (purchaseapi.ContractView, func(login, body string) *httptest.ResponseRecorder) {
+	t.Helper()
+	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"budget": 290_000_00})))
+	return v, func(login, body string) *httptest.ResponseRecorder {
+		return w.As(login).Do(http.MethodPost, "/contracts/"+v.ID+"/entries", body)
+	}
+}
+
+func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ head, refused, reviewer string }{
+		"by the head":               {"chief", "peer", "chief"},
+		"the post is vacant":        {"", "director", "peer"},
+		"the registrar is the head": {"street", "street2", "peer"},
+		"by the district":           {"chief", "auditor", "above"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := purchasestest.New(t)
+			w.Stock()
+			w.Hires("peer", "示例-同事", "XW-01", procedure.StreetOffice)
+			w.Hires("above", "示例-区办", "XW", procedure.GovernmentOffice)
+			switch c.head {
+			case "chief":
+				w.Hires(c.head, "示例-邵街", "XW-01", procedure.StreetHead)
+			case "street":
+				w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+				w.Exec("UPDATE posts SET user_id = 'street' WHERE id = 'p-chief'")
+			}
+			v, write := directContract(t, w)
+			require.Contains(t, v.Lines[0].Demands, "290,000.00 元，按小额采购属于第三档")
+			require.Contains(t, v.Lines[0].Demands, "3 家报价，街道负责人审批，会议集体研究，公示")
+			require.False(t, v.Lines[0].Review)
+			told := procedure.GovernmentOffice
+			if c.head == "chief" {
+				told = procedure.StreetHead
+			}
+			require.Equal(t, 1, w.Number("SELECT count(*) FROM outbox WHERE source LIKE 'contract.%' AND role = '"+string(told)+"'"))
+			require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
+			servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond)
+			require.Equal(t, 4, write("street", confirm).Code/100)
+			require.Equal(t, 4, write(c.refused, confirm).Code/100)
+			require.True(t, servertest.Read[purchaseapi.ContractView](t, w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
+			require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
+			require.Equal(t, 200, write("street", payAll).Code)
+		})
+	}
+}
+
+func TestRejectedContractIsRegisteredAgain(t *testing.T) {
+	t.Parallel()
+	w := purchasestest.New(t)
+	w.Stock()
+	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+	_, write := directContract(t, w)
+	require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
+	require.True(t, servertest.Read[purchaseapi.ContractView](t, write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`)).Rejected)
+	require.Contains(t, servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond).Detail, "作废登记")
+	require.Equal(t, 200, write("street", `{"void":{"why":"复核没有通过"}}`).Code)
+	v, _ := directContract(t, w)
+	require.True(t, v.Lines[0].Pending)
+}
+
+func TestEarlyAcceptanceNeedsAReason(t *testing.T) {
+	t.Parallel()
+	const reason = "全年的份数已经送完"
+	for _, changed := range []bool{false, true} {
+		w := purchasestest.New(t)
+		w.Stock()
+		_, write := directContract(t, w)
+		bare := strings.Replace(purchasestest.AcceptedAll, reason, "无", 1)
+		require.Contains(t, servertest.RefusedWith(t, write("street", bare), 422, contracts.CodeDay).Detail, "提前完成的情况")
+		if changed {
+			require.Equal(t, 200, write("street", `{"change":{"milestone":1,"due":"2026-09-20","why":"双方商定提前"}}`).Code)
+			require.Equal(t, 200, write("street", bare).Code)
+			continue
+		}
+		require.Contains(t, servertest.Read[purchaseapi.ContractView](t, write("street", purchasestest.AcceptedAll)).Lines[0].Text, reason)
+	}
+}
+
+func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
+	t.Parallel()
+	w, _ := purchasestest.Registered(t)
+	known := purchasestest.AContract("").Provider
+	register := func(number, name, code, why string) *httptest.ResponseRecorder {
+		return w.As("street").Do(http.MethodPost, "/contracts",
+			purchasestest.ContractBody(t, map[string]any{"number": number, "provider": contracts.Provider{Name: name, Code: code}, "renamed": why}))
+	}
+	require.Contains(t, servertest.RefusedWith(t, register("HT-2", "示例-甲", known.Code, ""), 422, contracts.CodeProvider).Detail, known.Name)
+	require.Contains(t, servertest.RefusedWith(t, register("HT-2", known.Name, purchasestest.Sunny, "无"), 422, contracts.CodeProvider).Detail, known.Code)
+	require.Contains(t, servertest.Read[purchaseapi.ContractView](t, register("HT-2", "示例-甲", known.Code, "八月已经更名")).Lines[0].Text, "八月已经更名")
+	require.Equal(t, 200, register("HT-3", "示例-甲", known.Code, "").Code, "it is explained once")
+	require.Equal(t, 200, register("HT-4", "示例-乙", purchasestest.Sunny, "").Code)
+}
+
+func TestTerminationWithoutAcceptanceStatesNoSettlement(t *testing.T) {
+	t.Parallel()
+	w := purchasestest.New(t)
+	w.Stock()
+	_, write := directContract(t, w)
+	v := servertest.Read[purchaseapi.ContractView](t, write("street", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
+	require.Contains(t, v.Lines[0].Text, "没有履行的部分不再履行。")
+	require.NotContains(t, v.Lines[0].Text, "结算")
+}

@@ -1,0 +1,30 @@
+package sim
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// confirm has a contract without a case reviewed. Until then nothing is paid, and its registrar cannot review it.
+func (l *ledger) confirm(registrar *Actor) {
+	w, path := l.w, "/contracts/"+l.view.ID+"/entries"
+	review := Object{"review": Object{"seq": 1, "approved": true}}
+	if w.Upset(50) {
+		r := registrar.Post(path, Object{"payment": Object{"milestone": 1, "fen": 1, "day": w.Today().String(), "voucher": "P-0"}})
+		if r.OK() || registrar.Post(path, review).OK() {
+			w.Fatalf("contract.paid-alone", "", "the registrar alone pays or reviews a contract without a case")
+		}
+	}
+	if !w.Actor(l.unit, procedure.StreetHead).Post(path, review).OK() { // the head may be the clerk
+		w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice).Post(path, review).Must()
+	}
+	l.refresh()
+}
+
+// whyEarly is the reason that an acceptance before the milestone's day needs.
+func whyEarly(day, due calendar.Date) string {
+	if day.Before(due) {
+		return "约定的次数已经做完"
+	}
+	return ""
+}

@@ -1076,7 +1076,7 @@ export interface paths {
         put?: never;
         /**
          * 登记服务、验收、支付、变更和退还
-         * @description 一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，同一凭证号只能登记一次。fund 经另一个人 review 以后生效。社区只能登记、冲销 work。
+         * @description 一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同经 review（seq 为 1）同意以后才能支付。社区只能登记、冲销 work。
          */
         post: operations["writeContract"];
         delete?: never;
@@ -5746,6 +5746,8 @@ export interface components {
              * @description of them
              */
             satisfied: number;
+            /** @description how the work came to be done early; needed to pass an item before the milestone's day */
+            why_early?: string;
         };
         ContractAccount: {
             account: string;
@@ -5869,8 +5871,10 @@ export interface components {
             /** Format: date-time */
             at: string;
             by: string;
+            /** @description of a contract without a case: what a case would have required */
+            demands?: string;
             moves: components["schemas"]["ContractPosting"][];
-            /** @description it adds budget and awaits its review */
+            /** @description it adds budget, or registers a contract without a case, and awaits its review */
             pending?: boolean;
             /** @description the session may reverse it, whatever its kind */
             reverse?: boolean;
@@ -6093,7 +6097,7 @@ export interface components {
             approved: boolean;
             /**
              * Format: int64
-             * @description of the entry that adds the budget
+             * @description of the entry that adds the budget, or 1 for the contract itself
              */
             seq: number;
             /** @description of a refusal */
@@ -6229,6 +6233,8 @@ export interface components {
              */
             price: number;
             provider: components["schemas"]["ContractProvider"];
+            /** @description why the provider's name or credit code differs from that in an earlier contract of the buyer */
+            renamed?: string;
             signed: string;
             term: components["schemas"]["Term"];
             title: string;
@@ -6277,6 +6283,8 @@ export interface components {
             may: components["schemas"]["ContractRights"];
             /** @description the communities that are served */
             places: components["schemas"]["ContractPlace"][];
+            /** @description it has no case and its reviewer has refused it, so it cannot be paid */
+            rejected?: boolean;
             /** @description what the communities have answered in the purchase about the part that is accepted now */
             said?: string[];
             /** @description it is a grant whose expenses are not settled yet */

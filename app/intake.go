@@ -49,14 +49,19 @@ func unitsAt(all []record.Unit, district string, level procedure.Level) []string
 }
 
 // CommunitiesOf implements procedure.Units.
-func (r applying) CommunitiesOf(ctx context.Context, street string) (codes []string, err error) {
+func (r applying) CommunitiesOf(ctx context.Context, street string) ([]string, error) {
 	all, err := r.Units(ctx)
+	return communitiesOf(all, street), err
+}
+
+func communitiesOf(all []record.Unit, street string) (codes []string) {
+	street = record.TreeOf(all).Successors([]string{street})[0]
 	for _, u := range all {
 		if !u.Disabled && u.Level == procedure.Community && u.Parent == street {
 			codes = append(codes, u.Code)
 		}
 	}
-	return codes, err
+	return codes
 }
 
 // MergedInto implements procedure.Merges.

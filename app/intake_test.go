@@ -20,3 +20,14 @@ func TestNewApplicationsFindUnitsInUse(t *testing.T) {
 	}
 	require.Equal(t, []string{"0101"}, unitsAt(units, "XW", procedure.Community))
 }
+
+func TestAMergedStreetHasItsSuccessorsCommunities(t *testing.T) {
+	t.Parallel()
+	units := []record.Unit{
+		{Code: "XW-01", Level: procedure.Street, MergedInto: "XW-02", Disabled: true},
+		{Code: "0101", Level: procedure.Community, Parent: "XW-02"},
+		{Code: "0301", Level: procedure.Community, Parent: "XW-03"},
+	}
+	require.Equal(t, []string{"0101"}, communitiesOf(units, "XW-01"), "its running cases are corrected in its name")
+	require.Equal(t, []string{"0301"}, communitiesOf(units, "XW-03"))
+}

@@ -85,7 +85,7 @@ func (k *checker) preselect(h history) {
 	}
 	k.propose("pre_votes", rows)
 	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.preVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.crowded(k.figures) {
-		k.withoutVotes()
+		k.withoutVotes(crowded)
 		return
 	}
 	k.setPeople(h.entered)
@@ -118,8 +118,15 @@ func (k *checker) preselect(h history) {
 	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.listed(), "\n", "；"))
 }
 
-// withoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it.
-func (k *checker) withoutVotes() {
+// withoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it. The votes of an
+// earlier pre-selection no longer rank those who stand for a crowded office.
+func (k *checker) withoutVotes(crowded []rules.Contest) {
+	for _, c := range crowded {
+		if k.form.Preselected(c.Office) {
+			k.form.Ranking = slices.DeleteFunc(slices.Clone(k.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office })
+			k.derive("ranking", k.form.Ranking)
+		}
+	}
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		k.derive(field, nil)
 	}

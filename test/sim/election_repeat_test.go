@@ -169,3 +169,25 @@ func TestRepeat_TheDeadAreNotNominatedAndAnotherMayAskForTheReview(t *testing.T)
 		require.Contains(t, again.checked(e.street, "vetting", Object{}), "副甲上一次的当选被认定无效")
 	})
 }
+
+func TestRepeat_ASecondPreselectionWithoutVotesReplacesTheFirst(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		with := func(names ...string) Object {
+			return Object{"people": scriptedPeople(append(names, scriptedNames[1:]...)...)}
+		}
+		e.untilVetting(append([]string{"主丙"}, scriptedNames...)...)
+		e.do(e.street, "vetting", "agree", nil)
+		e.do(e.organiser, "nominees", "publish", nil)
+		e.to("2026-11-16")
+		e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
+			{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}}}).Must()
+		e.refused(e.try(e.organiser, "final", "submit", with("主丙")), "election.vote_order", "主甲")
+		e.do(e.organiser, "final", "nominate", nil)
+		e.submit("renomination", with("主丁", "主甲"))
+		e.do(e.street, "revetting", "agree", nil)
+		e.submit("preselection", with("主丁"))
+		require.Empty(t, e.Form()["ranking"])
+		e.submit("final", Object{})
+		require.NotContains(t, e.lastNotice("正式候选人公告"), "主甲")
+	})
+}

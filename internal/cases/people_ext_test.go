@@ -37,6 +37,8 @@ func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
 		c.happens(w.World, "director")
 		reader, path := w.As("street"), "/cases/"+servertest.PollNumber
 		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.line+`"`)
+		w.Happens(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.recorded+`。"`, "a closed case does not follow the posts")
 
 		pages := servertest.New(t)
 		pages.TaskRows[1].Holder, pages.TaskRows[1].Unmanned = c.holder, true

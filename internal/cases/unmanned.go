@@ -39,9 +39,10 @@ func (s *Service) disabled(ctx context.Context, t record.Task) (bool, error) {
 
 // withCause rewords the text of an event that found a task unmanned. The workflow records two possible causes, and the posts of that day
 // tell which it was. The text stays if one of that day's holders can act now: he may have been appointed or enabled since.
+// A closed case reads as it was recorded, since merges and appointments go on changing the posts of past days.
 func (s *Service) withCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked
-	if e.Type != procedure.TaskUnmanned || json.Unmarshal(e.Data, &p) != nil {
+	if e.Type != procedure.TaskUnmanned || !m.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
 		return text, nil
 	}
 	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })

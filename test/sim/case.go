@@ -21,6 +21,7 @@ type Case struct {
 	model     Model
 	driver    Driver
 	checked   int // events that the common invariants have seen
+	steps     uint64
 	calmSteps int
 	idle      int // waits in a row with nothing that could be answered
 

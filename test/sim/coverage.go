@@ -26,6 +26,22 @@ const (
 var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, leaderWrites, filingSigned,
 	answerSigned, preparationReturned, urgedMany, aloneOfficers, aloneCount, aloneResult, aloneSupplier}
 
+// What is counted of purchases beside their stages and answers.
+const (
+	lotSigned         = "purchase/signed/lot"
+	renewalSigned     = "purchase/signed/renewal"
+	consortiumBid     = "purchase/consortium/bid"
+	consortiumWon     = "purchase/consortium/won"
+	finalPriceOnline  = "purchase/final_prices/online"
+	placementRecorded = "purchase/placement/recorded"
+	placementRefused  = "purchase/placement/refused"
+	paperFilled       = "paper/filled"
+	paperAwaited      = "paper/awaited"
+)
+
+var purchaseActions = []string{lotSigned, renewalSigned, consortiumBid, consortiumWon, finalPriceOnline, placementRecorded, placementRefused,
+	paperFilled, paperAwaited}
+
 func (cov Coverage) reach(action string) { cov[action]++ }
 
 // expect lists the stages and answers of a procedure as not reached.

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -25,6 +26,7 @@ var (
 	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
 	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
 	modelFlag = flag.String("model", "", "play only these models, separated by commas")
+	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
 )
 
 // emptyDatabase is the file of a migrated SQLite database.
@@ -127,4 +129,7 @@ func TestExplore(t *testing.T) {
 		t.Error(f)
 	}
 	t.Log(report)
+	if *countFlag != "" {
+		t.Log(report.Counts(regexp.MustCompile(*countFlag)))
+	}
 }

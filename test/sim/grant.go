@@ -68,7 +68,11 @@ func driveGrant(c *Case) Driver {
 	g := &grantRun{Case: c, detours: drawDetours(c.W, grantDetours), scarce: c.W.Chance(35)}
 	g.crowded = !g.scarce && c.W.Chance(50)
 	c.W.Memory[c.Number] = g
-	return Driver{Judges: func(stage string) bool { return stage == "approval" || stage == "decision" }, Step: g.handIn, Answer: g.answer, Check: g.check}
+	step := func() {
+		g.handIn()
+		c.samplePapers()
+	}
+	return Driver{Judges: func(stage string) bool { return stage == "approval" || stage == "decision" }, Step: step, Answer: g.answer, Check: g.check}
 }
 
 // expectProposals decides who answers a notice. Proposals of an earlier round stay, and their authors may hand in another.

@@ -42,6 +42,7 @@ func driveProject(c *Case) Driver {
 	quits := c.W.Chance(15)
 	return Driver{
 		Step: func() {
+			c.samplePapers()
 			if p.book != nil {
 				p.book.remind(p.Case)
 			}

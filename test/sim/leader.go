@@ -3,6 +3,7 @@ package sim
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
@@ -32,7 +33,9 @@ var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contr
 func (c *Client) tryAsLeader(method, path, contentType string, body []byte, summary string) {
 	w := c.w
 	official := c.signIn != nil && !slices.ContainsFunc(w.leaders, func(a *Actor) bool { return a.Client == c })
-	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.Upset(3) {
+	// The first leaders are not appointed in the middle of a unit's change, which is compared with the staff before it.
+	mayAppoint := len(w.leaders) > 0 || !strings.HasPrefix(path, "/units/")
+	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.Upset(3) && mayAppoint {
 		w.checkLeaderRefused(w.leader().send(method, path, contentType, body, summary))
 	}
 }

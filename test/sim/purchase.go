@@ -11,7 +11,7 @@ import (
 
 // purchaseModel drives 政府购买服务 by all methods, and contracts that are registered without a case.
 func purchaseModel() Model {
-	return Model{Name: "purchase", Kinds: []procedure.Kind{"purchase"}, Weight: 4, MaxCalmSteps: 300, File: filePurchase, Drive: drivePurchase}
+	return Model{Name: "purchase", Kinds: []procedure.Kind{"purchase"}, Weight: 4, Rounds: 2, MaxCalmSteps: 300, File: filePurchase, Drive: drivePurchase}
 }
 
 // The purchase limit and the tender threshold of a county, in fen.
@@ -151,6 +151,9 @@ func drivePurchase(c *Case) Driver {
 	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12)
 	c.W.Memory[c.Number] = p
 	p.inherit()
+	for _, action := range purchaseActions {
+		c.W.coverage[action] += 0
+	}
 	return Driver{
 		Judges: func(stage string) bool {
 			return slices.Contains([]string{"funding", "counsel", "general", "focused", "decide", "renewal_funding"}, stage)
@@ -161,6 +164,7 @@ func drivePurchase(c *Case) Driver {
 			p.correspond()
 			p.perform()
 			p.placeNotice()
+			p.samplePapers()
 		},
 		Answer: p.answer,
 		Check:  p.check,
@@ -191,7 +195,6 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "report":
 		if t.Skip = p.awaitsFinals(t); !t.Skip {
 			p.evaluate(t)
-			p.sitCommittee(t, p.onlineBidders())
 		}
 	case "again":
 		p.restart(t)

@@ -179,11 +179,12 @@ func (p *purchaseRun) evaluate(t *Turn) {
 	if t.Form["offers"] = offers; len(sheets) > 0 {
 		t.Form["sheets"] = sheets
 	}
+	p.tamperWithFinals(t, rows)
+	p.sitCommittee(t, p.onlineBidders()) // before the ranking, which counts the marks that were saved online
 	if slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.tie" }) {
 		p.breakTie(t, rows)
 	}
 	t.takeProposed("ranking")
-	p.tamperWithFinals(t, rows)
 }
 
 // committee names the members. Sometimes one is tied to a bidder, whose name he writes his own way.

@@ -121,6 +121,7 @@ func (p *purchaseRun) submitFinals() {
 			w.online(b.supplier).PostForm(path+"/leave", url.Values{}).mustPage()
 		default:
 			submit(fen).mustPage()
+			w.coverage.reach(finalPriceOnline)
 		}
 		if f.prices[b] = fen; w.Upset(20) && submit(fen+100).Status == http.StatusSeeOther {
 			p.Failf("purchase.final-changed", "%s has submitted twice", b.name)

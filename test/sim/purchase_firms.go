@@ -133,6 +133,9 @@ func (p *purchaseRun) sendOffer(b *bid) *Response {
 
 // registerMembers completes the row of a bidder at the opening. The clerk sometimes passes one that the law excludes.
 func (p *purchaseRun) registerMembers(t *Turn, b *bid, row Object) {
+	if len(b.members) > 0 {
+		p.W.coverage.reach(consortiumBid)
+	}
 	if p.excluded(b) {
 		if b.qualified, row["passed"] = false, false; p.W.Upset(30) {
 			row["passed"], t.Doubtful = true, true

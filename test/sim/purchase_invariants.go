@@ -87,6 +87,11 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 	case "signed":
 		p.checkSigning()
 		p.checkRenewal()
+		if p.form.Origin.Year > 0 {
+			p.W.coverage.reach(renewalSigned)
+		} else if p.form.Origin.Lot > 0 {
+			p.W.coverage.reach(lotSigned)
+		}
 	case "payment":
 		if part := p.form.Parts[p.paidParts].Day; p.book.owes(part) {
 			p.Failf("purchase.unpaid", "the part until %s is recorded as paid, and the book owes it", part)
@@ -151,6 +156,9 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 	}
 	won := named[0]
 	p.winner, p.awarded, p.awardVoided = won, p.W.Today(), false
+	if len(won.members) > 0 {
+		p.W.coverage.reach(consortiumWon)
+	}
 	if !won.qualified || !won.valid {
 		p.Failf("purchase.invalid-winner", "the bid of %s was found invalid: %s", won.name, notice)
 		return

@@ -26,7 +26,11 @@ func (w *World) divideOrRenew(form Object) {
 	if w.Chance(25) {
 		form["steady"], form["renewals"] = true, w.Between(1, 2)
 	}
-	if form["channel"] == "sole_source" || !w.Chance(15) {
+	percent := 40
+	if len(w.Cases) == 0 { // many tests play only the first purchase, and each lot is a whole case
+		percent = 15
+	}
+	if form["channel"] == "sole_source" || !w.Chance(percent) {
 		return
 	}
 	var lots []Object

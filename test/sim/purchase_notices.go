@@ -11,10 +11,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// placeNotice records, corrects or retracts where some notice appeared, now and then with a day to come or one before the notice.
+// placeNotice records, corrects or retracts where some notice appeared, also in a calm world. A mistaken entry is refused with its cause
+// and changes nothing; any other is shown, and added to the notice's history.
 func (p *purchaseRun) placeNotice() {
 	w, path := p.W, "/cases/"+p.Number+"/placements"
-	if !w.Upset(4) {
+	if len(p.Notices) == 0 || !w.Upset(4) && !w.Chance(2) {
 		return
 	}
 	var before, after purchaseapi.CasePlacements
@@ -24,26 +25,35 @@ func (p *purchaseRun) placeNotice() {
 	if !before.May || len(before.Notices) == 0 {
 		return
 	}
-	at, wrong, retract := w.Between(0, len(before.Notices)-1), w.Chance(20), w.Chance(20)
-	n, day := before.Notices[at], w.Today()
-	if wrong {
-		day = day.AddDays(1)
+	at := w.Between(0, len(before.Notices)-1)
+	n := before.Notices[at]
+	where, retract, refusal := fmt.Sprintf("https://ccgp.example/%d", len(n.History)), n.Current != nil && w.Chance(30), ""
+	entry := Object{"notice": n.ID, "medium": "政府采购网", "where": where, "day": w.Today().String(), "why": "网址写错", "retract": retract}
+	switch {
+	case n.Current != nil && w.Chance(20):
+		entry["why"], refusal = " ", "placement.why"
+	case retract:
+	case w.Chance(20):
+		day := w.Today().AddDays(2)
 		if i := slices.IndexFunc(p.Notices, func(v cases.NoticeView) bool { return v.ID == n.ID }); i >= 0 && w.Chance(50) {
 			day = calendar.DateOf(p.Notices[i].From).AddDays(-1)
 		}
+		entry["day"], refusal = day.String(), "placement.day"
+	case w.Chance(10):
+		entry["where"], refusal = " ", "placement.incomplete"
 	}
-	where := fmt.Sprintf("https://ccgp.example/%d", len(n.History))
-	r := p.clerk().Post(path, Object{"notice": n.ID, "medium": "政府采购网", "where": where, "day": day.String(), "why": "网址写错", "retract": retract})
-	if r.OK() == (wrong && !retract) {
-		w.Fatalf("purchase.placement", p.Number, "placed on %s, retracted %t: %s", day, retract, r)
-	}
-	if !r.OK() {
+	r := p.clerk().Post(path, entry)
+	p.clerk().Get(path).Into(&after)
+	now := after.Notices[at]
+	if refusal != "" {
+		if w.coverage.reach(placementRefused); !r.Says(refusal) || !slices.Equal(now.History, n.History) {
+			p.Failf("purchase.placement-mistaken", "%v → %s, and the case shows %+v", entry, r, now.History)
+		}
 		return
 	}
-	r.Into(&after)
-	now := after.Notices[at]
-	if retract != (now.Current == nil) || !retract && now.Current.Link != where || len(now.History) < len(n.History) {
-		p.Failf("purchase.placement", "%s was recorded, retracted %t, and the case shows %+v", where, retract, now.Current)
+	w.coverage.reach(placementRecorded)
+	if !r.OK() || retract != (now.Current == nil) || !retract && now.Current.Link != where || len(now.History) != len(n.History)+1 {
+		p.Failf("purchase.placement", "%v → %s, and the case shows %+v", entry, r, now.History)
 	}
 }
 

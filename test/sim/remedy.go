@@ -167,6 +167,7 @@ func driveRemedy(c *Case) Driver {
 	p := w.Memory[c.Case.Parent].(*purchaseRun)
 	planned := drawDetours(w, remedyDetours)
 	return Driver{
+		Step: c.samplePapers,
 		Answer: func(t *Turn) {
 			t.vary(w, 30)
 			if planned.take(t); t.allows("compensate") && w.Chance(45) {

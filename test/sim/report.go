@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ type Report struct {
 	Seeds    int
 	Cases    map[string]int
 	Coverage Coverage
+	Reached  map[string]int // by how many seeds, for each key of Coverage
 	Findings []*Finding
 }
 
@@ -26,7 +28,7 @@ type Finding struct {
 
 // NewReport expects the common actions, and the stages and answers of the built-in procedures that the models drive.
 func NewReport(models []Model) *Report {
-	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}}
+	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}, Reached: map[string]int{}}
 	for _, action := range commonActions {
 		r.Coverage[action] = 0
 	}
@@ -46,6 +48,7 @@ func (r *Report) Add(result Result) {
 	}
 	for key, n := range result.Coverage {
 		r.Coverage[key] += n
+		r.Reached[key] += min(n, 1)
 	}
 	for _, v := range result.Violations {
 		i := slices.IndexFunc(r.Findings, func(f *Finding) bool { return f.Rule == v.Rule })
@@ -74,6 +77,17 @@ func (r *Report) String() string {
 	fmt.Fprintf(&b, "\nreached %d of %d stages, answers and actions", len(r.Coverage)-len(missed), len(r.Coverage))
 	if len(missed) > 0 {
 		fmt.Fprintf(&b, "; not %s", strings.Join(missed, " "))
+	}
+	return b.String()
+}
+
+// Counts says how often, and by how many seeds, the stages, answers and actions that match were reached.
+func (r *Report) Counts(keys *regexp.Regexp) string {
+	var b strings.Builder
+	for _, key := range slices.Sorted(maps.Keys(r.Coverage)) {
+		if keys.MatchString(key) {
+			fmt.Fprintf(&b, "\n%s: %d times, in %d of %d seeds", key, r.Coverage[key], r.Reached[key], r.Seeds)
+		}
 	}
 	return b.String()
 }

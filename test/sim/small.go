@@ -93,7 +93,7 @@ type smallRun struct {
 func driveSmallPurchase(c *Case) Driver {
 	p := &smallRun{Case: c}
 	p.colleague = c.W.Memory[colleagueReview] != nil
-	return Driver{Answer: p.answer, Check: p.check, Judges: func(stage string) bool {
+	return Driver{Step: c.samplePapers, Answer: p.answer, Check: p.check, Judges: func(stage string) bool {
 		return slices.Contains([]string{"review", "approval", "meeting"}, strings.TrimPrefix(stage, "overrun_"))
 	}}
 }

@@ -1,0 +1,105 @@
+package sim
+
+import (
+	"archive/zip"
+	"bytes"
+	"io"
+	"net/url"
+	"regexp"
+	"slices"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// awaitedActs maps what a document may wait for to the stage after which that is untrue.
+var awaitedActs = map[string]string{"响应截止以后": "open", "开始评审以后": "report", "公告结果以后": "result", "续签的预算落实以后": "renewal_funding"}
+
+// paperInterval is the number of a case's steps between two downloads of its documents.
+const paperInterval = 100
+
+// samplePapers has the auditor, or somebody who has had a task, download the documents (文书) of a case. The seed decides at which steps.
+// That takes a fifth of a run, so one seed in three leaves it out, as the fixed seeds do.
+func (c *Case) samplePapers() {
+	w := c.W
+	if c.steps++; w.Seed%3 == 1 || (w.Seed*37+c.steps)%paperInterval != 0 || len(c.Tasks) == 0 {
+		return
+	}
+	readers := append(w.whoMayAnswer(c.Tasks[w.requests%len(c.Tasks)].Holder), w.Auditor)
+	c.checkPapers(readers[w.requests%len(readers)])
+}
+
+// checkPapers: every document that somebody finds listed is filled completely, or is refused because it waits for an act that has not
+// happened. One that only the auditor finds listed is refused.
+func (c *Case) checkPapers(by *Actor) {
+	var own, all struct{ Items []cases.DocumentView }
+	r := by.Get("/cases/" + c.Number + "/documents")
+	if !r.OK() { // he does not see the case
+		return
+	}
+	r.Into(&own)
+	c.W.Auditor.Get("/cases/" + c.Number + "/documents").Into(&all)
+	download := func(d cases.DocumentView) *Response {
+		query := url.Values{"case": {c.Number}}
+		if d.ID != "" {
+			query.Set("id", d.ID)
+		}
+		return by.Get("/documents/" + d.Kind + "/docx?" + query.Encode())
+	}
+	for _, d := range own.Items {
+		switch r := download(d); {
+		case d.At.IsZero():
+			c.W.coverage.reach(paperAwaited)
+			if !r.Says("document.not_yet") || d.WaitsFor == "" || c.hasPassed(awaitedActs[d.WaitsFor]) {
+				c.Failf("paper.awaited", "%s waits for %q, and its download → %s", d.Title, d.WaitsFor, r)
+			}
+		case !r.OK():
+			c.Failf("paper.refused", "%s is listed, and its download → %s", d.Title, r)
+		default:
+			c.W.coverage.reach(paperFilled)
+			if text := wordText(r.Body); text == "" || unfilled.MatchString(text) || placeholder.MatchString(text) {
+				c.Failf("paper.unfilled", "%s has %q%q: %s", d.Title, unfilled.FindString(text), placeholder.FindString(text), text)
+			}
+		}
+	}
+	for _, d := range all.Items {
+		if d.At.IsZero() || slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
+			continue
+		}
+		if r := download(d); r.OK() {
+			c.Failf("paper.unlisted", "%s is not listed for %s, who can download it", d.Title, by.Role)
+		}
+	}
+}
+
+// hasPassed reports whether the last answer of a stage has led on.
+func (c *Case) hasPassed(stage string) (passed bool) {
+	for _, e := range EventsOf[procedure.Left](c, procedure.StageLeft) {
+		if e.Value.Stage == stage {
+			passed = slices.Contains([]procedure.Answer{procedure.Submit, procedure.Accept, procedure.Publish}, e.Value.Answer)
+		}
+	}
+	return passed
+}
+
+var (
+	placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
+	xmlTag      = regexp.MustCompile(`<[^>]*>`)
+)
+
+// wordText returns the text of a Word file; empty: it is none.
+func wordText(file []byte) string {
+	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return ""
+	}
+	part, err := archive.Open("word/document.xml")
+	if err != nil {
+		return ""
+	}
+	markup, err := io.ReadAll(part)
+	if err != nil {
+		return ""
+	}
+	return string(bytes.TrimSpace(xmlTag.ReplaceAll(markup, nil)))
+}

@@ -16,6 +16,7 @@ type reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
+	procedure.Merges
 	procedure.Cases
 }
 
@@ -79,10 +80,14 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 
 // only is the purchase that the letter must be about, when there is no other.
 func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, error) {
+	merged, err := i.MergedInto(ctx, who.Actor.Unit)
+	if err != nil {
+		return nil, err
+	}
 	running, err := i.Running(ctx, who.District, purchase.Kind)
 	var own []string
 	for _, p := range running {
-		if i.concerns(p, who) {
+		if i.concerns(p, who, merged) {
 			own = append(own, p.Number)
 		}
 	}
@@ -92,9 +97,10 @@ func (i intake) only(ctx context.Context, who procedure.Filer) (map[string]any, 
 	return map[string]any{"purchase": own[0]}, err
 }
 
-// concerns reports whether an office answers for a purchase: the street that buys, or the finance department of its district.
-func (i intake) concerns(p procedure.Filed, who procedure.Filer) bool {
-	return p.Unit == who.Actor.Unit || i.of().Kind == purchase.Complaint && p.District == who.District
+// concerns reports whether an office answers for a purchase: the street that buys, or the finance department of its district. merged are the
+// units that the office has taken over.
+func (i intake) concerns(p procedure.Filed, who procedure.Filer, merged []string) bool {
+	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.of().Kind == purchase.Complaint && p.District == who.District
 }
 
 // against says what the purchase itself has against the letter: it must be under way, and the letter in time.
@@ -108,7 +114,11 @@ func (i intake) against(ctx context.Context, k *checker, who procedure.Filer) er
 	if err != nil {
 		return err
 	}
-	if bought == nil || bought.Kind != purchase.Kind || !i.concerns(*bought, who) {
+	merged, err := i.MergedInto(ctx, who.Actor.Unit)
+	if err != nil {
+		return err
+	}
+	if bought == nil || bought.Kind != purchase.Kind || !i.concerns(*bought, who, merged) {
 		k.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
 		return nil
 	}

@@ -57,6 +57,11 @@ func (w world) Holders(context.Context, procedure.HolderQuery) ([]procedure.Hold
 
 func (w world) UnitNames(_ context.Context, codes ...string) ([]string, error) { return codes, nil }
 
+// MergedInto has XW-03 take over the street that buys.
+func (w world) MergedInto(_ context.Context, unit string) ([]string, error) {
+	return map[string][]string{"XW-03": {"XW-01"}}[unit], nil
+}
+
 func (w world) Running(context.Context, string, procedure.Kind) ([]procedure.Filed, error) {
 	bought, err := w.Filed(context.Background(), "XW-CG-1")
 	return []procedure.Filed{*bought, {Number: "XW-CG-2", District: "XW", Unit: "XW-02"}}, err
@@ -124,6 +129,7 @@ func TestLetters(t *testing.T) {
 		says  string
 	}{
 		"the result, on the last day":     {ChallengeIntake, world{}, "XW-01", letter, "", ""},
+		"at the street's successor":       {ChallengeIntake, world{}, "XW-03", letter, "", ""},
 		"the result, a day later":         {ChallengeIntake, world{}, "XW-01", late(letter, "2026-11-05"), "remedy.late", "第十条"},
 		"the result is not known":         {ChallengeIntake, world{early: true}, "XW-01", letter, "remedy.early", ""},
 		"the documents, on the last day":  {ChallengeIntake, world{}, "XW-01", late(of(func(f *Form) { f.About = Documents }), "2026-10-19"), "", ""},

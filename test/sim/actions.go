@@ -134,7 +134,7 @@ func (c *Case) remedy() bool {
 				seat = c.anyPost()
 			}
 			w.Operator.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActTransfer, "opinion": "原办理人不能办理。",
-				"target": Object{"unit": seat.Unit, "role": seat.Role}})
+				"target": Object{"unit": w.successor(seat.Unit), "role": seat.Role}})
 		}
 		w.housekeep()
 		return true

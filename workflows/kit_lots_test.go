@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// lotScripts tell a purchase with two lots, and the two cases of a renewal.
+// lotScripts tell a purchase with two lots, one of its lots, and the two cases of a renewal.
 func lotScripts() []script {
 	office := street("XW-01")
 	story := func(name, start string, state procedure.CaseState, change func(*purchase.Form), scenes func(b *buying) [][]scene) script {
@@ -30,7 +30,18 @@ func lotScripts() []script {
 			}}
 		})
 	lots.bars = "经办人目前不在岗位上，不能发起。"
-	return []script{lots,
+	// A lot begins with the notice. It calls for final prices, and tells its parent of the award.
+	lot := story("purchase-lot", "2026-09-24 09:00", procedure.Completed, func(f *purchase.Form) { f.Origin = &purchase.Origin{Case: "XW-project", Lot: 1} },
+		func(b *buying) [][]scene {
+			return [][]scene{b.offered(3), {
+				does("2026-10-12 15:00", "", procedure.Command{Action: procedure.ActAmend, Stage: purchase.FinalCall.Name, Actor: office}),
+				b.fills("2026-10-12 15:05", purchase.FinalCall.Name, procedure.Submit, func(f *purchase.Form) { f.FinalDay, f.FinalAt = date("2026-10-12"), "17:00" }),
+				passes("2026-10-12 17:01"),
+				b.ranked("2026-10-14 10:00", "丙", "乙", "甲"),
+			}, awarded(), b.served()}
+		})
+	lot.filing.Parent = &procedure.Parent{Case: "XW-project"}
+	return []script{lots, lot,
 		// The question comes sixty days before the year ends, and again when the renewal is withdrawn.
 		story("purchase-renewable", "2026-08-03 09:00", procedure.Completed, func(f *purchase.Form) { f.Renewals = 2 }, func(b *buying) [][]scene {
 			before := slices.Concat(b.reviewed(), b.offered(3), []scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded())

@@ -136,7 +136,9 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 	case "contract_change":
 		must = []string{yuan(p.book.added)}
 	case "terminated":
-		must = []string{p.book.provider.name, yuan(p.book.worth())}
+		if must = []string{p.book.provider.name}; p.book.worth() > 0 { // without accepted work there is no settlement to state
+			must = append(must, yuan(p.book.worth()))
+		}
 	}
 	for _, words := range must {
 		if !strings.Contains(text, words) {

@@ -23,14 +23,14 @@ type continuation struct {
 
 // divideOrRenew sometimes divides an application into lots, and sometimes announces renewals.
 func (w *World) divideOrRenew(form Object) {
-	if w.Chance(25) {
+	renewed, divided := 70, 40
+	if len(w.Cases) == 0 { // many tests play only the first purchase, and each lot or year is a whole case
+		renewed, divided = 25, 15
+	}
+	if w.Chance(renewed) {
 		form["steady"], form["renewals"] = true, w.Between(1, 2)
 	}
-	percent := 40
-	if len(w.Cases) == 0 { // many tests play only the first purchase, and each lot is a whole case
-		percent = 15
-	}
-	if form["channel"] == "sole_source" || !w.Chance(percent) {
+	if form["channel"] == "sole_source" || !w.Chance(divided) {
 		return
 	}
 	var lots []Object

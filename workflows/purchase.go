@@ -179,7 +179,7 @@ func (c purchaseCase) invite() {
 			first = open
 		}
 	}
-	c.pass("start", "可以发布采购公告的日期", first.Start(), purchase.Publicity.Basis, nil)
+	c.pass("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), purchase.Publicity.Basis, nil)
 	if c.take(purchase.Invitation, DueOn(c.latest(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
 		c.post(purchase.PaperStart)
 		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource

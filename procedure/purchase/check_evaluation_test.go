@@ -252,7 +252,7 @@ func TestTies(t *testing.T) {
 		r.TieBy = c.allowed
 		r.passes(Reported)
 		require.Regexp(t, "^1. 乙.*并列.*\n2. 甲.*并列.*\n3. 丙[^（]*$", r.ranking())
-		says(t, written(t, r.Form, "result-1"), "供应商名称：乙", "成交金额：900,000.00 元", "与其他供应商并列，"+tieBreakTitles[c.allowed])
+		says(t, written(t, r.Form, "result-1"), "供应商名称：乙", "金额：900,000.00 元", "与其他供应商并列，"+tieBreakTitles[c.allowed])
 		r.TieNote = ""
 		r.finds(Reported, procedure.Block, "purchase.tie", "经过和理由")
 	}

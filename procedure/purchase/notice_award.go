@@ -3,6 +3,7 @@ package purchase
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,17 +17,23 @@ import (
 
 // The fields by which a recorded result is matched to its offer. They precede all free text, and their names must not change.
 const (
-	winnerName  = "供应商名称"
-	winnerCode  = "统一社会信用代码"
-	winnerPrice = "成交金额"
+	winnerName = "供应商名称"
+	winnerCode = "统一社会信用代码"
 )
+
+// winnerPrice matches the name of the third such field, which depends on the method.
+var winnerPrice = regexp.MustCompile("\n(?:成交|中标)金额：")
 
 // announces reports whether the recorded body of a result notice names an offer as the winner.
 func (f Form) announces(body string, o Offer) bool {
 	if strings.HasPrefix(body, "供应商：") { // the one-line layout of earlier releases
 		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.label(o), rules.Yuan(o.Price)))
 	}
-	head, rest, found := strings.Cut(body, "\n"+winnerPrice+"：")
+	at := winnerPrice.FindStringIndex(body)
+	if at == nil {
+		return false
+	}
+	head, rest := body[:at[0]], body[at[1]:]
 	value := func(name string) string {
 		_, after, _ := strings.Cut(head, "\n"+name+"：")
 		line, _, _ := strings.Cut(after, "\n")
@@ -36,7 +43,7 @@ func (f Form) announces(body string, o Offer) bool {
 	if named.Name == f.supplierName(o) { // a consortium is matched by its lead firm
 		named.Name = f.firmOf(o).Name
 	}
-	return found && strings.HasPrefix(rest, inYuan(o.Price)) && f.firmOf(o).Same(named)
+	return strings.HasPrefix(rest, inYuan(o.Price)) && f.firmOf(o).Same(named)
 }
 
 // supplierName names the firm or the consortium that made an offer, as its contract does.
@@ -83,12 +90,12 @@ func (f Form) consortium(o Offer) string {
 
 // result names the winner and the committee: nobody is told the names of the experts before.
 func (n *notice) result(place int) error {
-	f := n.form
+	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.number())
 	n.Item("项目名称", n.title())
 	won, found := f.candidate(n.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
-		n.Section("成交信息", "没有可以成交的供应商")
+		n.Section(award+"信息", "没有可以"+award+"的供应商")
 		return nil
 	}
 	standings, err := f.Standings(n.history.Pinned, nil)
@@ -101,15 +108,15 @@ func (n *notice) result(place int) error {
 	if !standings.Scored && f.competes() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
-	n.Section("成交信息", Field(winnerName, f.supplierName(won)), Field(winnerCode, firm.Code), f.consortium(won),
-		Field("供应商地址", oneLine(AwardeeOf(f, n.before).Address)), Field(winnerPrice, inYuan(won.Price)), score)
+	n.Section(award+"信息", Field(winnerName, f.supplierName(won)), Field(winnerCode, firm.Code), f.consortium(won),
+		Field("供应商地址", oneLine(AwardeeOf(f, n.before).Address)), Field(award+"金额", inYuan(won.Price)), score)
 	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.term()), n.place())
 	if f.Channel == rules.SoleSource {
 		n.Item("单一来源采购人员名单", f.committee())
 	} else {
 		n.Item("评审专家名单", f.committee())
 	}
-	n.Item("代理服务收费标准及金额", f.Agency.feeLine())
+	n.Item("代理服务收费标准及金额", f.feeLine())
 	if Lawful(f.Channel) {
 		n.Section("公告期限", n.period("result_notice"))
 	} else {
@@ -117,7 +124,7 @@ func (n *notice) result(place int) error {
 	}
 	var notes []string
 	if place > 1 {
-		notes = append(notes, fmt.Sprintf("排在前面的不能成交，由第 %d 名候选供应商成交。", place))
+		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
 	if place != n.history.Award {
 		notes = append(notes, n.history.voidedResult())
@@ -164,7 +171,7 @@ func (n *notice) contract() {
 	n.Item("合同公告日期", calendar.DateOf(n.posted.From).Long())
 	n.Section("其他补充事宜")
 	if at, _, found := lastAnswer(n.before, Contract.Name); found && len(n.before[at].Files) > 0 {
-		n.Text(contractFileLine + "，在采购人的供应商网页 " + pagePath + n.history.Pinned.Case + " 下载。")
+		n.Text(contractFileLine + "，在采购人的供应商网页 " + PagePath + n.history.Pinned.Case + " 下载。")
 	}
 }
 

@@ -66,13 +66,15 @@ func (n *notice) invitation() {
 		n.soleSource()
 		return
 	}
-	offer, page := "响应文件", "采购人的供应商网页 "+pagePath+n.history.Pinned.Case
-	if f.Channel == rules.Tender {
-		offer = "投标文件"
+	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.history.Pinned.Case
+	title, again := n.title(), ""
+	if ended := n.endedRounds(); len(ended) > 0 {
+		title += fmt.Sprintf("（第 %d 次）", len(ended)+1)
+		again = "本项目上一次采购已于 " + ended[len(ended)-1].Long() + "公告终止，本次是重新采购。"
 	}
 	documents := channels[f.Channel].papers
-	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", n.title(), documents, f.closingMoment(), offer))
-	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", n.title()), Field("采购方式", f.Channel.Label()),
+	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingMoment(), offer), again)
+	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
 		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), f.LotsText(),
 		Field("合同履行期限", n.term()), n.place(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
 	if Lawful(f.Channel) {
@@ -93,8 +95,24 @@ func (n *notice) invitation() {
 		period = n.period("tender_notice")
 	}
 	n.Section("公告期限", period)
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), Field("代理服务费", f.Agency.feeLine()), f.scoringNotice(n.rule, n.pack))
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), Field("代理服务费", f.feeLine()), f.scoringNotice(n.rule, n.pack))
 	n.contacts()
+}
+
+// endedRounds returns the days on which earlier rounds were declared terminated. A notice that was posted again counts once.
+func (n *notice) endedRounds() (days []calendar.Date) {
+	running := false
+	for _, e := range n.before {
+		var p procedure.Posted
+		switch {
+		case e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &p) != nil:
+		case p.What == PaperStart:
+			running = true
+		case p.What == PaperVoid && running:
+			running, days = false, append(days, calendar.DateOf(e.At))
+		}
+	}
+	return days
 }
 
 // period is a notice period that the pack states in working days.
@@ -183,7 +201,7 @@ func (n *notice) correction() error {
 	if f.statesScoring() || n.history.ScoringPublished {
 		scoring = f.scoringNotice(n.rule, n.pack)
 	}
-	n.Section("其他补充事宜", Field("响应截止时间", f.closingMoment()), scoring)
+	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), scoring)
 	n.contacts()
 	return nil
 }

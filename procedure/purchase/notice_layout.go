@@ -81,8 +81,8 @@ func inYuan(fen int64) string {
 	return rules.Yuan(fen) + " 元"
 }
 
-// pagePath starts the path of a case's public page. Recorded notices name the page by its path; whoever shows one adds the origin.
-const pagePath = "/gys/cg/"
+// PagePath starts the path of a case's public page. Recorded notices name the page by its path; whoever shows one adds the origin.
+const PagePath = "/gys/cg/"
 
 // notice is a notice of a purchase that is being written.
 type notice struct {
@@ -134,13 +134,30 @@ func (a Agency) lines() string {
 	return joined("\n", Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
 }
 
+// awardWord is the official word for winning: a tender has its own.
+func (f Form) awardWord() string {
+	if f.Channel == rules.Tender {
+		return "中标"
+	}
+	return "成交"
+}
+
+// offerWord is the official word for an offer.
+func (f Form) offerWord() string {
+	if f.Channel == rules.Tender {
+		return "投标"
+	}
+	return "响应"
+}
+
 // feeLine says what the agency gets, and from whom; empty: no fee is recorded.
-func (a Agency) feeLine() string {
+func (f Form) feeLine() string {
+	a := f.Agency
 	switch {
 	case a.Fee == 0:
 		return ""
 	case a.WinnerPays:
-		return inYuan(a.Fee) + "，由成交供应商支付"
+		return inYuan(a.Fee) + "，由" + f.awardWord() + "供应商支付"
 	}
 	return inYuan(a.Fee) + "，由采购人支付"
 }

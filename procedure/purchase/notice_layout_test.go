@@ -157,3 +157,22 @@ func TestLatePlacementIsCountedAgain(t *testing.T) {
 		require.Contains(t, d.Late, c.says)
 	}
 }
+
+func TestTenderNoticesUseTheWordsOfATender(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	f.Channel, f.Agency = rules.Tender, Agency{Name: "公正代理", Fee: 8_000_00, WinnerPays: true}
+	result := written(t, f, "result-2")
+	says(t, result, "三、中标信息", "中标金额：", "由中标供应商支付", "由第 2 名候选供应商中标")
+	require.NotContains(t, result, "成交")
+	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.announces(result, o) }), 1)
+	require.Equal(t, "助餐：中标结果公告", Facts{Title: "助餐", Channel: rules.Tender}.Paper("result-1").Title)
+}
+
+func TestInvitationOfASecondRoundSaysSo(t *testing.T) {
+	t.Parallel()
+	f := homeCare(t)
+	start, void := postedOn(t, "2026-09-24", PaperStart, ""), postedOn(t, "2026-10-13", PaperVoid, "")
+	require.NotContains(t, written(t, f, PaperStart, start), "重新采购")
+	says(t, written(t, f, PaperStart, start, void, void), "项目名称："+f.Title+"（第 2 次）", "上一次采购已于 2026年10月13日（周二）公告终止")
+}

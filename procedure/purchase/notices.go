@@ -43,8 +43,14 @@ func (f Facts) Paper(what string) procedure.Posted {
 		title, text = "更正公告", "现将更正事项公告如下。"
 	case PaperVoid:
 		title, text = "终止公告", "本次采购没有成交，现予终止。重新采购的，另行公告。"
+		if f.Channel == rules.Tender {
+			text = "本次招标现予终止。重新采购的，另行公告。"
+		}
 	case PaperResult:
 		title, text = "结果公告", "采购结果如下。供应商对结果有异议的，可以依法提出质疑。"
+		if f.Channel == rules.Tender {
+			title = "中标结果公告"
+		}
 		if !Lawful(f.Channel) {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
@@ -117,9 +123,9 @@ func (f Form) voidReason(before []procedure.Event) (reason string) {
 		case left.Stage == Open:
 			reason = fmt.Sprintf("合格的供应商不足，有 %d 家。", f.passed())
 		case left.Stage == Reported:
-			reason = fmt.Sprintf("有效的响应不足，有 %d 家。", f.valid())
+			reason = fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.valid())
 		case left.Answer == Next || left.Answer == Declined:
-			reason = "候选供应商都不能成交。"
+			reason = "候选供应商都不能" + f.awardWord() + "。"
 		}
 	}
 	return reason

@@ -46,7 +46,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 // listRoles gives every kind of post there is, in the order in which an administrator chooses.
 func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView], error) {
 	views := []RoleView{}
-	for _, r := range procedure.Roles() {
+	for _, r := range procedure.Duties() {
 		views = append(views, RoleView{Role: r, Name: r.Title()})
 	}
 	return rest.Answer(views), nil

@@ -43,8 +43,9 @@ func TestNotices(t *testing.T) {
 func TestRoles(t *testing.T) {
 	t.Parallel()
 	roles := servertest.Read[[]caseapi.RoleView](t, servertest.New(t).As("street").Do(http.MethodGet, "/roles", nil))
-	require.Len(t, roles, len(procedure.Roles()))
-	for i, r := range procedure.Roles() {
+	require.Contains(t, roles, caseapi.RoleView{Role: procedure.PurchaseAgent, Name: "采购代理"})
+	require.Len(t, roles, len(procedure.Duties()))
+	for i, r := range procedure.Duties() {
 		require.Equal(t, caseapi.RoleView{Role: r, Name: r.Title()}, roles[i])
 		require.True(t, servertest.Chinese(roles[i].Name), r)
 	}

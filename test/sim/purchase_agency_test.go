@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"testing"
@@ -72,7 +73,9 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 		}
 		s.announce(form)
 		notice := s.placements().Notices[2]
-		agent.Post("/cases/"+s.c.Number+"/placements", Object{"notice": notice.ID, "medium": "政府采购网", "where": "第 7 号", "day": s.w.Today().String()}).Must()
+		s.w.Advance(s.w.Today().End().Add(9 * time.Hour)) // it appears there a day later
+		placed := s.w.Today()
+		agent.Post("/cases/"+s.c.Number+"/placements", Object{"notice": notice.ID, "medium": "政府采购网", "where": "第 7 号", "day": placed.String()}).Must()
 		_, lots := s.lots()
 		s.c = lots[0]
 		path, call := "/cases/"+s.c.Number, Object{"action": "amend", "stage": "final_prices"}
@@ -95,6 +98,6 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 
 		agent.Post(path+"/evaluation/links", Object{"name": "评一", "form": Object{"judges": threeJudges}}).Must()
 		agent.Post(path+"/document-drafts", Object{"kind": "purchase.report", "stage": "report", "form": Object{"judges": threeJudges}}).Must()
-		s.paper(s.c, "report", "", "公告的媒体：政府采购网（第 7 号）。")
+		s.paper(s.c, "report", "", fmt.Sprintf("于%d年%d月%d日发布公告邀请供应商，公告的媒体：政府采购网（第 7 号）。", placed.Year, placed.Month, placed.Day))
 	})
 }

@@ -249,7 +249,7 @@ func TestNames(t *testing.T) {
 	ended := procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: "1", Outcome: &procedure.Outcome{Result: "项目完成"}})
 	for what, want := range map[string]string{
 		PaperCall: "1. 为老：独居老人没人说话", PaperList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", PaperResult: "经核实不成立",
-		PaperNext + "-3": "第 3 名：丙《义诊》，资助 40,000.00 元", PaperSummary: "乙《助行》：项目完成",
+		PaperNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", PaperSummary: "乙《助行》：项目完成",
 	} {
 		said, err := intake{}.Names(procedure.Posted{What: what}, raw, []procedure.Event{ended})
 		require.NoError(t, err)

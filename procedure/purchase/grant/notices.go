@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
@@ -28,7 +29,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case PaperCall:
-		title, text = "征集公告", "面向社会组织征集社区公益项目，服务"+strings.Join(f.Places, "、")+"。申报截止："+f.Last.Long()+" 24 时。"
+		title, text = "征集公告", callOpening+strings.Join(f.Places, "、")+callClosing+f.Last.Long()+" 24 时。"
 	case PaperChange:
 		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
 	case PaperList:
@@ -56,31 +57,33 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	if err != nil {
 		return "", err
 	}
-	body, err := f.noticeBody(n, before)
-	return strings.TrimSpace(body + "\n" + f.Contact.Lines()), err
+	filing, err := procedure.FilingOf(before)
+	if err != nil {
+		return "", err
+	}
+	body, err := f.noticeBody(n, filing, before)
+	var text purchase.Layout
+	text.Text(body, purchase.Field("征集编号", filing.Case), f.Contact.Lines())
+	return text.String(), err
 }
 
-func (f Form) noticeBody(n procedure.Posted, before []procedure.Event) (string, error) {
+func (f Form) noticeBody(n procedure.Posted, filing procedure.Filing, before []procedure.Event) (string, error) {
 	if place, is := strings.CutPrefix(n.What, PaperNext+"-"); is {
 		at, err := strconv.Atoi(place)
 		p, there := f.At(at)
 		if err != nil || !there {
 			return "", err
 		}
-		return fmt.Sprintf("第 %d 名：%s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price)), nil
+		return fmt.Sprintf("%s递补：第 %d 名 %s《%s》，资助 %s 元\n此前公布的资助名单与本公告不一致的，以本公告为准。",
+			f.declined(before), at, p.Name, p.Title, rules.Yuan(p.Price)), nil
 	}
 	switch n.What {
 	case PaperCall:
-		var needs []string
-		for i, need := range f.Needs {
-			needs = append(needs, fmt.Sprintf("%d. %s：%s", i+1, need.Field, need.Text))
-		}
-		return fmt.Sprintf("需求：\n%s\n申报条件：%s\n总预算 %s 元，每个项目最多 %s 元；项目时间：%s 至 %s",
-			strings.Join(needs, "\n"), f.Conditions, rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.From.Long(), f.Until.Long()), nil
+		return f.callText(n, filing)
 	case PaperChange:
-		return f.Change, nil
+		return f.Change + "\n" + f.termLine() + "\n" + applyLine(filing.Case), nil
 	case PaperList:
-		return strings.TrimSpace(f.lines() + "\n" + voidedList(before)), nil
+		return strings.TrimSpace(f.lines()+"\n"+voidedList(before)) + displayLine(n), nil
 	case PaperVoid:
 		var closed procedure.Closed
 		if last := len(before) - 1; last >= 0 && before[last].Type == procedure.CaseClosed && json.Unmarshal(before[last].Data, &closed) == nil {
@@ -97,6 +100,30 @@ func (f Form) noticeBody(n procedure.Posted, before []procedure.Event) (string, 
 		return f.results(before)
 	}
 	return "", nil
+}
+
+// displayLine states the period of a display on a new line; empty: its end is not known yet.
+func displayLine(n procedure.Posted) string {
+	last, err := calendar.ParseDate(n.Until)
+	if err != nil {
+		return ""
+	}
+	return "\n公示期：" + calendar.DateOf(n.From).Long() + "至 " + last.Long()
+}
+
+// declined has a line for each organisation that has given up its grant so far.
+func (f Form) declined(events []procedure.Event) (lines string) {
+	for _, e := range events {
+		var child procedure.Child
+		if e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil || child.Outcome == nil || child.Outcome.Asks != purchase.Next {
+			continue
+		}
+		place, _ := strconv.Atoi(child.Key)
+		if p, there := f.At(place); there {
+			lines += fmt.Sprintf("放弃资助：第 %d 名 %s《%s》\n", place, p.Name, p.Title)
+		}
+	}
+	return lines
 }
 
 // voidedList declares void a list against which an objection was upheld; empty: there is none.

@@ -1,6 +1,7 @@
 package grant
 
 import (
+	"encoding/json"
 	"testing"
 	"time"
 
@@ -20,4 +21,51 @@ func TestNoticeVoidsTheEarlierList(t *testing.T) {
 			require.Equal(t, want, text)
 		}
 	}
+}
+
+func noticeText(t *testing.T, n procedure.Posted, f Form, before ...procedure.Event) string {
+	t.Helper()
+	raw, err := json.Marshal(f)
+	require.NoError(t, err)
+	pack := contextOf(t, "2026-08-05").Pack
+	started := procedure.NewEvent(procedure.CaseStarted, time.Time{}, procedure.SystemEngine, "",
+		procedure.Started{Filing: procedure.Filing{Case: "CT-1", Pack: PackID, Figures: pack.Values()}})
+	text, err := intake{}.Names(n, raw, append([]procedure.Event{started}, before...))
+	require.NoError(t, err)
+	return text
+}
+
+func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
+	t.Parallel()
+	f := neighbours(t)
+	f.Needs = append(f.Needs, Need{"0101", "青少年", "放学没人管"})
+	call := f.Facts("梧桐里街道", []string{"东社区", "西社区"}).Paper(PaperCall)
+	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
+	f.Social = true
+	text := noticeText(t, call, f)
+	for _, words := range []string{"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：只限民政部门登记的社会组织。在本区", "预计资助 2 个项目",
+		"资金来源：社区公益金", "评分表：需求 60 分，方案 40 分。", "低于 60 分的不资助", " /gys/cg/CT-1 ", "征集编号：CT-1"} {
+		require.Contains(t, text, words)
+	}
+	ambiguous := f.Facts("梧桐里街道", []string{"东、南社区", "西社区"}).Paper(PaperCall)
+	require.Contains(t, noticeText(t, ambiguous, f), "2. 助残：")
+	require.Contains(t, noticeText(t, procedure.Posted{What: PaperChange}, f), "项目时间：2026年10月12日（周一）至 2027年10月11日")
+}
+
+func TestListStatesItsDisplayPeriod(t *testing.T) {
+	t.Parallel()
+	list := procedure.Posted{What: PaperList, From: day(t, "2026-09-17").Start(), Until: "2026-09-24"}
+	require.Contains(t, noticeText(t, list, neighbours(t)), "公示期：2026年9月17日（周四）至 2026年9月24日")
+}
+
+func TestSuccessionNamesWhoDeclined(t *testing.T) {
+	t.Parallel()
+	f := neighbours(t)
+	f.Grants = []Grant{{Name: "乙", Fen: 50_000_00}, {Name: "甲", Fen: 60_000_00}, {Name: "丙"}}
+	ended := func(key string, asks procedure.Answer) procedure.Event {
+		return procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: key, Outcome: &procedure.Outcome{Asks: asks}})
+	}
+	text := noticeText(t, procedure.Posted{What: PaperNext + "-3"}, f, ended("1", procedure.NoAnswer), ended("2", purchase.Next))
+	require.Contains(t, text, "放弃资助：第 2 名 甲《陪聊》\n递补：第 3 名 丙《义诊》，资助 40,000.00 元")
+	require.NotContains(t, text, "乙")
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/document"
 	"gongzhi/internal/features/purchases/papers"
@@ -17,7 +18,7 @@ import (
 func (s *Service) documentSource() papers.Source {
 	return papers.Source{Intake: func(kind procedure.Kind) procedure.Intake { return s.Cases.Intakes[kind] }, Contracts: s.Contracts,
 		Page: func(number string) string { return s.printedOrigin() + tenderPath(number) },
-		Medium: func(ctx context.Context, c document.Case, notice string) (string, error) {
+		Medium: func(ctx context.Context, c document.Case, notice string) (string, calendar.Date, error) {
 			return s.invitationMedium(ctx, c.Case, notice)
 		}}
 }

@@ -112,20 +112,20 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 	return p, err
 }
 
-// invitationMedium says where a notice that invites suppliers was published; empty: that is not recorded. A lot's excerpt was published
-// as the notice of its project.
-func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, error) {
+// invitationMedium says where and when a notice that invites suppliers was published; empty: that is not recorded. A lot's excerpt was
+// published as the notice of its project.
+func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, calendar.Date, error) {
 	p, err := s.published(ctx, c)
 	if err != nil {
-		return "", err
+		return "", calendar.Date{}, err
 	}
 	if _, placed := p.current[notice]; !placed && p.duties[notice].Repeats {
 		project, err := s.Reader.Case(ctx, access.Everything, c.Parent)
 		if err != nil {
-			return "", err
+			return "", calendar.Date{}, err
 		}
 		if p, err = s.published(ctx, project); err != nil {
-			return "", err
+			return "", calendar.Date{}, err
 		}
 		notice = ""
 		for _, n := range p.notices {
@@ -135,9 +135,9 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 		}
 	}
 	if placed, is := p.current[notice]; is {
-		return placed.Medium + "（" + placed.Where + "）", nil
+		return placed.Medium + "（" + placed.Where + "）", placed.Day, nil
 	}
-	return "", nil
+	return "", calendar.Date{}, nil
 }
 
 func viewPlacement(p placement.Placement) PlacementView {

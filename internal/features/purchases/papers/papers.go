@@ -30,8 +30,8 @@ const (
 type Source struct {
 	Intake    func(procedure.Kind) procedure.Intake
 	Contracts contracts.Reader
-	// Medium says where a notice that invites suppliers was published; empty: that is not recorded.
-	Medium func(ctx context.Context, c document.Case, notice string) (string, error)
+	// Medium says where and when a notice that invites suppliers was published; empty: that is not recorded.
+	Medium func(ctx context.Context, c document.Case, notice string) (string, calendar.Date, error)
 	// Page returns the address of the public page of a case.
 	Page func(number string) string
 }
@@ -119,7 +119,7 @@ func list[T any](s Source, papers func(context.Context, file) ([]paper[T], error
 func (p paper[T]) document() document.Document[T] {
 	var notes []string
 	if p.Round > 1 {
-		notes = append(notes, fmt.Sprintf("第 %d 次", p.Round))
+		notes = append(notes, fmt.Sprintf("第 %d 次采购", p.Round))
 	}
 	if p.Draft {
 		notes = append(notes, "草稿")

@@ -18,7 +18,7 @@ import (
 type Report struct {
 	Head
 	Scoring
-	Announced  string   `doc:"公告日期" help:"发布采购公告的日期"`
+	Announced  string   `doc:"公告日期" help:"在登记的媒体发布的日期；没有登记的是在本系统发布的日期"`
 	Medium     string   `doc:"公告媒体" help:"登记的媒体和网址；没有登记的留空"`
 	Closes     string   `doc:"截止时间" help:"日期和钟点"`
 	Place      string   `doc:"开启地点" help:"没有填写的留空"`
@@ -53,11 +53,15 @@ func (s Source) report() document.Kind {
 	})
 }
 
-// reports returns the reports of a case, each with the medium of its round's notice.
-func (s Source) reports(ctx context.Context, f file) (_ []paper[Report], err error) {
+// reports returns the reports of a case, each with the medium of its round's notice and the day on which it appeared there.
+func (s Source) reports(ctx context.Context, f file) ([]paper[Report], error) {
 	for n, e := range f.Evaluations {
-		if f.Evaluations[n].Medium, err = s.Medium(ctx, f.Case, e.Notice); err != nil {
+		medium, day, err := s.Medium(ctx, f.Case, e.Notice)
+		if err != nil {
 			return nil, err
+		}
+		if medium != "" {
+			f.Evaluations[n].Medium, f.Evaluations[n].Announced = medium, day.Start()
 		}
 	}
 	return f.reports(), nil

@@ -1,0 +1,68 @@
+package grant
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/rules"
+)
+
+// The first line of a call's notice lists the communities between these two texts.
+const (
+	callOpening = "面向社会组织征集社区公益项目，服务"
+	callClosing = "。申报截止："
+)
+
+// callText tells an organisation what is wanted, who may apply, where, and how proposals are scored.
+func (f Form) callText(n procedure.Posted, filing procedure.Filing) (string, error) {
+	pack, err := filing.Load(PackID)
+	if err != nil {
+		return "", err
+	}
+	conditions := f.Conditions
+	if f.Social {
+		conditions = "只限民政部门登记的社会组织。" + conditions
+	}
+	var text purchase.Layout
+	text.Text("需求：", f.needLines(n), purchase.Field("申报条件", conditions),
+		fmt.Sprintf("总预算：%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected),
+		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case))
+	return text.String(), nil
+}
+
+// needLines lists the needs with their communities. The form has only their codes: the names are in the notice's first line, in the order
+// of Communities.
+func (f Form) needLines(n procedure.Posted) string {
+	listed, _, found := strings.Cut(strings.TrimPrefix(n.Text, callOpening), callClosing)
+	names, codes := strings.Split(listed, "、"), f.Communities()
+	var lines []string
+	for i, need := range f.Needs {
+		about := need.Field
+		if found && len(names) == len(codes) {
+			about = names[slices.Index(codes, need.Community)] + " · " + about
+		}
+		lines = append(lines, fmt.Sprintf("%d. %s：%s", i+1, about, need.Text))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (f Form) termLine() string { return "项目时间：" + f.From.Long() + "至 " + f.Until.Long() }
+
+func (f Form) scoringLine(pass int64) string {
+	var criteria []string
+	for _, c := range f.Criteria {
+		criteria = append(criteria, fmt.Sprintf("%s %d 分", c.Name, c.Most))
+	}
+	line := "评分表：" + strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
+	if pass > 0 {
+		line += fmt.Sprintf("，低于 %d 分的不资助", pass)
+	}
+	return line + "。"
+}
+
+func applyLine(number string) string {
+	return "申报方式：在网页 " + purchase.PagePath + number + " 下载申报书格式，注册、登录后网上递交。"
+}

@@ -173,13 +173,13 @@ func (c purchaseCase) invite() {
 			c.post(purchase.PaperIntent)
 		}
 	}
-	first := c.matter.Start
+	first, basis := c.matter.Start, purchase.ChosenStart
 	if !c.public.IsZero() {
 		if open := c.public.AddDays(int(c.filing.Figures["intent"])); first.Before(open) {
-			first = open
+			first, basis = open, purchase.Publicity.Basis
 		}
 	}
-	c.pass("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), purchase.Publicity.Basis, nil)
+	c.pass("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, nil)
 	if c.take(purchase.Invitation, DueOn(c.latest(first)), AnsweredBy(&c.publisher)) == procedure.Publish {
 		c.post(purchase.PaperStart)
 		c.depositsDue = c.matter.Deposit && c.matter.Channel != rules.SoleSource

@@ -55,6 +55,8 @@ func (k *checker) signature() {
 	switch {
 	case !found:
 		k.Block("purchase.award", "parts", "还没有确定供应商")
+	case f.IsRenewal() && len(f.Parts) == 0:
+		k.Block("purchase.contract", "parts", "请填写各期的日期和金额：合计不能超过 %s 元（成交价和本年度预算中较低的）", rules.Yuan(min(won.Price, f.Budget)))
 	case sum != won.Price:
 		k.Block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
 			rules.Yuan(sum), f.label(won), rules.Yuan(won.Price), lawBuy)

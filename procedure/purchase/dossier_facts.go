@@ -1,16 +1,17 @@
 package purchase
 
 import (
+	"cmp"
 	"strings"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// ProjectNumber is the 项目编号 on the documents of a case: a lot has that of its project.
+// ProjectNumber is the 项目编号 on the documents of a case: a lot and a renewal have that of the purchase that they continue.
 func (f Form) ProjectNumber(number string) string {
-	if f.IsLot() {
-		return f.Origin.Case
+	if f.Origin != nil {
+		return cmp.Or(f.Origin.Awarded, f.Origin.Case)
 	}
 	return number
 }

@@ -113,6 +113,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		check.Derived = check.Proposed
 	}
 	check.Derived = derivedTimes(check.Derived, form, who.Stage, c)
+	if who.Stage == Change.Name {
+		form.correctNeed(&check, c.Today)
+	}
 	if err := i.addNoticeFields(ctx, &check, form, who, c); err != nil {
 		return procedure.Check{}, err
 	}

@@ -109,8 +109,8 @@ func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (n
 
 // number is the project's number. A lot and a renewal have that of the purchase that they continue, followed by their own.
 func (n *notice) number() string {
-	if o := n.form.Origin; o != nil {
-		return cmp.Or(o.Awarded, o.Case) + "（本件编号 " + n.history.Pinned.Case + "）"
+	if own := n.history.Pinned.Case; n.form.Origin != nil {
+		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
 	}
 	return n.history.Pinned.Case
 }

@@ -153,7 +153,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record[Form]) (Form, error) 
 	next.Bidders, next.Awardee = []Bidder{bidder}, AwardeeOf(f, r.Events)
 	next.Offers = []Offer{{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared}}
 	next.Deposit, next.Ceiling, next.Kept, next.KeptSmall, next.Agency = 0, 0, 0, 0, Agency{}
-	next.From = f.Until.AddDays(1)
+	next.ContractNo, next.From = "", f.Until.AddDays(1)
 	next.Until = slices.MinFunc([]calendar.Date{next.From.AddMonths(monthsInYear).AddDays(-1), f.lastDay(pack)}, calendar.Date.Compare)
 	return next, nil
 }

@@ -76,3 +76,6 @@ var (
 	Shown    = by("本平台设定：拟定供应商公示 3 个工作日", "D")
 	Held     = by(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")
 )
+
+// ChosenStart is the basis of a wait for the day that the buyer has chosen for the notice.
+var ChosenStart = by("本平台设定：到采购人填写的日期再发布采购公告", "D")

@@ -257,6 +257,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		second := s.renewal(s.c)
 		s.clerk().Post("/cases/"+second.Number+"/forecast", Object{}).Must()
 		s.refused(s.answer(second, "signed", "submit", Object{"parts": []Object{{"day": second.Form()["until"], "price": 900_000_01}}}), "purchase.renewal_price")
+		s.refused(s.answer(second, "signed", "submit", Object{"contract_no": "ht-1", "parts": []Object{{"day": second.Form()["until"], "price": 880_000_00}}}), "purchase.contract_no")
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess", "the renewal is not public yet")
 		book := s.signYear(second, 880_000_00, "HT-2")
 		first, renewed := s.openData(s.c).last(s.c.Number), s.openData(second).last(second.Number)
@@ -264,7 +265,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.says(first.Contracts.String(), "renewalProcess", renewed.OCID)
 		s.says(renewed.RelatedProcesses.String(), `"prior"`, first.OCID)
 		s.says(renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式是竞争性磋商")
-		s.paper(second, "contract", "", "第 2 年的续签合同", "合同金额 880,000.00 元")
+		s.paper(second, "contract", "", "项目编号 "+s.c.Number, "第 2 年的续签合同", "合同金额 880,000.00 元")
 		s.refused(s.withdraw(second), "case.sealed")
 		notice := EventsOf[procedure.Posted](second, procedure.NoticePosted)[0]
 		for _, words := range []string{"示例-甲", "880,000.00", s.c.Number + " 成交以后第 2 年"} {

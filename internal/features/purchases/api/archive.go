@@ -19,7 +19,8 @@ import (
 // purchaseArchive adds offers, letters, remedies and the contract's ledger to the archive of a case. What names a bidder or quotes one has a
 // Label, so that a redacted export loses it.
 func (s *Service) purchaseArchive(ctx context.Context, c record.Case, list *cases.Archive) error {
-	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.originFiles, s.offerFiles, s.letterFiles, s.placementFiles, s.remedyFiles, s.contractFiles} {
+	for _, add := range []func(context.Context, record.Case, *cases.Archive) error{s.originFiles, s.offerFiles, s.committeeFiles, s.letterFiles, s.placementFiles, s.remedyFiles,
+		s.contractFiles, s.projectFiles} {
 		if err := add(ctx, c, list); err != nil {
 			return err
 		}
@@ -37,7 +38,8 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 	if _, tenders := s.Cases.Intakes[c.Kind].(purchasing.Tenderer); !tenders {
 		return nil
 	}
-	const part = "响应文件"
+	words := archiveWordsOf(c)
+	part := words.offer
 	page := cases.CasePage(c.Number, "")
 	for round, rounds := 1, 1; round <= rounds; round++ {
 		offers, err := s.caseOffers(ctx, &offersInput{CasePath: rest.CasePath{Number: c.Number}, Round: round})
@@ -47,7 +49,7 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 		rounds = offers.Body.Rounds
 		for _, r := range offers.Body.Resets {
 			name, what := r.Supplier+"的密码重设记录", strings.Join(append([]string{r.What}, r.Since...), "；")
-			list.Add(part, cases.ArchiveFile{Name: name, What: what, At: r.At, Link: page, Label: "供应商的密码重设记录", Content: textFile(name, what)})
+			list.Add(part, cases.ArchiveFile{Name: name, What: what, At: r.At, Link: page, Label: words.firm + "的密码重设记录", Content: textFile(name, what)})
 		}
 		if offers.Body.State != "open" && (round < rounds || !c.State.Open()) {
 			if err := s.unopenedOffers(ctx, c, round, part, list); err != nil {
@@ -57,10 +59,10 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 		var key []string // what the labels stand for
 		for i, o := range offers.Body.Offers {
 			bidder := procedure.BidderName(o.Supplier, o.Members)
-			label := fmt.Sprintf("第 %d 次采购第 %d 份", round, i+1)
+			label := fmt.Sprintf("第 %d 次%s第 %d 份", round, words.round, i+1)
 			key = append(key, label+"："+bidder+" "+o.Code)
-			list.Add(part, cases.ArchiveFile{Name: bidder + "的报价和说明", What: "核对码 " + o.Print, At: o.At, Link: page,
-				Label: label + "的报价和说明", Content: textFile(offerLines(o)...)})
+			list.Add(part, cases.ArchiveFile{Name: bidder + "的" + words.price + "和说明", What: "核对码 " + o.Print, At: o.At, Link: page,
+				Label: label + "的" + words.price + "和说明", Content: textFile(offerLines(o, words)...)})
 			for j, f := range o.Files {
 				link := fmt.Sprintf("/api/v1/cases/%s/offers/%d/files/%d?round=%d", url.PathEscape(c.Number), i+1, j+1, round)
 				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
@@ -73,8 +75,9 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 			}
 		}
 		if len(key) > 0 {
-			name := fmt.Sprintf("第 %d 次采购的响应文件清单", round)
-			list.Add(part, cases.ArchiveFile{Name: name, What: "各份的供应商和文件名", At: *offers.Body.Until, Link: page, Label: name + "（各份的供应商和文件名）", Content: textFile(key...)})
+			name := fmt.Sprintf("第 %d 次%s的%s清单", round, words.round, words.offer)
+			what := "各份的" + words.firm + "和文件名"
+			list.Add(part, cases.ArchiveFile{Name: name, What: what, At: *offers.Body.Until, Link: page, Label: name + "（" + what + "）", Content: textFile(key...)})
 		}
 		for _, f := range offers.Body.Former {
 			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或者替换，内容不开启"
@@ -96,16 +99,17 @@ func (s *Service) unopenedOffers(ctx context.Context, c record.Case, round int, 
 		return err
 	}
 	receipts, err := s.Bidding.Unopened(ctx, v.last)
+	kind := archiveWordsOf(c).round
 	for i, r := range receipts {
-		list.Add(part, cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次采购第 %d 份", round, i+1), What: "核对码 " + r.Fingerprint + "，已经收到；采购在开启以前终止，没有开启",
+		list.Add(part, cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次%s第 %d 份", round, kind, i+1), What: "核对码 " + r.Fingerprint + "，已经收到；" + kind + "在开启以前终止，没有开启",
 			At: r.At, Link: cases.CasePage(c.Number, "")})
 	}
 	return err
 }
 
-func offerLines(o OpenedOffer) []string {
-	lines := []string{"供应商：" + o.Supplier, "统一社会信用代码：" + o.Code, "联系人：" + o.Contact + " " + o.Phone, "递交时间：" + preciseTime(o.At),
-		"核对码：" + o.Print, "密封的报价：" + rules.Yuan(o.Fen) + " 元"}
+func offerLines(o OpenedOffer, words archiveWords) []string {
+	lines := []string{words.firm + "：" + o.Supplier, "统一社会信用代码：" + o.Code, "联系人：" + o.Contact + " " + o.Phone, "递交时间：" + preciseTime(o.At),
+		"核对码：" + o.Print, "密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元"}
 	for _, m := range o.Members {
 		lines = append(lines, fmt.Sprintf("联合体成员：%s %s，合同份额 %d%%", m.Name, m.Code, m.Share))
 	}
@@ -145,10 +149,11 @@ func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Ar
 	if err != nil {
 		return err
 	}
+	firm := archiveWordsOf(c).firm
 	for _, l := range letters.Body {
 		if l.Case == "" {
-			list.Add("供应商来函", cases.ArchiveFile{Name: l.Title, What: l.Supplier + "来函，还没有登记", At: l.At, Link: cases.CasePage(c.Number, ""),
-				Label: l.Title, Content: textFile(l.Title, "供应商："+l.Supplier, "收到时间："+preciseTime(l.At), "", l.Points)})
+			list.Add(firm+"来函", cases.ArchiveFile{Name: l.Title, What: l.Supplier + "来函，还没有登记", At: l.At, Link: cases.CasePage(c.Number, ""),
+				Label: l.Title, Content: textFile(l.Title, firm+"："+l.Supplier, "收到时间："+preciseTime(l.At), "", l.Points)})
 		}
 	}
 	return nil

@@ -66,7 +66,7 @@ func (s *Service) Module() module.Module {
 	return module.Module{Name: "purchases", Routes: s.routes(), Documents: s.documentSource().Kinds(),
 		Pages:   []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"}},
-		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeReport, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
+		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
 			NoticeText: s.printedText},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {

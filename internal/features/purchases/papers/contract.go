@@ -171,6 +171,7 @@ type Agreement struct {
 	Term    string `doc:"项目期限" help:"起止日期"`
 	Midterm string `doc:"中期评估日期" help:"还没有填写的留空"`
 	Sum     string `doc:"资助金额,required" help:"小写和大写"`
+	Asked   string `doc:"申请金额" help:"元；全额资助的没有"`
 	Parts   []Part `doc:"分期,required" help:"首期款、中期款、尾款"`
 	Payment int64  `doc:"拨付期限" help:"工作日"`
 	Refund  int64  `doc:"退回期限" help:"工作日"`
@@ -190,7 +191,8 @@ func (s Source) agreement() document.Kind {
 func (f file) agreements(books []book) (all []paper[Agreement]) {
 	for _, c := range f.Contracts {
 		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: parties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.places(c.Act, c.Communities),
-			Term: term(c.Project), Midterm: day(c.Midterm), Sum: sum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"]}
+			Term: term(c.Project), Midterm: day(c.Midterm), Sum: sum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
+			Asked: when(c.Provider.First > c.Provider.Final, yuan(c.Provider.First))}
 		for _, part := range instalments {
 			for _, p := range c.Parts {
 				if p.Name == part.Name {

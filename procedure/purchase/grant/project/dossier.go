@@ -54,8 +54,9 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	}
 	p, _ := call.At(f.Place)
 	c.Round, c.Place, c.Call, c.Source, c.Midterm, c.SignedOn = 1, f.Place, call.Title, call.Source, f.Mid, f.SignedOn
-	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until}
-	c.Provider, c.Parts = purchasing.Bid{Name: p.Name, Code: p.Code, Final: f.Fen}, f.parts(calendar.Date{})
+	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until,
+		Contact: purchasing.Party{Name: call.Contact.Name, Phone: call.Contact.Phone, Address: call.Contact.Address}}
+	c.Provider, c.Parts = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}, f.parts(calendar.Date{})
 	if !c.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(c.At))
 	}

@@ -1,0 +1,39 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// callKind is the procedure of a call for projects (公益创投).
+const callKind procedure.Kind = "grant"
+
+// archiveWords are the words in which the archives of a purchase and of a call differ.
+type archiveWords struct{ round, firm, offer, price string }
+
+func archiveWordsOf(c record.Case) archiveWords {
+	if c.Kind == callKind {
+		return archiveWords{"征集", "社会组织", "申报书", "申请金额"}
+	}
+	return archiveWords{"采购", "供应商", "响应文件", "报价"}
+}
+
+// projectFiles says where the papers of a call's projects are.
+func (s *Service) projectFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+	if c.Kind != callKind {
+		return nil
+	}
+	family, err := s.Cases.Reader.Family(ctx, access.From(ctx).Scope, c.Number)
+	if err != nil || family == nil {
+		return err
+	}
+	for _, child := range family.Children {
+		list.Add(child.KindName+" "+child.Number, cases.ArchiveFile{Name: "资助协议、验收书、结果公告和合同台账", What: "已有的在 " + child.Number + " 自己的档案里，须另行导出",
+			At: child.StartedAt, Link: cases.CasePage(child.Number, "")})
+	}
+	return nil
+}

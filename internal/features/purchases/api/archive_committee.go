@@ -1,0 +1,38 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/rest"
+)
+
+// committeeFiles adds what happened to each member of the last evaluation: links, declarations, scores and replacements.
+func (s *Service) committeeFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
+	if _, evaluates := s.Cases.Intakes[c.Kind].(purchasing.Evaluator); !evaluates {
+		return nil
+	}
+	evaluation, err := s.caseEvaluation(ctx, &rest.CasePath{Number: c.Number})
+	if err != nil {
+		return err
+	}
+	const name = "打分和更换的经过"
+	var times []time.Time
+	lines := []string{name}
+	for _, m := range evaluation.Body.Members {
+		lines = append(lines, "", "评审人员："+m.Name)
+		for _, e := range m.History {
+			times, lines = append(times, e.At), append(lines, strings.TrimSpace(preciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
+		}
+	}
+	if len(times) > 0 {
+		list.Add("评审", cases.ArchiveFile{Name: name, What: "链接、声明、打分和更换", At: slices.MaxFunc(times, time.Time.Compare), Link: cases.CasePage(c.Number, ""),
+			Label: name, Content: textFile(lines...)})
+	}
+	return nil
+}

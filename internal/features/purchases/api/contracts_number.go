@@ -1,0 +1,34 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// completeForm completes the form of a task and checks it against what the intake cannot read.
+func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
+	const field = "contract_no"
+	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {
+		return s.completeReport(ctx, c, t, form)
+	}
+	var typed struct {
+		Number string `json:"contract_no"`
+	}
+	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
+	if oneLine(typed.Number) == "" {
+		return form, nil, nil
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	var found procedure.Findings
+	for _, o := range all {
+		if o.Unit == c.Unit && o.Case != c.Number && !o.Void && identity.SameReference(o.Number, typed.Number) {
+			found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", o.Number, o.Title)
+		}
+	}
+	return form, found, err
+}

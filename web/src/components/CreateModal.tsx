@@ -2,6 +2,7 @@ import { type QueryKey, useMutation, useQueryClient } from "@tanstack/react-quer
 import { Alert, Form, Modal } from "antd";
 import type { ReactNode } from "react";
 import { errorMessage } from "../api/errors";
+import { preventSubmitOnDate } from "../lib/enter";
 
 interface Props<V> {
   open: boolean;
@@ -57,7 +58,7 @@ export function CreateModal<V>({
       }}
       destroyOnHidden
     >
-      <Form form={form} layout="vertical" initialValues={initial} onFinish={(v) => save.mutate(v)}>
+      <Form form={form} layout="vertical" initialValues={initial} onFinish={(v) => save.mutate(v)} onKeyDown={preventSubmitOnDate}>
         {children}
         {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       </Form>

@@ -1,6 +1,7 @@
-import { InputNumber, Radio, Select } from "antd";
+import { Radio, Select } from "antd";
 import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
+import { NumberInput } from "../../components/NumberInput";
 import type { ActInput } from "../../components/useAct";
 import { addDays, shortDay } from "../../lib/dates";
 import { type TargetHints, TargetSelect } from "./TargetSelect";
@@ -85,7 +86,7 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
           <label className="field-label" htmlFor="days">
             {needs.notice ? "公示天数" : "延长"} <span className="must">必须填写</span>
           </label>
-          <InputNumber
+          <NumberInput
             id="days"
             min={needs.least ?? 1}
             max={needs.days}

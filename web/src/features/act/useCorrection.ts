@@ -5,6 +5,7 @@ import { formOfPreparation } from "../../api/preparations";
 import type { CaseDetail, FormData } from "../../api/types";
 import { currentFindings, useSuggestions } from "../../lib/findings";
 import { type FormHints, withDefaults, writtenAt } from "../../lib/form";
+import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 
 /**
@@ -50,7 +51,8 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
       const params = { path: { id: task ?? "" } };
-      return { ...(await data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: of } }))), of };
+      const ask = (readable: FormData) => data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: readable } }));
+      return { ...(await checkReadable(of, schema, ask)), of };
     },
     placeholderData: (old) => old,
     staleTime: 30_000,

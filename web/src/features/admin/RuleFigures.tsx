@@ -1,7 +1,8 @@
-import { Alert, Button, Checkbox, Input, InputNumber, Modal, Select } from "antd";
+import { Alert, Button, Checkbox, Input, Modal, Select } from "antd";
 import { useState } from "react";
 import { Field } from "../../components/Field";
 import { MoneyInput } from "../../components/MoneyInput";
+import { NumberInput } from "../../components/NumberInput";
 import {
   type RuleChoices,
   type RuleFigure,
@@ -223,7 +224,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
                 onChange={(fen) => setValue(fen === undefined ? null : fen / 100)}
               />
             ) : (
-              <InputNumber id={id} className="rule-value" suffix={unit} value={value} onChange={setValue} />
+              <NumberInput id={id} className="rule-value" suffix={unit} value={value} onChange={setValue} />
             )
           }
         </Field>

@@ -1,10 +1,11 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { App, Button, Checkbox, Form, InputNumber } from "antd";
+import { App, Button, Checkbox, Form } from "antd";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
 import type { SignInRules } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
+import { NumberInput } from "../../components/NumberInput";
 
 /** What the installation asks of passwords and second factors. */
 export function SignInSection() {
@@ -47,7 +48,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
         <Checkbox>登录超过 10 分钟的，重要操作前再输入一次密码</Checkbox>
       </Form.Item>
       <Form.Item name="days" label="密码多少天后必须修改" extra="0 表示不过期。" rules={[{ required: true, message: "请填写天数" }]}>
-        <InputNumber min={0} max={3650} precision={0} suffix="天" />
+        <NumberInput min={0} max={3650} precision={0} suffix="天" />
       </Form.Item>
       <Form.Item
         name="former"
@@ -55,7 +56,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
         extra="0 表示只是不能和现在的相同，最多 10 个。"
         rules={[{ required: true, message: "请填写个数" }]}
       >
-        <InputNumber min={0} max={10} precision={0} suffix="个" />
+        <NumberInput min={0} max={10} precision={0} suffix="个" />
       </Form.Item>
       <Button type="primary" htmlType="submit" loading={save.isPending}>
         保存

@@ -1,8 +1,9 @@
 // The blanks of the editor's sentences. The words around a blank are not its name, so each is given one.
 import { ArrowDownOutlined, ArrowUpOutlined, CloseOutlined, LockOutlined, PlusOutlined } from "@ant-design/icons";
-import { Button, Checkbox, Input, InputNumber, Select } from "antd";
+import { Button, Checkbox, Input, Select } from "antd";
 import { type MouseEvent, type ReactNode, useState } from "react";
 import { flushSync } from "react-dom";
+import { NumberInput } from "../../components/NumberInput";
 import { useEditor } from "./context";
 import { printable } from "./decode";
 import type { Option } from "./types";
@@ -73,7 +74,7 @@ export function BlurTextField({ label, value, onChange, locked, placeholder, max
 
 export function NumberField({ label, value, onChange, locked, placeholder }: Blank<number | undefined, number>) {
   return (
-    <InputNumber
+    <NumberInput
       className="def-figure"
       aria-label={label}
       value={value ?? null}

@@ -1,5 +1,6 @@
-import { AutoComplete, Button, Checkbox, Input, InputNumber, Select } from "antd";
+import { AutoComplete, Button, Checkbox, Input, Select } from "antd";
 import { Field } from "../../components/Field";
+import { NumberInput } from "../../components/NumberInput";
 import type { Editing, Indicator, Source, Way } from "./api";
 import { isShare, ofRegister } from "./format";
 
@@ -28,7 +29,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
   const setWay = (next: Way) =>
     onChange({ ...i, source: { ...i.source, way: next }, target: isShare(next) === share ? i.target : share ? 1 : 90 });
   const whole = (key: "target" | "weight", max: number) => (id: string) => (
-    <InputNumber
+    <NumberInput
       id={id}
       min={1}
       max={max}

@@ -11,6 +11,7 @@ import { refresh } from "../../app/live";
 import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads } from "../../components/Uploads";
+import { preventSubmitOnEnter } from "../../lib/enter";
 import { currentFindings, stillRefused, useSuggestions, withEmptyFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
 import { newKey } from "../../lib/ids";
@@ -83,7 +84,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       memory.forget(base);
     }
   }, [memory, unsaved, base, form, files]);
-  const check = useCheck(kind, sent, draft.id());
+  const check = useCheck(procedure, sent, draft.id());
   useSuggestions(check.data?.proposed, form, setForm);
   // What was wrong with the empty form says nothing about one that has just been filled in.
   const [copied, setCopied] = useState(false);
@@ -164,12 +165,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         <form
           className="stack"
           noValidate
-          onKeyDown={(e) => {
-            // Enter ends a date or an amount. It does not send the application.
-            if (e.key === "Enter" && e.target instanceof HTMLInputElement) {
-              e.preventDefault();
-            }
-          }}
+          onKeyDown={preventSubmitOnEnter}
           onSubmit={(e) => {
             e.preventDefault();
             setTried(true);

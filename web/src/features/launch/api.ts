@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, dataAs } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Draft, FormData, Procedure } from "../../api/types";
+import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 
 export function useProcedures() {
@@ -27,15 +28,16 @@ export function useDrafts() {
 }
 
 /** The running check of a form, asked once the typing has stopped for a moment. It never writes. */
-export function useCheck(kind: string, form: FormData, draft: string | undefined) {
+export function useCheck({ kind, schema }: Procedure, form: FormData, draft: string | undefined) {
   const now = JSON.stringify(form);
   const text = useDebounced(now, 600);
   const query = useQuery({
     queryKey: ["check", kind, text],
     queryFn: async () => {
       const of: FormData = JSON.parse(text);
-      const body = { form: of, ...(draft ? { draft } : {}) };
-      return { ...(await data(api.POST("/api/v1/procedures/{kind}/check", { params: { path: { kind } }, body }))), of };
+      const check = (readable: FormData) =>
+        data(api.POST("/api/v1/procedures/{kind}/check", { params: { path: { kind } }, body: { form: readable, ...(draft ? { draft } : {}) } }));
+      return { ...(await checkReadable(of, schema, check)), of };
     },
     // The last judgement stays on screen while the next one is asked for.
     placeholderData: (old) => old,

@@ -1,11 +1,12 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
-import { Checkbox, DatePicker, Input, InputNumber, Radio, Select } from "antd";
+import { Checkbox, DatePicker, Input, Radio, Select } from "antd";
 import dayjs from "dayjs";
 import { useMemo, useRef, useState } from "react";
 import type { FormData, Unit } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { MoneyInput } from "../../components/MoneyInput";
+import { NumberInput } from "../../components/NumberInput";
 import { UnitsSelect } from "../../components/UnitsSelect";
 import { useDayCells } from "../../components/useDayCells";
 import { useUnitName } from "../../components/useUnitName";
@@ -123,7 +124,7 @@ function CheckboxWidget({ id, value, onChange, label, schema, disabled, readonly
 function UpDownWidget(props: Props) {
   const { id, value, onChange, onBlur, schema } = props;
   return (
-    <InputNumber
+    <NumberInput
       {...common(props)}
       value={value}
       precision={0}

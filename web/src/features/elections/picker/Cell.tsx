@@ -1,4 +1,5 @@
-import { Checkbox, Input, InputNumber, Select } from "antd";
+import { Checkbox, Input, Select } from "antd";
+import { NumberInput } from "../../../components/NumberInput";
 import type { FieldSchema } from "../../../lib/form";
 import { textOf } from "./rows";
 
@@ -49,7 +50,7 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
   }
   if (schema.type === "integer") {
     return (
-      <InputNumber
+      <NumberInput
         {...common}
         value={typeof value === "number" ? value : null}
         precision={0}

@@ -1,6 +1,7 @@
-import { Button, Checkbox, Input, InputNumber, Select } from "antd";
+import { Button, Checkbox, Input, Select } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { MoneyInput } from "../../../components/MoneyInput";
+import { NumberInput } from "../../../components/NumberInput";
 import type { FieldSchema } from "../../../lib/form";
 import { formatYuan } from "../../../lib/money";
 import type { Standing } from "./api";
@@ -115,7 +116,7 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
         {b.tied && (
           <span className="row eval-line">
             并列时的先后
-            <InputNumber aria-label={`${b.label}并列时的先后`} min={1} max={100} precision={0} value={offer.tie} onChange={(tie) => set({ tie: tie ?? undefined })} />
+            <NumberInput aria-label={`${b.label}并列时的先后`} min={1} max={100} precision={0} value={offer.tie} onChange={(tie) => set({ tie: tie ?? undefined })} />
           </span>
         )}
       </>

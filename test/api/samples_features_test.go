@@ -58,20 +58,21 @@ func contractSamples() map[string]sample {
 		panic(err) // texts and numbers
 	}
 	return map[string]sample{
-		"contracts":        {path: "/contracts", by: "street"},
-		"registerContract": {path: "/contracts", by: "street", body: string(body)},
-		"contractsXLSX":    {path: "/contracts.xlsx", by: "street", prepare: stockContract},
-		"awaitedContracts": {path: "/contracts/awaited", by: "street"},
-		"scheduleTemplate": {path: "/contracts/schedule", by: "street"},
-		"readSchedule":     {path: "/contracts/schedule", by: "street", roll: map[string]string{}, file: "节点,完成日期,服务内容,金额\n全年,2027-07-31,助餐,10000\n"},
-		"contract":         {path: of, by: "director", prepare: stockContract},
-		"contractXLSX":     {path: of + "/xlsx", by: "auditor", prepare: stockContract},
-		"contractRelease":  {path: of + "/release", by: "auditor", prepare: stockContract},
-		"publicPurchases":  {path: "/public/ocds"},
-		"publicReleases":   {path: "/public/ocds/" + purchasestest.Bought, prepare: purchasestest.Discloses},
-		"openData":         {path: "/open-data", by: "street"},
-		"setOpenData":      {path: "/open-data", by: "admin", body: `{"prefix":"ocds-213czf"}`},
-		"writeContract":    {path: of + "/entries", by: "street", body: purchasestest.AcceptedAll, prepare: stockContract},
+		"contracts":         {path: "/contracts", by: "street"},
+		"registerContract":  {path: "/contracts", by: "street", body: string(body)},
+		"contractsXLSX":     {path: "/contracts.xlsx", by: "street", prepare: stockContract},
+		"awaitedContracts":  {path: "/contracts/awaited", by: "street"},
+		"contractsToReview": {path: "/contracts/reviews", by: "street"},
+		"scheduleTemplate":  {path: "/contracts/schedule", by: "street"},
+		"readSchedule":      {path: "/contracts/schedule", by: "street", roll: map[string]string{}, file: "节点,完成日期,服务内容,金额\n全年,2027-07-31,助餐,10000\n"},
+		"contract":          {path: of, by: "director", prepare: stockContract},
+		"contractXLSX":      {path: of + "/xlsx", by: "auditor", prepare: stockContract},
+		"contractRelease":   {path: of + "/release", by: "auditor", prepare: stockContract},
+		"publicPurchases":   {path: "/public/ocds"},
+		"publicReleases":    {path: "/public/ocds/" + purchasestest.Bought, prepare: purchasestest.Discloses},
+		"openData":          {path: "/open-data", by: "street"},
+		"setOpenData":       {path: "/open-data", by: "admin", body: `{"prefix":"ocds-213czf"}`},
+		"writeContract":     {path: of + "/entries", by: "street", body: purchasestest.AcceptedAll, prepare: stockContract},
 	}
 }
 

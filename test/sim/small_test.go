@@ -128,6 +128,13 @@ func TestSmallPurchase_WarnsOfTheSameSupplier(t *testing.T) {
 	})
 }
 
+func TestSmallPurchase_WarnsOfHiring(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		require.NotContains(t, s.file(100, Object{"title": "招聘会的音响"}).Form()["assessment"], "请注意")
+		require.Regexp(t, "请注意：.*“劳务派遣”.*第十条", s.file(200, Object{"item": "劳务 派遣"}).Form()["assessment"])
+	})
+}
+
 func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		c := s.file(3000, nil)
@@ -146,6 +153,7 @@ func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 		s.answer(c, "overrun_meeting", "agree", nil).Must()
 		require.False(t, c.At("payment"), "it is on display")
 		require.Contains(t, c.Notices[0].Text, "实际金额：30,000.00 元\n超支的原因：临时加了话筒")
+		require.Contains(t, c.Notices[0].Text, "须事先签订书面合同，这次没有签订\n没有比价、签合同的理由：当天来不及重新报批")
 		s.task(c, "payment")
 		s.pay(c, "P-1").Must()
 

@@ -131,6 +131,8 @@ describe("政府购买服务合同", () => {
     await fill("合同编号", "WTL-2026-09");
     await fill("合同名称", "社区助餐服务");
     await fill("采购品目", "助餐服务");
+    await page.getByRole("combobox", { name: "采购方式" }).click();
+    await page.locator(".ant-select-dropdown:visible").getByText("竞争性磋商").click();
     await fill("承接单位", terms.provider.name);
     await fill("统一社会信用代码", terms.provider.code);
     await page.getByRole("combobox", { name: "为哪些社区服务" }).click();

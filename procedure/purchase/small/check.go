@@ -69,6 +69,9 @@ func (k *checker) application() {
 			break
 		}
 	}
+	if warning := Prohibited(f.Title, f.Item); warning != "" {
+		k.Warn("small.prohibited", "item", "%s", warning)
+	}
 	k.days()
 	k.otherQuotes()
 	if !k.money("amount", "金额", f.Amount) {

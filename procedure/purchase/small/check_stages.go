@@ -93,6 +93,9 @@ func (k *checker) overrun() string {
 	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s，属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount), t, t.tier.name(), t.tier.steps(false))
 }
 
+// noContract is said of an overrun that reaches a tier with a written contract.
+const noContract = "须事先签订书面合同，这次没有签订"
+
 // unmet asks why a purchase lacks the quotes and the contract that the tier of its final sum requires.
 func (k *checker) unmet(t Tier) {
 	f := k.form
@@ -101,7 +104,7 @@ func (k *checker) unmet(t Tier) {
 		lacks = append(lacks, fmt.Sprintf("须有 %d 家报价，这次只有 %d 家", t.Quotes, have))
 	}
 	if t.Contract {
-		lacks = append(lacks, "须事先签订书面合同，这次没有签订")
+		lacks = append(lacks, noContract)
 	}
 	departure := t.name() + strings.Join(lacks, "；")
 	switch k.limitText("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500); {

@@ -45,6 +45,12 @@ func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string
 	if f.PassesOverLowest() {
 		lines = append(lines, "不选最低报价的理由："+f.WhyChosen)
 	}
+	if n.What == PaperOverrun && f.WhyUnmet != "" {
+		if strings.Contains(f.Variance, noContract) {
+			lines = append(lines, "按实际金额"+noContract)
+		}
+		lines = append(lines, "没有比价、签合同的理由："+f.WhyUnmet)
+	}
 	return strings.Join(lines, "\n"), nil
 }
 

@@ -1,7 +1,6 @@
 package small
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -96,9 +95,31 @@ func (t Tier) Describe(pack rules.Pack) string {
 	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.bounds(pack), t.steps(true), t.source(pack))
 }
 
-// source cites the local documents that set the tier, or the platform's default.
+// source cites the local documents that set the tier. Where they set only some of it, it says which parts.
 func (t Tier) source(pack rules.Pack) string {
-	local := pack.Local.Note("tier2_from", "tier3_from", fmt.Sprintf("tier%d_approver", t.No), fmt.Sprintf("tier%d_quotes", t.No),
-		"tier_meeting", "tier_display", "tier_contract")
-	return cmp.Or(local, "（"+rules.PlatformDefault+"）")
+	var keys, local []string
+	for _, figure := range []struct {
+		applies   bool
+		key, name string
+	}{
+		{t.No < 3, "tier2_from", "第二档的起点"}, {t.No > 1, "tier3_from", "第三档的起点"},
+		{true, fmt.Sprintf("tier%d_quotes", t.No), "报价家数"}, {true, fmt.Sprintf("tier%d_approver", t.No), "审批人"},
+		{true, "tier_meeting", "是否上会"}, {true, "tier_display", "是否公示"}, {true, "tier_contract", "是否签合同"},
+	} {
+		if !figure.applies {
+			continue
+		}
+		keys = append(keys, figure.key)
+		if _, ok := pack.Local[figure.key]; ok {
+			local = append(local, figure.name)
+		}
+	}
+	note := pack.Local.Note(keys...)
+	switch len(local) {
+	case 0:
+		return "（" + rules.PlatformDefault + "）"
+	case len(keys):
+		return note
+	}
+	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
 }

@@ -72,6 +72,8 @@ export interface FormWidgetProps {
 
 /** The places in core pages that a feature can fill, each with the props that it passes. */
 export interface SlotProps {
+  /** On the desk, above the tasks: work that belongs to no case. */
+  deskPanels: { me: Me };
   /** On the page of a case, above the tabs. */
   casePanels: CaseProps;
   /** At the top of a case's tab 公告. */

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
+	"gongzhi/server/rest"
 )
 
 // reviewing are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
@@ -39,6 +40,9 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 		return "", err
 	}
 	text := "同一品目全年的预算合计 " + rules.Yuan(total) + " 元，"
+	if warning := small.Prohibited(t.Title, t.Item); warning != "" {
+		text = warning + "。" + text
+	}
 	if t.Channel != rules.BelowLimit {
 		return text + t.Channel.Label() + "的审批、评审和成交结果不在本系统里。", nil
 	}
@@ -115,4 +119,26 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 		return nil
 	}
 	return s.Outbox.Tell(ctx, list)
+}
+
+// contractsToReview lists the contracts with an entry that the session may review.
+func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Reply[[]ContractRow], error) {
+	rows, err := s.visibleContracts(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	list := []ContractRow{}
+	for _, row := range rows {
+		if !row.Review {
+			continue
+		}
+		page, err := s.getContract(ctx, &rest.IDPath{ID: row.ID})
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(page.Body.Lines, func(l ContractLine) bool { return l.Review }) {
+			list = append(list, row)
+		}
+	}
+	return rest.Answer(list), nil
 }

@@ -64,7 +64,14 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			require.Equal(t, 4, write("street", confirm).Code/100)
 			require.Equal(t, 4, write(c.refused, confirm).Code/100)
 			require.True(t, servertest.Read[purchaseapi.ContractView](t, w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
+			waiting := func(login string) []purchaseapi.ContractRow {
+				return servertest.Read[[]purchaseapi.ContractRow](t, w.As(login).Do(http.MethodGet, "/contracts/reviews", nil))
+			}
+			require.Len(t, waiting(c.reviewer), 1)
+			require.Empty(t, waiting("street"))
+			require.Empty(t, waiting(c.refused))
 			require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
+			require.Empty(t, waiting(c.reviewer))
 			require.Equal(t, 200, write("street", payAll).Code)
 		})
 	}

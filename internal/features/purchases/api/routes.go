@@ -49,6 +49,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/contracts.xlsx", "contractsXLSX", access.Sees, "下载合同台账", rest.Bind(s.contractsXLSX)),
 		rest.Get("/contracts/awaited", "awaitedContracts", access.Owns, "已签订而没有登记的合同", rest.Bind(s.awaitedContracts)).
 			Described("本单位办理中的采购里已经签订的，terms 是采购办件知道的部分，其余由登记的人填写。"),
+		rest.Get("/contracts/reviews", "contractsToReview", access.Sees, "可以由本人复核的合同", rest.Bind(s.contractsToReview)),
 		rest.Get("/contracts/schedule", "scheduleTemplate", access.SignedIn, "合同节点表的模板", rest.Bind(s.scheduleTemplate)),
 		rest.Post("/contracts/schedule", "readSchedule", access.SignedIn, "读取合同节点表", rest.Bind(s.readSchedule)).WithoutKey().
 			Described("什么也不保存，读出的 milestones 可以直接用来登记合同。收 2 MiB 以内的 xlsx、csv。"),

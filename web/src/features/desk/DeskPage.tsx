@@ -5,6 +5,7 @@ import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
+import { Slot } from "../../app/Slot";
 import { useCounts } from "../../app/TopBar";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
@@ -57,6 +58,7 @@ export function Component() {
         )}
       </div>
       <Preparations />
+      <Slot name="deskPanels" props={{ me }} />
       <div className="panel desk">
         <search className="only-wide desk-filters" aria-label="筛选工作台">
           {tasks && <KindSelect value={kind} onChange={(k) => set({ kind: k })} />}

@@ -32,6 +32,10 @@ export const purchases: Feature = {
   },
   formWidgets: { evaluation: lazy(() => import("./evaluation/EvaluationWidget")) },
   slots: {
+    deskPanels: {
+      when: ({ me }) => me.posts.some((p) => ["street.head", "street.office", "government.office"].includes(p.role)),
+      Component: lazy(() => import("./contracts/DeskReviews")),
+    },
     caseNotices: {
       when: ({ detail }) => detail.notices.length > 0 && /^(purchase|grant)(-|$)/.test(detail.case.kind),
       Component: lazy(() => import("./notices/Placements")),

@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Input, InputNumber, Select } from "antd";
+import { Alert, Button, Checkbox, Input, Select } from "antd";
 import { useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
 import { ApiError, errorMessage } from "../../../api/errors";
@@ -12,8 +12,10 @@ import { DayInput } from "../../../components/DayInput";
 import { Field } from "../../../components/Field";
 import { Loaded } from "../../../components/Loaded";
 import { MoneyInput } from "../../../components/MoneyInput";
+import { NumberInput } from "../../../components/NumberInput";
 import { UnitsSelect } from "../../../components/UnitsSelect";
 import { useUnits } from "../../../components/useUnits";
+import { preventSubmitOnEnter } from "../../../lib/enter";
 import { districtUnits, ownUnits } from "../../../lib/units";
 import { formatYuan } from "../../../lib/money";
 import { register, useUnregisteredContracts } from "./api";
@@ -66,11 +68,9 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
   const [f, setF] = useState(() => initialTerms(today, known));
   const set = (more: Partial<TermsForm>) => setF((old) => ({ ...old, ...more }));
   const [providerDiffers, setProviderDiffers] = useState(false);
+  const [tried, setTried] = useState(false);
   const save = useMutation({
-    mutationFn: () => {
-      const body = termsOf(f);
-      return register(body, header(body));
-    },
+    mutationFn: (body: ContractTerms) => register(body, header(body)),
     onError: (error) => setProviderDiffers((was) => was || (error instanceof ApiError && error.code === "contract.provider")),
     onSuccess: async (c) => {
       answered();
@@ -81,9 +81,13 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
   return (
     <form
       className="page"
+      onKeyDown={preventSubmitOnEnter}
       onSubmit={(e) => {
         e.preventDefault();
-        save.mutate();
+        setTried(true);
+        if (f.channel) {
+          save.mutate(termsOf(f, f.channel));
+        }
       }}
     >
       <div className="page-head">
@@ -98,6 +102,7 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
       <What f={f} set={set} known={known} />
       <Money f={f} set={set} known={known} dated={dated} />
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
+      {tried && !f.channel && <Alert type="warning" showIcon role="alert" title="请选择采购方式。" />}
       {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
       {providerDiffers && <Text label="名称或者代码不同的原因" value={f.renamed} onChange={(renamed) => set({ renamed })} long />}
       <div className="row">
@@ -132,7 +137,7 @@ function What({ f, set, known }: Part) {
         <Text label="合同名称" value={f.title} onChange={(title) => set({ title })} long />
         <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
         <Field label="采购方式">
-          {(id) => <Select id={id} value={f.channel} onChange={(channel) => set({ channel })} options={channels} disabled={fixed} />}
+          {(id) => <Select id={id} placeholder="请选择" value={f.channel} onChange={(channel) => set({ channel })} options={channels} disabled={fixed} />}
         </Field>
         <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
         <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} disabled={Boolean(known?.provider.code)} />
@@ -142,10 +147,10 @@ function What({ f, set, known }: Part) {
           )}
         </Field>
         <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />
-        {!f.case && ["talks", "negotiation", "sole_source"].includes(f.channel) && (
+        {!f.case && f.channel && ["talks", "negotiation", "sole_source"].includes(f.channel) && (
           <Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />
         )}
-        {!f.case && !["tender", "grant"].includes(f.channel) && (
+        {!f.case && f.channel && !["tender", "grant"].includes(f.channel) && (
           <Text label="与相近品目的区别（系统提示时填写）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
         )}
       </div>
@@ -184,7 +189,7 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
         </Field>
         <Field label="验收后几日内付款">
           {(id) => (
-            <InputNumber
+            <NumberInput
               id={id}
               min={1}
               max={60}
@@ -199,7 +204,7 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
         </Field>
         <Field label="已批复哪一年的预算">
           {(id) => (
-            <InputNumber
+            <NumberInput
               id={id}
               min={2020}
               max={2099}

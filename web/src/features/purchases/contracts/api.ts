@@ -31,6 +31,11 @@ export function useUnregisteredContracts(enabled: boolean) {
   });
 }
 
+/** Loads the contracts with an entry that the user may review. */
+export function useContractsToReview() {
+  return useQuery({ queryKey: keys.contracts("reviews"), queryFn: () => data(api.GET("/api/v1/contracts/reviews")) });
+}
+
 export function useOpenData() {
   return useQuery({ queryKey: keys.contracts("open-data"), queryFn: () => data(api.GET("/api/v1/open-data")) });
 }

@@ -1,7 +1,8 @@
-import { Alert, Form, Input, InputNumber, Radio, Select } from "antd";
+import { Alert, Form, Input, Radio, Select } from "antd";
 import type { Contract, ContractStage } from "../../../api/types";
 import { DayInput } from "../../../components/DayInput";
 import { MoneyInput } from "../../../components/MoneyInput";
+import { NumberInput } from "../../../components/NumberInput";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { Values } from "./EntryForm";
@@ -30,7 +31,7 @@ export const Money = ({ name, label }: Named) => (
 
 export const People = ({ name, label, free }: Named) => (
   <Form.Item name={name} label={label} rules={free ? [] : needed(label)}>
-    <InputNumber min={0} precision={0} />
+    <NumberInput min={0} precision={0} />
   </Form.Item>
 );
 

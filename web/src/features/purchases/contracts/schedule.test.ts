@@ -54,7 +54,7 @@ it("takes over what the purchase knows", () => {
     milestones,
     funds: [],
   };
-  const sent = termsOf({ ...initialTerms("2026-09-07", known as never), code: " 52510100mj0000018w " });
+  const sent = termsOf({ ...initialTerms("2026-09-07", known as never), code: " 52510100mj0000018w " }, "talks");
   expect(sent).toMatchObject({
     case: "XW-CG-2026-001",
     signed: "2026-09-01",
@@ -64,5 +64,5 @@ it("takes over what the purchase knows", () => {
     bonds: [],
   });
   expect(initialTerms("2026-12-14", { ...known, funds: [{ year: 2027 }] } as never).year).toBe(2027);
-  expect(termsOf(initialTerms("2026-09-07")).case).toBeUndefined();
+  expect(termsOf(initialTerms("2026-09-07"), "talks").case).toBeUndefined();
 });

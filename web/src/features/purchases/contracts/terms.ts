@@ -12,7 +12,7 @@ export interface TermsForm {
   code: string;
   /** The other members of a consortium. A case supplies its own. */
   partners: Member[];
-  channel: ContractTerms["channel"];
+  channel: ContractTerms["channel"] | undefined;
   communities: string[];
   case: string;
   approval: string;
@@ -41,7 +41,7 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
     provider: known?.provider.name ?? "",
     code: known?.provider.code ?? "",
     partners: [],
-    channel: known?.channel ?? "talks",
+    channel: known?.channel,
     communities: known?.communities ?? [],
     case: known?.case ?? "",
     approval: "",
@@ -62,7 +62,7 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
 }
 
 /** Converts the form to the request body. The server validates it. */
-export function termsOf(f: TermsForm): ContractTerms {
+export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): ContractTerms {
   const firm = (name: string, code: string) => ({ name: name.trim(), code: code.trim().toUpperCase() });
   const lead = firm(f.provider, f.code);
   return {
@@ -70,7 +70,7 @@ export function termsOf(f: TermsForm): ContractTerms {
     title: f.title.trim(),
     item: f.item.trim(),
     communities: f.communities,
-    channel: f.channel,
+    channel,
     provider: f.partners.length > 0 ? { ...lead, members: [lead, ...f.partners.map((m) => firm(m.name, m.code))] } : lead,
     price: sumOf(f.lines),
     budget: f.budget ?? 0,

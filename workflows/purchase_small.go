@@ -29,11 +29,15 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	applied := matter
 	answer := c.approveAndBuy(matter.Tier)
 	for answer == procedure.Supplement || answer == small.Revise {
+		c.approved = false
 		matter = applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
 		if answer = c.Decide(small.Revision); answer == procedure.Submit {
 			applied = matter
 			answer = c.approveAndBuy(matter.Tier)
 		}
+	}
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.abortNotice != nil && c.since("a displayed small purchase ends with a notice") {
+		c.Post(*c.abortNotice)
 	}
 	switch answer {
 	case procedure.Object:
@@ -72,7 +76,10 @@ func (c smallCase) approve(stages []procedure.Stage, display bool, paper string)
 			return answer
 		}
 	}
-	if display {
+	c.Approve()
+	if display && !c.over() {
+		void := c.matter.Termination()
+		c.abortNotice = &void
 		c.Show(c.matter.Paper(paper, c.lastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
 		c.AwaitDisplay(paper, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}

@@ -323,8 +323,11 @@ func (l *ledger) step() {
 	case running && l.channel != "grant" && l.added == 0 && w.Upset(8):
 		fen := l.price * int64(w.Between(5, 13)) / 100
 		milestone := Object{"name": "追加", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": fen}}}
-		if l.write("supplement", Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone}, fen > l.price/10) {
+		if l.write("supplement", Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone}, fen > l.price/10 || l.heldToLimit()) {
 			l.added = fen
+			if l.number == "" {
+				l.review(l.view.Lines[0].Seq)
+			}
 			l.check()
 			if fen > l.addedFunds && today.Year == l.signed.Year {
 				l.addBudget(fen - l.addedFunds)

@@ -40,7 +40,7 @@ func (l *ledger) correct() {
 			l.mistake("change", Object{"milestone": place, "due": l.until.String(), "why": "顺延"})
 		}
 	case 3:
-		if l.channel != "grant" && l.added == 0 && !today.After(l.until) {
+		if l.channel != "grant" && !l.heldToLimit() && l.added == 0 && !today.After(l.until) {
 			milestone := Object{"name": "误登", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": l.price / 20}}}
 			l.mistake("supplement", Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone})
 		}

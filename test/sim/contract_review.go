@@ -15,11 +15,21 @@ func (l *ledger) confirm(registrar *Actor) {
 			w.Fatalf("contract.paid-alone", "", "the registrar alone pays or reviews a contract without a case")
 		}
 	}
+	l.review(1)
+}
+
+// review approves a contract without a case, or a supplement to it.
+func (l *ledger) review(seq int) {
+	w, path := l.w, "/contracts/"+l.view.ID+"/entries"
+	review := Object{"review": Object{"seq": seq, "approved": true}}
 	if !w.Actor(l.unit, procedure.StreetHead).Post(path, review).OK() { // the head may be the clerk
 		w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice).Post(path, review).Must()
 	}
 	l.refresh()
 }
+
+// heldToLimit reports whether the purchase limit may stand against a supplement.
+func (l *ledger) heldToLimit() bool { return l.number == "" && l.channel == "below_limit" }
 
 // whyEarly is the reason that an acceptance before the milestone's day needs.
 func whyEarly(day, due calendar.Date) string {

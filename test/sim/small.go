@@ -175,6 +175,7 @@ func (p *smallRun) perform(t *Turn) {
 			communities: f.Communities, signed: f.SignedOn, from: f.From, until: cmp.Or(f.Until, f.From)}
 	}
 	l := p.book
+	w.Memory["small book "+p.Number] = l
 	l.register()
 	milestone := Object{"name": "追加", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": l.price / 20}}}
 	switch {

@@ -89,6 +89,9 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 		if c.Open() {
 			fen += f.Amount
 		} else if c.Case.State == procedure.Completed {
+			if l, ok := w.Memory["small book "+c.Number].(*ledger); ok && f.Final == 0 {
+				f.Final = max(l.worth(), 1)
+			}
 			fen += cmp.Or(f.Final, f.Amount)
 		}
 	}

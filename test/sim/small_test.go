@@ -109,6 +109,7 @@ func TestSmallPurchase_QuotesAndReasons(t *testing.T) {
 		c := s.file(5000, Object{"quotes": otherQuotes(4500), "why_chosen": "最低的一家没有资质。", "why_few": "本区只有这两家。"})
 		require.Regexp(t, "(?s)请注意：选定的报价比最低的高 500.00 元.*请注意：第二档须有 3 家报价", c.Form()["assessment"])
 		require.Regexp(t, "(?s)示例-东风商行.*4,500.00.*示例-安康养老.*5,000.00.*最低的一家没有资质.*本区只有这两家", s.paper(c, "small.quotes"))
+		require.NotContains(t, s.paper(c, "small.quotes"), "请注意")
 
 		s.answer(c, "approval", "supplement", nil).Must()
 		s.answer(c, "revision", "submit", Object{"amount": 30_000_00, "until": s.w.Today().AddDays(30).String()}).Must()

@@ -70,6 +70,8 @@ func (f SmallForm) PassesOverLowest() bool {
 type SmallCase struct {
 	Number string
 	Open   bool
+	// Reduced is what the acceptances of a completed purchase took off the price of its contract.
+	Reduced int64
 	SmallForm
 }
 
@@ -78,6 +80,7 @@ type SmallCases []SmallCase
 
 // CaseReads is the read access that ReadSmallCases needs.
 type CaseReads interface {
+	procedure.Books
 	procedure.Cases
 	procedure.Merges
 }
@@ -107,10 +110,33 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if err != nil {
 				return nil, err
 			}
-			seen[c.Number], all = true, append(all, SmallCase{c.Number, c.State.Open(), form})
+			one := SmallCase{Number: c.Number, Open: c.State.Open(), SmallForm: form}
+			if !one.Open && !form.SignedOn.IsZero() {
+				if one.Reduced, err = reductions(ctx, r, c.Number); err != nil {
+					return nil, err
+				}
+			}
+			seen[c.Number], all = true, append(all, one)
 		}
 	}
 	return all, nil
+}
+
+// reductions returns by how much the accepted items of a case's contract fall short of their prices.
+func reductions(ctx context.Context, r procedure.Books, number string) (fen int64, err error) {
+	book, err := r.ContractBook(ctx, number)
+	if procedure.AsError(err) != nil { // a damaged book must not stop other purchases: the full price counts
+		return 0, nil
+	}
+	if err != nil || book == nil {
+		return 0, err
+	}
+	for _, m := range book.Milestones {
+		for _, item := range m.Items {
+			fen += item.Fen - item.Taken
+		}
+	}
+	return fen, nil
 }
 
 // Bought returns the cases as the rule against splitting counts them: in the year in which they begin, and with what was paid or, until
@@ -118,7 +144,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 func (all SmallCases) Bought() []rules.Bought {
 	bought := make([]rules.Bought, len(all))
 	for i, c := range all {
-		fen := cmp.Or(c.Final, c.Amount)
+		fen := max(cmp.Or(c.Final, c.Amount)-c.Reduced, 1) // the rule takes no purchase without a sum
 		if c.Open {
 			fen = max(c.Final, c.Amount)
 		}

@@ -28,7 +28,7 @@ func (k *checker) signing() {
 	switch {
 	case !k.past("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(k.SignableFrom):
-		k.Block("small.day", "signed_on", "审批和公示%s才办完，合同不能在这以前签订。请核对合同上的日期", k.SignableFrom.Long())
+		k.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期", k.SignableFrom.Long())
 	case !f.From.IsZero() && f.From.Before(f.SignedOn):
 		k.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期", f.SignedOn.Long(), f.From.Long())
 	}

@@ -102,7 +102,9 @@ var (
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "验收合格", Said: "合格", Effect: procedure.Forward, After: "支付；实际金额超过批准的，先重新审批"},
 			{Answer: Rework, Label: "不合格，要求整改", Said: "不合格", Effect: procedure.Stop, Opinion: true, After: "供应商整改以后再次验收，合格以前不付款"},
-			revise, abandon,
+			revise,
+			{Answer: abandon.Answer, Label: abandon.Label, Said: abandon.Said, Effect: abandon.Effect, Opinion: true, Danger: true,
+				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付"},
 		}}
 	OverrunReview   = ofOverrun(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
 	OverrunApproval = ofOverrun(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
@@ -142,8 +144,9 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
 		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
 		Prefix:   "XE", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
-		Ends:   map[procedure.CaseState]string{procedure.Revoked: "合同解除"},
-		Sealed: Acceptance.Name, SealedToo: Signing.Name,
+		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
+		AbortHint: "已经公示的，随即发布终止公告。",
+		Sealed:    Acceptance.Name, SealedToo: Signing.Name,
 		SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},

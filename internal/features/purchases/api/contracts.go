@@ -263,6 +263,9 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: e.What(), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
 			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands}
+		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
+			line.What = "复核合同"
+		}
 		if e.Acceptance != nil && v.Group == nil {
 			v.Group = e.Acceptance.Group
 		}

@@ -58,6 +58,15 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 	if e.Void != nil {
 		return s.checkVoid(ctx, b, corrector)
 	}
+	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.Balances[contracts.Open] == 0 && b.Terminable() {
+		taken, err := corrector.TakenOver(ctx, b.Case, b.Booked(b.CutShort()))
+		if err != nil {
+			return err
+		}
+		if taken.Paid {
+			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", b.Case)
+		}
+	}
 	taken, err := corrector.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
 	if err == nil {
 		e.Corrects, err = b.Corrects(*e, taken)

@@ -50,32 +50,65 @@ func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.T
 // withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units
 // merged into it have bought. It returns what a case would have required.
 func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) (string, error) {
+	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
+	if err != nil {
+		return "", err
+	}
+	if err := terms.CheckWithoutCase(l, earlier); err != nil {
+		return "", err
+	}
+	return s.demands(ctx, terms, who, l, earlier)
+}
+
+// supplementWithoutCase holds a supplement to a contract without a case to the purchase limit, and has it reviewed as the contract was.
+func (s *Service) supplementWithoutCase(ctx context.Context, h heldContract, e *contracts.Entry) error {
+	b := h.book
+	if e.Supplement == nil || b.Case != "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+		return nil
+	}
+	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
+	limits, err := s.limits(ctx, b.Unit, "")
+	if err != nil {
+		return err
+	}
+	earlier, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	if err != nil {
+		return err
+	}
+	terms, err := b.WithSupplement(*e.Supplement, limits, earlier)
+	if err != nil {
+		return err
+	}
+	e.Pending = true
+	e.Demands, err = s.demands(ctx, terms, who, limits, earlier)
+	return err
+}
+
+// otherPurchases returns what a unit and the units merged into it have bought, without the contract id.
+func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, in := range s.Cases.Intakes {
 		if purchaser, ok := in.(purchasing.Purchaser); ok {
 			bought, err := purchaser.Purchases(ctx, who)
 			if err != nil {
-				return "", err
+				return nil, err
 			}
 			earlier = append(earlier, bought...)
 		}
 	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	for _, code := range slices.Sorted(maps.Keys(units)) {
-		if code != terms.Unit && units[code].MergedInto != terms.Unit {
+		if code != unit && units[code].MergedInto != unit {
 			continue
 		}
 		if earlier, err = contracts.Purchases(ctx, s.Contracts, code, id, earlier); err != nil {
-			return "", err
+			return nil, err
 		}
 	}
-	if err := terms.CheckWithoutCase(l, earlier); err != nil {
-		return "", err
-	}
-	return s.demands(ctx, terms, who, l, earlier)
+	return earlier, nil
 }
 
 // checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers

@@ -24,7 +24,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 		return nil
 	}
 	first, title := b.Entries[r.Seq-1], "增加年度预算"
-	if r.Seq == contracts.Registration {
+	if b.IsAgreement(r.Seq) {
 		title = "直接登记合同"
 	}
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
@@ -53,20 +53,20 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 	return text + "按小额采购" + small.TierOf(pack, total).Describe(pack) + "。", err
 }
 
-// headAvailable reports whether the buyer has a head who did not register the contract.
-func (s *Service) headAvailable(ctx context.Context, b *contracts.Book) (bool, error) {
+// headAvailable reports whether the buyer has a head who did not write an entry.
+func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
 		return false, err
 	}
-	posts, err := s.Reader.PostsOf(ctx, b.Entries[0].By.User, s.Clock.Today())
+	posts, err := s.Reader.PostsOf(ctx, b.Entries[seq-1].By.User, s.Clock.Today())
 	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
 }
 
 // reviewerOf returns as whom the session may review an entry. The contract itself is for the head of the street or the district's
 // government office, and for a colleague of the clerk only where no head is available.
 func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by procedure.Actor, may bool, err error) {
-	if seq != contracts.Registration {
+	if !h.book.IsAgreement(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
 	seats := access.From(ctx).Seats("")
@@ -78,13 +78,13 @@ func (s *Service) reviewerOf(ctx context.Context, h heldContract, seq int) (by p
 			return seat.Actor, true, nil
 		}
 	}
-	available, err := s.headAvailable(ctx, h.book)
+	available, err := s.headAvailable(ctx, h.book, seq)
 	return h.reviewer, h.may.Review && !available, err
 }
 
 // toldOfContract returns who is asked to review a contract without a case.
-func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book) ([]procedure.Holder, error) {
-	if available, err := s.headAvailable(ctx, b); err != nil || available {
+func (s *Service) toldOfContract(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
+	if available, err := s.headAvailable(ctx, b, seq); err != nil || available {
 		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
 	}
 	units, err := s.Access.Units(ctx)
@@ -104,9 +104,12 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 			continue
 		}
 		told, what := []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, "增加的年度预算"
-		if e.Seq == contracts.Registration {
+		if b.IsAgreement(e.Seq) {
 			what = "没有办件的合同"
-			if told, err = s.toldOfContract(ctx, b); err != nil {
+			if e.Supplement != nil {
+				what = "补充合同"
+			}
+			if told, err = s.toldOfContract(ctx, b, e.Seq); err != nil {
 				return err
 			}
 		}

@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
 
@@ -89,6 +91,40 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	require.Equal(t, 200, write("street", `{"void":{"why":"复核没有通过"}}`).Code)
 	v, _ := directContract(t, w)
 	require.True(t, v.Lines[0].Pending)
+}
+
+func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
+	t.Parallel()
+	for _, approved := range []bool{true, false} {
+		w := purchasestest.New(t)
+		w.Stock()
+		w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+		w.Hires("peer", "示例-同事", "XW-01", procedure.StreetOffice)
+		v, write := directContract(t, w)
+		require.Equal(t, 200, write("chief", confirm).Code)
+		supplement := func(fen int) string {
+			return fmt.Sprintf(`{"supplement":{"number":"B-1","signed":"2026-09-20","why":"人数增加","milestone":{"name":"追加","due":"2026-09-20","items":[{"name":"助餐","fen":%d}]}}}`, fen)
+		}
+		servertest.RefusedWith(t, write("street", supplement(290_000_00)), 422, rules.CodePurchaseSplit)
+		added := servertest.Read[purchaseapi.ContractView](t, write("street", supplement(100_00))).Lines[0]
+		require.True(t, added.Pending)
+		require.Equal(t, 200, write("street", strings.Replace(purchasestest.AcceptedAll, `"milestone":1`, `"milestone":2`, 1)).Code)
+		const pay = `{"payment":{"milestone":2,"fen":10000,"day":"2026-09-21","voucher":"P2"}}`
+		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
+		review := fmt.Sprintf(`{"review":{"seq":%d,"approved":%t,"why":"对照了纸质材料"}}`, added.Seq, approved)
+		require.Equal(t, 403, write("peer", review).Code)
+		require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write("chief", review)).Lines[0].What)
+		if approved {
+			require.Equal(t, 200, write("street", pay).Code)
+			continue
+		}
+		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
+		undo := func(seq int) *httptest.ResponseRecorder {
+			return write("street", fmt.Sprintf(`{"undo":{"seq":%d,"why":"复核没有通过"}}`, seq))
+		}
+		require.Equal(t, 200, undo(added.Seq+1).Code)
+		require.Equal(t, v.Accounts, servertest.Read[purchaseapi.ContractView](t, undo(added.Seq)).Accounts)
+	}
 }
 
 func TestEarlyAcceptanceNeedsAReason(t *testing.T) {

@@ -191,7 +191,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 		if by, may, err = s.reviewerOf(ctx, h, b.Review.Seq); err != nil {
 			return nil, err
 		}
-		if !may && b.Review.Seq == contracts.Registration {
+		if !may && h.book.IsAgreement(b.Review.Seq) {
 			return nil, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
 		}
 	}
@@ -233,6 +233,9 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	if err := s.checkAgainstSmallPurchases(ctx, h, b); err != nil {
 		return nil, err
 	}
+	if err := s.supplementWithoutCase(ctx, h, &e); err != nil {
+		return nil, err
+	}
 	if err := s.inForce(ctx, h.book, b); err != nil {
 		return nil, err
 	}
@@ -250,7 +253,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 func (s *Service) followUp(ctx context.Context, id string, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
-	case e.Fund != nil:
+	case e.Pending:
 		return s.tellReviewers(ctx, id, b)
 	case e.Undo != nil && (b.Subject(e).Supplement != nil || b.Subject(e).Change != nil):
 		return s.revokeChange(ctx, b)

@@ -141,7 +141,7 @@ func (b *Book) apply(e Entry) {
 		b.Stages[e.Change.Milestone-1].Due = e.Change.Due
 	case e.Fund != nil && !e.Pending:
 		b.grant(e.Seq, *e.Fund)
-	case e.Review != nil && e.Review.Approved && e.Review.Seq != Registration:
+	case e.Review != nil && e.Review.Approved && b.Entries[e.Review.Seq-1].Fund != nil:
 		b.grant(e.Seq, *b.Entries[e.Review.Seq-1].Fund)
 	case e.Refund != nil:
 		b.post(e.Seq, Held, Given, b.bond(e.Refund.Kind).Fen-e.Refund.Kept)

@@ -1,6 +1,10 @@
 package contracts
 
-import "gongzhi/rules"
+import (
+	"slices"
+
+	"gongzhi/rules"
+)
 
 // Nobody has approved a contract without a case in this system, so a second person reviews it before its first payment.
 
@@ -21,6 +25,38 @@ func (b *Book) checkConfirmed() error {
 		return conflict(CodeSecond, "这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
 	}
 	return nil
+}
+
+// IsAgreement reports whether an entry is the contract itself or a supplement to it. Both have the same reviewers.
+func (b *Book) IsAgreement(seq int) bool {
+	return seq == Registration || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil
+}
+
+func (b *Book) checkSupplementConfirmed(s Stage) error {
+	switch {
+	case s.Supplement == "":
+	case b.AwaitsReview(s.seq):
+		return conflict(CodeSecond, "补充合同 %s 复核同意以后才能支付（本平台设定）：%s。", s.Supplement, Confirmers)
+	case b.refused(s.seq):
+		return conflict(CodeSecond, "补充合同 %s 复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。", s.Supplement, s.seq)
+	}
+	return nil
+}
+
+// WithSupplement returns the terms as the purchase limit counts them after a supplement, and refuses one that takes a purchase below the
+// limit up to it.
+func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (Terms, error) {
+	t := b.Terms
+	t.Budget = max(t.Budget, b.Total()+s.Milestone.Sum())
+	if t.Channel != rules.BelowLimit {
+		return t, nil
+	}
+	choice, err := t.chooseChannel(earlier, l)
+	if err == nil && !slices.Contains(choice.Open, rules.BelowLimit) {
+		return t, invalid(rules.CodePurchaseSplit, "加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
+			rules.Yuan(choice.Total), rules.Yuan(l.Thresholds.Limit*100))
+	}
+	return t, ruled(err)
 }
 
 // YearTotal is the budget of a contract together with the buyer's other purchases of the same item in the same year.

@@ -32,7 +32,8 @@ type Entry struct {
 	Termination *Termination `json:"termination,omitempty"`
 	Review      *Review      `json:"review,omitempty"`
 
-	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case is paid only after it.
+	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case, or a supplement
+	// to one, is paid only after it.
 	// Earlier releases wrote both without one.
 	Pending bool `json:"pending,omitempty"`
 	// Demands tells the reviewer of a contract without a case what a case would have required.

@@ -134,7 +134,7 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
-	if err := first(b.checkConfirmed(), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
+	if err := first(b.checkConfirmed(), b.checkSupplementConfirmed(s), ruled(rules.CheckMoney("支付金额", p.Fen)), b.since(p.Day, today)); err != nil {
 		return err
 	}
 	if blank(p.Voucher) {

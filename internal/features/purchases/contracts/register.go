@@ -184,6 +184,8 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 		}
 		if b.closing != nil {
 			bought.Budget = b.closing.total
+		} else if b.Channel == rules.BelowLimit {
+			bought.Budget = max(bought.Budget, b.Total()) // with its supplements
 		}
 		if b.Channel != rules.Grant && bought.Budget > 0 {
 			all = append(all, bought)

@@ -35,12 +35,12 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && !b.refused(seq)
+	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil || !b.refused(seq))
 }
 
 // frozen reports whether the final sum was computed from an entry.
 func (b *Book) frozen(e Entry) bool {
-	return b.closing != nil && e.Seq < b.closing.seq && e.Work == nil && e.Refund == nil && !b.AwaitsReview(e.Seq)
+	return b.closing != nil && e.Seq < b.closing.seq && e.Work == nil && e.Refund == nil && (e.Fund == nil || !b.AwaitsReview(e.Seq))
 }
 
 func (b *Book) judgeUndo(u Undo) error {
@@ -106,7 +106,7 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 func (b *Book) reverse(seq int, e Entry) {
 	b.undone[e.Seq] = true
 	posted := e.Seq
-	if r := b.review(e.Seq); r != nil {
+	if r := b.review(e.Seq); r != nil && e.Fund != nil {
 		posted = r.Seq
 	}
 	for _, p := range slices.Clone(b.Postings) {

@@ -2,6 +2,7 @@ package contracts
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/rules"
@@ -73,7 +74,25 @@ func (b *Book) worth() (accepted, advances int64) {
 
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
-	return b.Channel != rules.Grant && !b.Void && b.Balances[Open] > 0
+	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.CutShort() > 0)
+}
+
+// CutShort returns the place of the milestone that is due last, if some of it was accepted at a reduced price: the provider may have left
+// during it. Otherwise it returns 0.
+func (b *Book) CutShort() (place int) {
+	var last calendar.Date
+	for i, s := range b.Stages {
+		if s.Advance || s.Reversed || s.Due.Before(last) {
+			continue
+		}
+		if s.Due.After(last) {
+			last, place = s.Due, 0
+		}
+		if slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.Verdict == Reduced }) {
+			place = i + 1
+		}
+	}
+	return place
 }
 
 func (b *Book) judgeTermination(t Termination, today calendar.Date) error {

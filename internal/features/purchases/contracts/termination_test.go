@@ -157,3 +157,21 @@ func TestReturnFollowsTheTermination(t *testing.T) {
 	p.refused(CodeDay, Entry{Return: &Return{Fen: 100, Day: p.today.AddDays(-1), Voucher: "T1"}})
 	p.does(Entry{Return: &Return{Fen: 100, Day: p.today, Voucher: "T1"}})
 }
+
+func TestTerminationDuringTheLastPart(t *testing.T) {
+	t.Parallel()
+	terms := care(t)
+	terms.Price, terms.Bonds = 400_000_00, nil
+	terms.Milestones = []Milestone{
+		{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 80_000_00}}},
+		{Name: "一期", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 320_000_00}}},
+	}
+	p := &play{t, &Book{}, day(t, "2027-12-01")}
+	p.does(Entry{Agreed: &terms})
+	p.does(paid(t, 1, 80_000_00, "Y1"))
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: 30_000_00, Why: "只做了一个月"}))
+	p.does(terminated(t, 0))
+	balanced(t, p.book)
+	require.Equal(t, []int64{0, 50_000_00}, []int64{p.book.Balances[Owed], p.book.Back()})
+	require.False(t, p.book.Terminable())
+}

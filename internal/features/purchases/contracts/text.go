@@ -42,6 +42,10 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		return "复核同意这份直接登记的合同。" + b.Entries[0].Demands + e.Review.Why
 	case e.Review != nil && e.Review.Seq == Registration:
 		return "复核不同意这份直接登记的合同：" + e.Review.Why
+	case e.Review != nil && b.IsAgreement(e.Review.Seq) && e.Review.Approved:
+		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) + b.Entries[e.Review.Seq-1].Demands
+	case e.Review != nil && b.IsAgreement(e.Review.Seq):
+		return fmt.Sprintf("复核不同意第 %d 笔补充合同：%s", e.Review.Seq, e.Review.Why)
 	case e.Review != nil && e.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔增加的预算。", e.Review.Seq)
 	case e.Review != nil:

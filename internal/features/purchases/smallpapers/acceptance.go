@@ -52,13 +52,14 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	}
 	data, doc := acceptance{Approved: rules.Yuan(f.Amount)}, document.Document[acceptance]{}
 	var passed *record.Task // the acceptance, unless a later answer has sent the case back to it
+	var last *record.Task   // the last acceptance that passed, unless the delivery failed afterwards
 	since, _ := answers(c)
 	for _, t := range since {
 		switch {
 		case t.Stage == purchasing.SmallAcceptance && t.Answer == procedure.Submit:
-			passed = &t
+			passed, last = &t, &t
 		case t.Answer == purchasing.Rework:
-			data.Failures = append(data.Failures, failure{*t.ClosedAt, t.Opinion})
+			data.Failures, last = append(data.Failures, failure{*t.ClosedAt, t.Opinion}), nil
 		case t.Answer != procedure.Agree && t.Answer != procedure.Paid:
 			passed = nil
 		}
@@ -72,6 +73,10 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 		data.Final, data.Capital, data.Overrun = rules.Yuan(f.Final), rules.CapitalYuan(f.Final), overrun(c, f, *passed)
 	case c.State.Open():
 		return []document.Document[acceptance]{{WaitsFor: "批准购买以后；须签合同的，验收登记在合同里"}}, nil
+	case last != nil && f.Final > 0: // accepted, and given up afterwards
+		doc.Title, doc.At, data.Passed, data.Day, data.Clerk = "验收单（已作废）", *last.ClosedAt, true, f.AcceptedOn.Start(), last.ActorName
+		data.Final, data.Capital = rules.Yuan(f.Final), rules.CapitalYuan(f.Final)
+		data.Opinion = "本单已作废，不得据以付款。验收以后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
 	case len(data.Failures) > 0:
 		doc.Title, doc.At, data.Failed = "验收单（不合格）", data.Failures[len(data.Failures)-1].Day, true
 	default:

@@ -50,7 +50,8 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 	if _, revision := answers(c); revision != nil {
 		at, clerk = *revision.ClosedAt, revision.ActorName
 	}
-	data := comparison{Purchase: purchaseOf(c, f, at), Quotes: ranked(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: f.Assessment, Clerk: clerk}
+	tier, _, _ := strings.Cut(f.Assessment, "\n") // the other lines are hints for the approver
+	data := comparison{Purchase: purchaseOf(c, f, at), Quotes: ranked(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
 	if f.PassesOverLowest() {
 		data.WhyChosen = f.WhyChosen
 	}

@@ -9,7 +9,7 @@ import { formatYuan } from "../../../lib/money";
 import { contractLink, useContract } from "./api";
 import { ContractEntries } from "./ContractEntries";
 import { EntryForm, type EntryTarget } from "./EntryForm";
-import { grounds, providerName, registration, surplusOf } from "./labels";
+import { grounds, isAgreement, providerName, registration, surplusOf } from "./labels";
 import { MemberList } from "./Members";
 import { Stages } from "./Stages";
 import "./contracts.css";
@@ -118,9 +118,11 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
             title={`${l.by}${l.text}`}
             description={
               l.review ? (
-                <Button type="primary" onClick={() => onDo({ kind: "review", seq: l.seq, text: l.text })}>
-                  复核预算
+                <Button type="primary" onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.text}${l.demands ?? ""}` })}>
+                  {isAgreement(c, l.seq) ? "复核合同" : "复核预算"}
                 </Button>
+              ) : isAgreement(c, l.seq) ? (
+                "等街道负责人或者区政府办复核，同意以后才能支付补充的部分。"
               ) : (
                 "等街道负责人或者社区办的另一位同事复核。"
               )

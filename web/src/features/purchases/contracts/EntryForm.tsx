@@ -7,7 +7,7 @@ import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
 import { write } from "./api";
 import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, ReviewFields, Short, TerminationFields } from "./fields";
-import { type Ground, isOpen, namesOf, registration, surplusOf, type Verdict } from "./labels";
+import { type Ground, isAgreement, isOpen, namesOf, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
@@ -154,7 +154,7 @@ export function EntryForm({ contract: c, target, onClose }: { contract: Contract
         }
       : {}),
   }));
-  const confirms = target.kind === "review" && target.seq === registration;
+  const confirms = target.kind === "review" && isAgreement(c, target.seq);
   const title = confirms ? "复核合同" : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
   const create = async (values: Values) => {
     const body = entryOf(target, c, values);
@@ -236,7 +236,7 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
         </>
       );
     case "review":
-      return <ReviewFields text={target.text} against={target.seq === registration ? "合同和纸质的审批材料" : "批复文件"} />;
+      return <ReviewFields text={target.text} against={isAgreement(c, target.seq) ? "合同和纸质的审批材料" : "批复文件"} />;
     case "void":
       return (
         <>

@@ -1,0 +1,69 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// displayed returns a purchase of the third tier that is on display.
+func (s scriptedSmall) displayed(item string) *Case {
+	c := s.file(60_000, Object{"item": item, "supplier": s.w.suppliers()[0].name, "quotes": otherQuotes(61_000, 62_000), "until": s.w.Today().AddDays(30).String()})
+	s.answer(c, "approval", "agree", nil).Must()
+	s.answer(c, "meeting", "agree", nil).Must()
+	return c
+}
+
+func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		withdrawn := s.displayed("演出")
+		s.clerk().Post("/cases/"+withdrawn.Number+"/actions", Object{"action": "withdraw", "opinion": "有异议，不买了"}).Must()
+		given := s.displayed("印刷")
+		s.answer(given, "signing", "abandon", nil).Must()
+		withdrawn.refresh()
+		require.Equal(t, procedure.Cancelled, withdrawn.Case.State)
+		require.Contains(t, withdrawn.Case.Result, "批准后撤销")
+		for _, c := range []*Case{withdrawn, given} {
+			require.Len(t, c.Notices, 2)
+			require.Contains(t, c.Notices[0].Text+c.Notices[1].Text, "此前的公示不再有效")
+		}
+	})
+}
+
+func TestSmallPurchase_KeepsTheNoteOfAnAbandonedAcceptance(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.file(3000, nil)
+		s.answer(c, "approval", "agree", nil).Must()
+		s.accept(c, 4000).Must()
+		require.NotContains(t, s.paper(c, "small.acceptance"), "作废")
+		s.answer(c, "overrun_approval", "object", nil).Must()
+		s.answer(c, "acceptance", "abandon", nil).Must()
+		require.Regexp(t, "(?s)4,000.00 元.*本单已作废", s.paper(c, "small.acceptance"))
+	})
+}
+
+func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
+	for _, end := range []procedure.Answer{"paid", "ended"} {
+		t.Run(string(end), func(t *testing.T) {
+			playSmall(t, func(s scriptedSmall) {
+				c := s.displayed("演出")
+				s.task(c, "signing")
+				today := s.w.Today()
+				s.answer(c, "signing", "submit", Object{"signed_on": today.String(), "from": today.String(), "until": today.String()}).Must()
+				l := &ledger{w: s.w, unit: s.street, number: c.Number, channel: "below_limit", provider: s.w.suppliers()[0], price: 60_000_00, budget: 60_000_00,
+					signed: today, from: today, until: today}
+				l.register()
+				l.write("acceptance", Object{"milestone": 1, "day": today.String(), "group": []string{"示例-甲", "示例-乙"}, "asked": 0, "satisfied": 0, "opinion": "",
+					"items": []Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}}}, false)
+				if end == "ended" {
+					l.write("termination", Object{"ground": "refusal", "day": today.String(), "why": "来函退出"}, false)
+				}
+				l.write("payment", Object{"milestone": 1, "fen": 3000_00, "day": today.String(), "voucher": "P-1"}, false)
+				s.answer(c, "performance", end, nil).Must()
+				require.Contains(t, s.file(1000, Object{"item": "演出"}).Form()["assessment"], "合计 4,000.00 元，属于第一档")
+			})
+		})
+	}
+}

@@ -57,7 +57,10 @@ type contractView struct {
 		Account string
 		Fen     int64
 	}
-	Lines                []struct{ Seq int }
+	Lines []struct {
+		Seq     int
+		Pending bool
+	}
 	Back                 int64
 	Finished, Unrecorded bool
 }
@@ -171,6 +174,9 @@ func (l *ledger) register() {
 		if r := by.Post("/contracts", terms); r.OK() || !mistaken {
 			r.Into(&l.view)
 			l.checkTerms()
+			if l.view.Lines[0].Pending { // the advance of a small purchase
+				l.review(1)
+			}
 		}
 	}
 }

@@ -44,9 +44,37 @@ func TestSmallPurchase_KeepsTheNoteOfAnAbandonedAcceptance(t *testing.T) {
 	})
 }
 
+// register begins the book of a signed purchase, with other milestones if any are given.
+func (s scriptedSmall) register(l *ledger, milestones []Object) {
+	var awaited []struct{ Terms Object }
+	s.clerk().Get("/contracts/awaited").Into(&awaited)
+	terms := awaited[0].Terms
+	terms["number"], terms["pay_within"], terms["provider"] = "HT-1", 30, Object{"name": l.provider.name, "code": l.provider.code}
+	if milestones != nil {
+		terms["milestones"] = milestones
+	}
+	s.clerk().Post("/contracts", terms).Must().Into(&l.view)
+}
+
+func TestSmallPurchase_AdvanceIsReviewed(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.displayed("演出")
+		s.task(c, "signing")
+		today := s.w.Today().String()
+		s.answer(c, "signing", "submit", Object{"signed_on": today, "from": today, "until": today}).Must()
+		l := &ledger{w: s.w, unit: s.street, number: c.Number, provider: s.w.suppliers()[0]}
+		s.register(l, []Object{{"name": "预付款", "due": today, "advance": true, "items": []Object{{"name": "启动", "fen": 59_999_99}}},
+			{"name": "全部完成", "due": today, "items": []Object{{"name": "演出", "fen": 1}}}})
+		payment := Object{"milestone": 1, "fen": 59_999_99, "day": today, "voucher": "P-1"}
+		require.False(t, l.write("payment", payment, true))
+		l.review(1)
+		require.True(t, l.write("payment", payment, true))
+	})
+}
+
 func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
-	for _, end := range []procedure.Answer{"paid", "ended"} {
-		t.Run(string(end), func(t *testing.T) {
+	for _, end := range []string{"paid", "ended"} {
+		t.Run(end, func(t *testing.T) {
 			playSmall(t, func(s scriptedSmall) {
 				c := s.displayed("演出")
 				s.task(c, "signing")
@@ -54,7 +82,7 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 				s.answer(c, "signing", "submit", Object{"signed_on": today.String(), "from": today.String(), "until": today.String()}).Must()
 				l := &ledger{w: s.w, unit: s.street, number: c.Number, channel: "below_limit", provider: s.w.suppliers()[0], price: 60_000_00, budget: 60_000_00,
 					signed: today, from: today, until: today}
-				l.register()
+				s.register(l, nil)
 				l.write("acceptance", Object{"milestone": 1, "day": today.String(), "group": []string{"示例-甲", "示例-乙"}, "asked": 0, "satisfied": 0, "opinion": "",
 					"items": []Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}}}, false)
 				if end == "ended" {

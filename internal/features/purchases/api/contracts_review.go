@@ -108,6 +108,8 @@ func (s *Service) tellReviewers(ctx context.Context, id string, b *contracts.Boo
 			what = "没有办件的合同"
 			if e.Supplement != nil {
 				what = "补充合同"
+			} else if b.Case != "" {
+				what = "有预付款的合同"
 			}
 			if told, err = s.toldOfContract(ctx, b, e.Seq); err != nil {
 				return err

@@ -87,7 +87,7 @@ func (b *Book) judgeReview(e Entry) error {
 	case !b.AwaitsReview(r.Seq):
 		return conflict(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflict(CodeSecond, "直接登记的合同和它的补充合同须由登记人以外的人复核：%s。", Confirmers)
+		return conflict(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
 	case b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflict(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
 	case !r.Approved && blank(r.Why):

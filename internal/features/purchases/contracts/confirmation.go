@@ -6,7 +6,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Nobody has approved a contract without a case in this system, so a second person reviews it before its first payment.
+// Nobody has approved a contract without a case in this system, nor the advance of a small purchase, so a second person reviews such a
+// contract before its first payment.
 
 // Registration is the number of the entry that holds the terms.
 const Registration = 1
@@ -19,6 +20,8 @@ func (b *Book) Rejected() bool { return b.refused(Registration) }
 
 func (b *Book) checkConfirmed() error {
 	switch {
+	case b.AwaitsReview(Registration) && b.Case != "":
+		return conflict(CodeSecond, "办件的审批里没有预付款，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
 		return conflict(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.Rejected():

@@ -8,7 +8,7 @@ import (
 // since refuses a day before the contract or after today.
 func (b *Book) since(day, today calendar.Date) error {
 	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
-		return invalid(CodeDay, "日期须在合同签订日 %s 和今天 %s 之间。", b.Signed, today)
+		return invalid(CodeDay, "日期须在合同签订日 %s和今天 %s之间。", b.Signed.Long(), today.Long())
 	}
 	return nil
 }

@@ -46,7 +46,7 @@ function View({ of: c }: { of: Contract }) {
             {c.terms.channel === "grant"
               ? `${c.buyer}资助${providerName(c.terms.provider)}`
               : `${c.buyer}向${providerName(c.terms.provider)}购买`}
-            ，{c.places.map((p) => p.name).join("、")}受益
+            ，{c.places.length > 5 ? `${c.places[0]?.name}等 ${c.places.length} 个社区` : c.places.map((p) => p.name).join("、")}受益
           </p>
         </div>
         <div className="row">
@@ -133,7 +133,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
   );
 }
 
-/** A contract without a case is paid only after a second person has reviewed it. */
+/** A contract without a case, or a small purchase with an advance, is paid only after a second person has reviewed it. */
 function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const line = c.lines.find((l) => l.seq === registration);
   if (c.rejected && !c.void) {
@@ -146,7 +146,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
     <Alert
       type="info"
       showIcon
-      title={`${line.by}直接登记了这份合同，复核同意以后才能支付`}
+      title={`${line.by}${c.terms.case ? "登记的合同有预付款" : "直接登记了这份合同"}，复核同意以后才能支付`}
       description={
         <>
           <p>{line.demands}</p>

@@ -85,6 +85,7 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 				s.register(l, nil)
 				l.write("acceptance", Object{"milestone": 1, "day": today.String(), "group": []string{"示例-甲", "示例-乙"}, "asked": 0, "satisfied": 0, "opinion": "",
 					"items": []Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}}}, false)
+				l.acceptances, s.w.Memory["small book "+c.Number] = []movement{{milestone: 1, fen: 3000_00}}, l // for the invariants
 				if end == "ended" {
 					l.write("termination", Object{"ground": "refusal", "day": today.String(), "why": "来函退出"}, false)
 				}

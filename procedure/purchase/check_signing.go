@@ -49,7 +49,7 @@ func (k *checker) signature() {
 	}
 	if len(f.Parts) > 0 && last.Before(f.Until) {
 		k.Block("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清（%s第四十五条）。请把最后一期改到服务结束的那一天；"+
-			"合同约定先付款的，登记合同时勾选「预付」", last.Long(), f.Until.Long(), lawDetail)
+			"合同约定先付款的，填在「预付款」里", last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winner(k.rule, k.History)
 	switch {
@@ -60,6 +60,8 @@ func (k *checker) signature() {
 	case sum != won.Price:
 		k.Block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
 			rules.Yuan(sum), f.label(won), rules.Yuan(won.Price), lawBuy)
+	default:
+		k.paymentTerms(sum)
 	}
 }
 

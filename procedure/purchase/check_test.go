@@ -224,5 +224,5 @@ func TestProposals(t *testing.T) {
 	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少"}, proposals(f, Again.Name, c))
 	f = homeCare(t)
 	f.Parts = nil
-	require.Equal(t, map[string]any{"signed_on": c.Today, "parts": []Part{{f.Until, 912_000_00}}}, proposals(f, Signature.Name, c))
+	require.Equal(t, map[string]any{"signed_on": c.Today, "pay_within": int64(30), "parts": []Part{{f.Until, 912_000_00}}}, proposals(f, Signature.Name, c))
 }

@@ -36,9 +36,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if c.Others, err = i.rivals(ctx, number, filed.Form, events, firm); err != nil {
 		return nil, err
 	}
-	for _, p := range f.Parts {
-		c.Parts = append(c.Parts, purchasing.ContractPart{Due: p.Day, Fen: p.Price})
-	}
+	c.Parts, c.PayWithin, c.Bond = f.contractParts(c.Signed), f.PayWithin, f.Bond
 	return c, nil
 }
 

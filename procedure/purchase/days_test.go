@@ -132,7 +132,7 @@ func TestSignedContract(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
-	require.Equal(t, []purchasing.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
+	require.Equal(t, []purchasing.ContractPart{{Name: "第 1 期", Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Name: "第 2 期", Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
 }
 
 func TestPurchasesOfAMergedStreetCount(t *testing.T) {

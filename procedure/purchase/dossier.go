@@ -352,9 +352,7 @@ func (r *dossierReader) contract(ctx context.Context, act purchasing.Act, raw js
 	if !act.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(act.At))
 	}
-	for _, p := range f.Parts {
-		c.Parts = append(c.Parts, purchasing.ContractPart{Due: p.Day, Fen: p.Price})
-	}
+	c.Parts, c.PayWithin, c.Bond = f.contractParts(c.SignedOn), f.PayWithin, f.Bond
 	r.Contracts = append(r.Contracts, c)
 	return nil
 }

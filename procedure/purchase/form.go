@@ -81,7 +81,8 @@ type Form struct {
 
 	SignedOn calendar.Date `json:"signed_on,omitzero"` // the day on the paper
 	Parts    []Part        `json:"parts,omitempty"`
-	Checked  []Checked     `json:"checked,omitempty"`
+	PaymentTerms
+	Checked []Checked `json:"checked,omitempty"`
 
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"` // from the book of the contract
 	PayBy        calendar.Date `json:"pay_by,omitzero"`        // of the part that was accepted last, from the book

@@ -161,10 +161,10 @@ func proposals(f Form, stage string, c Context) map[string]any {
 		return map[string]any{"terminated_on": c.TerminatedOn}
 	case stage == Signature.Name:
 		if f.IsRenewal() && len(f.Offers) > 0 {
-			return map[string]any{"signed_on": c.Today, "parts": []Part{{Day: f.Until, Price: min(f.Offers[0].Price, f.Budget)}}}
+			return map[string]any{"signed_on": c.Today, "pay_within": c.Pack.Figures["payment"].Value, "parts": []Part{{Day: f.Until, Price: min(f.Offers[0].Price, f.Budget)}}}
 		}
 		if won, found := f.winner(k.rule, c.History); found {
-			return map[string]any{"signed_on": c.Today, "parts": []Part{{Day: f.Until, Price: won.Price}}}
+			return map[string]any{"signed_on": c.Today, "pay_within": c.Pack.Figures["payment"].Value, "parts": []Part{{Day: f.Until, Price: won.Price}}}
 		}
 	}
 	return nil

@@ -52,7 +52,7 @@ var (
 		Basis: by(lawDetail+"第三十三条", "T"), Within: span("bond_losers", calendar.Workday), RemindDays: 1, Options: done("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第四十六条", "T"), Within: span("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
-		Corrects: true, Asks: []string{"signed_on", "contract_no", "parts"}, Anew: true, Writes: []string{"from", "until"},
+		Corrects: true, Asks: []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}, Anew: true, Writes: []string{"from", "until"},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"contract_notice"}},
 			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},

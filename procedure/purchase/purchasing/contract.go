@@ -33,6 +33,8 @@ type SignedContract struct {
 	Earliest, Signed calendar.Date
 	Term             rules.Term
 	Parts            []ContractPart
+	PayWithin        int   // days from an acceptance; 0: the case does not know them
+	Bond             int64 // 履约保证金; 0: the case knows of none
 }
 
 // ContractPart is a part of the service that is accepted and paid by itself.

@@ -186,6 +186,8 @@ type Contract struct {
 	ContractNumber  string
 	SignedOn        calendar.Date
 	Parts           []ContractPart
+	PayWithin       int   // days from an acceptance; 0: those of the rule pack
+	Bond            int64 // 履约保证金
 	// Published tells that the notice of the contract is out.
 	Published    bool
 	TerminatedOn calendar.Date

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -20,15 +21,24 @@ func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task
 		Number string `json:"contract_no"`
 	}
 	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
-	if oneLine(typed.Number) == "" {
-		return form, nil, nil
-	}
-	all, err := s.Contracts.Contracts(ctx)
+	other, err := s.numbered(ctx, c, typed.Number)
 	var found procedure.Findings
-	for _, o := range all {
-		if o.Unit == c.Unit && o.Case != c.Number && !o.Void && identity.SameReference(o.Number, typed.Number) {
-			found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", o.Number, o.Title)
-		}
+	if other != nil {
+		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", other.Number, other.Title)
 	}
 	return form, found, err
+}
+
+// numbered returns the buyer's contract that has a number, other than the one in force of this case; nil: there is none.
+func (s *Service) numbered(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
+	if oneLine(number) == "" {
+		return nil, nil
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	for _, o := range all {
+		if o.Unit == c.Unit && !o.Of(c.Number) && !o.Void && identity.SameReference(o.Number, number) {
+			return &o, nil
+		}
+	}
+	return nil, err
 }

@@ -18,33 +18,39 @@ import (
 
 // fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
 // what was awarded is what is signed.
-// id is that of the contract if the request was sent before.
-func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.Terms) (contracts.Terms, error) {
+// id is that of the contract if the request was sent before. review says what a second person must see; empty: nothing.
+func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.Terms) (matched contracts.Terms, review string, err error) {
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
 	if err != nil {
-		return terms, err
+		return terms, "", err
 	}
 	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok || kase.Unit != terms.Unit {
-		return terms, rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+		return terms, "", rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
 	signed, err := contractor.SignedContract(ctx, terms.Case)
 	if err != nil {
-		return terms, err
+		return terms, "", err
 	}
 	if signed == nil && kase.Kind == purchasing.Small {
-		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
+		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
 	}
 	if signed == nil {
-		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
 	}
 	switch other, err := s.bookOf(ctx, terms.Case); {
 	case err != nil:
-		return terms, err
+		return terms, "", err
 	case other != "" && other != id:
-		return terms, procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
 	}
-	return terms.MatchCase(*signed)
+	if other, err := s.numbered(ctx, kase, signed.Number); err != nil {
+		return terms, "", err
+	} else if other != nil { // it has taken the number since the signing
+		signed.Number = ""
+	}
+	matched, err = terms.MatchCase(*signed)
+	return matched, terms.UnagreedAdvance(kase.Kind, *signed), err
 }
 
 // withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units

@@ -2,13 +2,11 @@ package api
 
 import (
 	"context"
-	"fmt"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/rules"
 )
 
 // checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement to the contract of
@@ -33,20 +31,4 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h heldContract
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice, "凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。", e.Payment.Voucher, number)
-}
-
-// unapprovedAdvance describes in Chinese the advance in the contract of a small purchase, whose approvers have seen none; empty: it has
-// none, or its case is of another kind.
-func (s *Service) unapprovedAdvance(ctx context.Context, t contracts.Terms) (string, error) {
-	var advance int64
-	for _, m := range t.Milestones {
-		if m.Advance {
-			advance += m.Sum()
-		}
-	}
-	kase, err := s.Access.VisibleCase(ctx, t.Case)
-	if err != nil || advance == 0 || kase.Kind != purchasing.Small {
-		return "", err
-	}
-	return fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，小额采购 %s 的审批里没有这一项。", rules.Yuan(t.Price), rules.Yuan(advance), t.Case), nil
 }

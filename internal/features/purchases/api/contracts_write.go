@@ -141,10 +141,8 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	}
 	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
 	if terms.Case != "" {
-		if terms, err = s.fromPurchase(ctx, id, terms); err == nil {
-			entry.Demands, err = s.unapprovedAdvance(ctx, terms)
-			entry.Pending = entry.Demands != ""
-		}
+		terms, entry.Demands, err = s.fromPurchase(ctx, id, terms)
+		entry.Pending = entry.Demands != ""
 	} else {
 		entry.Demands, err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
 	}

@@ -1,12 +1,15 @@
 package contracts
 
 import (
+	"fmt"
 	"slices"
 
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-// Nobody has approved a contract without a case in this system, nor the advance of a small purchase, so a second person reviews such a
+// Nobody has approved a contract without a case in this system, nor an advance that its case does not state, so a second person reviews such a
 // contract before its first payment.
 
 // Registration is the number of the entry that holds the terms.
@@ -18,10 +21,29 @@ const Confirmers = "请街道负责人或者区政府办在合同页上点「复
 // Rejected reports whether the reviewer has refused the contract.
 func (b *Book) Rejected() bool { return b.refused(Registration) }
 
+func (t Terms) advances() (fen int64) {
+	for _, m := range t.Milestones {
+		if m.Advance {
+			fen += m.Sum()
+		}
+	}
+	return fen
+}
+
+// UnagreedAdvance describes in Chinese an advance beyond that of the case, if it needs a review: that of a small purchase, whose approvers
+// see none, and any other of more than half the price. Otherwise it returns "".
+func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
+	fen := t.advances()
+	if t.Channel == rules.Grant || fen <= FromPurchase(t.Case, c).advances() || kind != purchasing.Small && 2*fen <= t.Price {
+		return ""
+	}
+	return fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，比办件 %s 里写的多。", rules.Yuan(t.Price), rules.Yuan(fen), t.Case)
+}
+
 func (b *Book) checkConfirmed() error {
 	switch {
 	case b.AwaitsReview(Registration) && b.Case != "":
-		return conflict(CodeSecond, "办件的审批里没有预付款，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
+		return conflict(CodeSecond, "预付款比办件里写的多，这份合同复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
 		return conflict(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.Rejected():

@@ -13,7 +13,10 @@ import (
 // FromPurchase returns the terms that a purchase has established. Whoever registers the contract adds the rest.
 func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	t := Terms{Number: c.Number, Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode, Members: c.Members}, Budget: c.Budget,
-		Signed: c.Signed, Term: c.Term, Funds: []Fund{}, Milestones: []Milestone{}}
+		Signed: c.Signed, Term: c.Term, PayWithin: c.PayWithin, Funds: []Fund{}, Milestones: []Milestone{}}
+	if c.Bond > 0 {
+		t.Bonds = []Bond{{Kind: PerformanceBond, Fen: c.Bond}}
+	}
 	if c.BudgetLine != "" {
 		t.Funds = append(t.Funds, Fund{Year: firstYear(c), Fen: c.Budget, Basis: c.BudgetLine})
 	}

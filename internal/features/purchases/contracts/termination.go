@@ -104,6 +104,8 @@ func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
 		return conflict(CodeTwice, "合同已经解除。")
 	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
 		return conflict(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
+	case b.Balances[Open] == 0 && t.Ground != Annulled && t.Day.After(b.Stages[b.CutShort()-1].Due):
+		return invalid(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || blank(t.Why):
 		return invalid(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.Earned < 0 || t.Earned > advances:

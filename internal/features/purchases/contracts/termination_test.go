@@ -160,18 +160,27 @@ func TestReturnFollowsTheTermination(t *testing.T) {
 
 func TestTerminationDuringTheLastPart(t *testing.T) {
 	t.Parallel()
-	terms := care(t)
-	terms.Price, terms.Bonds = 400_000_00, nil
-	terms.Milestones = []Milestone{
-		{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 80_000_00}}},
-		{Name: "一期", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 320_000_00}}},
+	onePart := func(verdict Judged) *play {
+		terms := care(t)
+		terms.Price, terms.Bonds = 20_000_00, nil
+		terms.Milestones = []Milestone{{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 8_000_00}}},
+			{Name: "全年", Due: day(t, "2027-06-15"), Items: []Item{{Name: "照护", Fen: 12_000_00}}}}
+		p := &play{t, &Book{}, day(t, "2027-06-20")}
+		p.does(Entry{Agreed: &terms})
+		p.does(paid(t, 1, 8_000_00, "Y1"))
+		entry := accepted(t, 2, verdict)
+		entry.Acceptance.Day = p.today
+		p.does(entry)
+		return p
 	}
-	p := &play{t, &Book{}, day(t, "2027-12-01")}
-	p.does(Entry{Agreed: &terms})
-	p.does(paid(t, 1, 80_000_00, "Y1"))
-	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: 30_000_00, Why: "只做了一个月"}))
+	require.False(t, onePart(Judged{Item: 1, Verdict: Passed}).book.Terminable())
+
+	p := onePart(Judged{Item: 1, Verdict: Reduced, Fen: 3_000_00, Why: "做了一个月就退出"})
+	late := terminated(t, 0)
+	late.Termination.Day = day(t, "2027-06-16")
+	p.refused(CodeDay, late)
 	p.does(terminated(t, 0))
 	balanced(t, p.book)
-	require.Equal(t, []int64{0, 50_000_00}, []int64{p.book.Balances[Owed], p.book.Back()})
+	require.Equal(t, []int64{0, 5_000_00}, []int64{p.book.Balances[Owed], p.book.Back()})
 	require.False(t, p.book.Terminable())
 }

@@ -24,6 +24,8 @@ type Clauses struct {
 	Sum       string   `doc:"合同金额" help:"小写和大写；合同草案留空"`
 	Parts     []Part   `doc:"分期" help:"还没有填写的是空行"`
 	PayWithin string   `doc:"付款期限" help:"验收合格后多少日"`
+	Advance   string   `doc:"预付款" help:"金额和支付期限；没有的为空"`
+	Bond      string   `doc:"履约保证金" help:"没有的为空"`
 	Reserved  bool     `doc:"预留合同" help:"是面向中小企业预留的合同"`
 }
 
@@ -147,14 +149,19 @@ func (f file) contracts(books []book) (all []paper[Contract]) {
 	for _, c := range f.Contracts {
 		b := bookOf(c, books)
 		d := Contract{Head: f.signedHead(c, "本合同已于%s解除"), Clauses: f.clauses(c.Act, c.Project, c.Provider.Final), Parties: parties(c, b)}
-		if b != nil {
-			d.PayWithin = strconv.Itoa(b.PayWithin)
+		if c.PayWithin > 0 {
+			d.PayWithin = strconv.Itoa(c.PayWithin)
 		}
+		d.Bond = when(c.Bond > 0, sum(c.Bond))
 		if len(c.Parts) > 0 {
 			d.Parts = nil
 		}
-		for n, p := range c.Parts {
-			d.Parts = append(d.Parts, Part{Name: fmt.Sprintf("第 %d 期", n+1), Due: day(p.Due), Sum: yuan(p.Fen)})
+		for _, p := range c.Parts {
+			if p.Advance {
+				d.Advance = sum(p.Fen) + "，" + day(p.Due) + "以前支付"
+			} else {
+				d.Parts = append(d.Parts, Part{Name: p.Name, Due: day(p.Due), Sum: yuan(p.Fen)})
+			}
 		}
 		all = append(all, paper[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + when(c.Place > 1, fmt.Sprintf("·第 %d 名", c.Place)), data: d})
 	}

@@ -1,0 +1,59 @@
+package purchase
+
+import (
+	"cmp"
+	"fmt"
+	"math/big"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// PaymentTerms are the fields of the signing that say how the price is paid. Money is in fen.
+type PaymentTerms struct {
+	Advance   int64 `json:"advance,omitempty"`
+	PayWithin int   `json:"pay_within,omitempty"` // days from an acceptance
+	Bond      int64 `json:"performance_bond,omitempty"`
+}
+
+// contractParts returns what is paid when: the advance, and each part less its share of the advance.
+func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPart) {
+	var price int64
+	for _, p := range f.Parts {
+		price += p.Price
+	}
+	left := f.Advance
+	if left > 0 && price > 0 {
+		due := cmp.Or(signed, f.From).AddDays(cmp.Or(f.PayWithin, usualPayDays))
+		if due.After(f.Until) {
+			due = f.Until
+		}
+		parts = append(parts, purchasing.ContractPart{Name: "预付款", What: "预付款", Due: due, Fen: left, Advance: true})
+	}
+	for i, p := range f.Parts {
+		var share int64
+		if left > 0 && price > 0 { // of what is left, so that the last part takes the remainder
+			product := new(big.Int).Mul(big.NewInt(left), big.NewInt(p.Price))
+			share = product.Quo(product, big.NewInt(price)).Int64()
+		}
+		left, price = left-share, price-p.Price
+		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - share})
+	}
+	return parts
+}
+
+// usualPayDays is the period of an advance where the signing states none (保障中小企业款项支付条例第九条).
+const usualPayDays = 30
+
+// paymentTerms checks them against the price, which the parts add up to.
+func (k *checker) paymentTerms(price int64) {
+	f := k.form
+	if f.Advance < 0 || slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
+		k.Block("purchase.advance", "advance", "预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
+	}
+	if most := int(k.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
+		k.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）", most)
+	}
+	k.ruled("performance_bond", k.rule.CheckPerformanceBond(f.Bond, price))
+}

@@ -1,0 +1,55 @@
+package sim
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		sign := func(fields Object) *Response {
+			s.task(s.c, "signed")
+			signing := Object{"signed_on": s.w.Today().String(), "parts": []Object{{"day": s.c.Form()["until"], "price": 500_000_00}}}
+			maps.Copy(signing, fields)
+			return s.answer(s.c, "signed", "submit", signing)
+		}
+		register := func(fields Object) *Response {
+			var awaited []struct{ Terms Object }
+			s.clerk().Get("/contracts/awaited").Into(&awaited)
+			maps.Copy(awaited[0].Terms, fields)
+			return s.clerk().Post("/contracts", awaited[0].Terms)
+		}
+		payAdvance := func(registered *Response) *Response {
+			var book struct{ ID string }
+			registered.Must().Into(&book)
+			return s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"payment": Object{"milestone": 1, "fen": 1_00, "day": s.w.Today().String(), "voucher": book.ID}})
+		}
+		s.announce(Object{"deposit": 0})
+		s.awardTo(s.c, 500_000_00, threeJudges)
+		s.refused(sign(Object{"advance": 500_000_00}), "purchase.advance")
+		s.refused(sign(Object{"advance": 0, "pay_within": 61}), "purchase.pay_within")
+		require.False(t, sign(Object{"performance_bond": 50_000_01}).OK())
+		sign(Object{"contract_no": "HT-1", "advance": 300_000_00, "pay_within": 15, "performance_bond": 20_000_00}).Must()
+		signed := s.paper(s.c, "contract", "", "预付款 300,000.00", "200,000.00", "15 日内", "履约保证金 20,000.00")
+
+		bond := []Object{{"kind": "performance", "fen": 20_000_00, "due": s.c.Form()["until"]}}
+		for _, differs := range []Object{{"bonds": bond, "pay_within": 30}, {"bonds": bond, "number": "HT-2"}, {"bonds": []Object{}}} {
+			r := register(differs)
+			s.refused(r, "contract.purchase")
+		}
+		r := register(Object{"bonds": bond})
+		payAdvance(r).Must()
+		require.Equal(t, signed, s.paper(s.c, "contract", ""))
+
+		s.announce(Object{"deposit": 0, "title": "助浴服务", "item": "助浴"})
+		s.awardTo(s.c, 500_000_00, threeJudges)
+		sign(Object{"contract_no": "HT-2"}).Must()
+		item := func(fen int64) []Object { return []Object{{"name": "助浴", "fen": fen}} }
+		r = register(Object{"pay_within": 30, "milestones": []Object{
+			{"name": "预付款", "due": s.c.Form()["from"], "advance": true, "items": item(300_000_00)}, {"name": "全年", "due": s.c.Form()["until"], "items": item(200_000_00)}}})
+		s.refused(payAdvance(r), "contract.second")
+	})
+}

@@ -122,7 +122,9 @@ func (w *World) contractWithoutCase(street string) {
 // complete adds what only the paper says: number, budgets of the years, items, an advance, a deposit.
 func (l *ledger) complete(terms Object) Object {
 	w := l.w
-	terms["number"], terms["pay_within"] = fmt.Sprintf("HT-%d", w.requests), 30
+	if terms["pay_within"] = 30; terms["number"] == "" {
+		terms["number"] = fmt.Sprintf("HT-%d", w.requests)
+	}
 	terms["provider"] = Object{"name": l.provider.name, "code": l.provider.code}
 	if slices.ContainsFunc(w.suppliers(), func(s *supplier) bool { return s.name == l.provider.name && s.code != l.provider.code }) {
 		terms["renamed"] = "两家单位同名"
@@ -136,7 +138,7 @@ func (l *ledger) complete(terms Object) Object {
 	milestones := terms["milestones"].([]any)
 	last := milestones[len(milestones)-1].(Object)
 	fen := int64(last["items"].([]any)[0].(Object)["fen"].(float64))
-	if l.channel != "grant" && w.Chance(40) {
+	if milestones[0].(Object)["advance"] != true && l.channel != "grant" && w.Chance(40) {
 		advance := fen / 2
 		terms["milestones"] = append([]any{Object{"name": "预付款", "due": l.from.String(), "advance": true, "items": []Object{{"name": "启动", "fen": advance}}}}, milestones...)
 		fen -= advance

@@ -320,6 +320,9 @@ func (p *purchaseRun) sign(t *Turn) {
 		price := left / int64(n-i+1)
 		parts, left = append(parts, Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price}), left-price
 	}
+	if delete(t.Form, "advance"); p.hasField("advance") && w.Chance(25) {
+		t.Form["advance"] = p.winner.typed * int64(w.Between(1, 8)) / 10
+	}
 	if t.Form["parts"] = parts; w.Upset(6) {
 		parts[0]["price"], t.Doubtful = p.winner.typed+1000_00, true
 	}

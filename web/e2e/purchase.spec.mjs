@@ -235,7 +235,7 @@ for (const size of ["wide", "phone"]) {
       at.visit(size, async (page) => {
         await enter(page, who.office, `/contracts/new?case=${number}`);
         assert.ok(await page.getByLabel("承接单位", { exact: true }).isDisabled(), "the case has established it");
-        await page.getByLabel("合同编号", { exact: true }).fill(`HT-${size}`);
+        assert.equal(await page.getByLabel("合同编号", { exact: true }).inputValue(), number, "as it was signed");
         const code = page.getByLabel("统一社会信用代码", { exact: true });
         if (await code.isEnabled()) {
           await code.fill("52510100MJ0000018W");

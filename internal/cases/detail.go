@@ -54,7 +54,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
 		return nil, err
 	}
-	notices, err := s.Reader.CaseNotices(ctx, number)
+	notices, err := s.markedNotices(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -81,6 +81,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if d.Family, err = s.Reader.Family(ctx, m.who.Scope, number); err != nil {
 		return nil, err
 	}
+	s.nameStates(d.Family)
 	if d.Family != nil && m.Case.State.Open() && slices.ContainsFunc(d.Family.Children, func(c record.Case) bool { return c.State.Open() }) {
 		events, err := s.Reader.Events(ctx, number, 0, 0)
 		if err != nil {

@@ -61,7 +61,7 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 		}
 		c.Events = append(c.Events, e)
 	}
-	if c.Notices, err = s.Reader.CaseNotices(ctx, c.Number); err != nil {
+	if c.Notices, err = s.markedNotices(ctx, m); err != nil {
 		return c, err
 	}
 	for i, n := range c.Notices {

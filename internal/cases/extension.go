@@ -24,6 +24,8 @@ type Extension struct {
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
 	// NoticeText completes the recorded text of a notice for display and print.
 	NoticeText func(text string) string
+	// MarkNotices marks those notices of a case that no longer stand, for display and print.
+	MarkNotices func(ctx context.Context, c record.Case, notices []record.Notice) error
 	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
 	MayReadBallotFiles func(ctx context.Context, number string) error
 	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.

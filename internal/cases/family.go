@@ -215,3 +215,22 @@ func refusalText(err error) string {
 	}
 	return strings.Join(faults, "")
 }
+
+// nameStates labels the state of each linked case in the words of its own procedure.
+func (s *Service) nameStates(f *record.Family) {
+	if f == nil {
+		return
+	}
+	name := func(c *record.Case) {
+		p, _ := s.Procedure(c.Kind)
+		c.StateName = p.StateName(c.State)
+	}
+	if f.Parent != nil {
+		name(f.Parent)
+	}
+	for _, list := range [][]record.Case{f.Children, f.Siblings} {
+		for i := range list {
+			name(&list[i])
+		}
+	}
+}

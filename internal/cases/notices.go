@@ -54,6 +54,31 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	return views, nil
 }
 
+// markedNotices returns the notices of a case, with a mark on those that no longer stand.
+func (s *Service) markedNotices(ctx context.Context, m Loaded) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
+	if mark := s.extension(m.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
+		err = mark(ctx, m.Case, notices)
+	}
+	return notices, err
+}
+
+// MarkedNotice returns a notice, with a mark if it no longer stands. A notice is public, so no scope applies.
+func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Notice, error) {
+	p, _ := s.Procedure(n.Kind)
+	mark := s.extension(p).MarkNotices
+	if mark == nil {
+		return n, nil
+	}
+	c, err := s.Reader.Case(ctx, access.Everything, n.Case)
+	if err != nil {
+		return n, err
+	}
+	one := []record.Notice{n}
+	err = mark(ctx, c, one)
+	return one[0], err
+}
+
 // noticeText returns the text of a notice as it is shown and printed.
 func (s *Service) noticeText(p procedure.Procedure, text string) string {
 	if complete := s.extension(p).NoticeText; complete != nil {

@@ -30,14 +30,19 @@ func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerOf(ranked[place-1].Bidder), true
 }
 
-// NameSubject implements procedure.SubjectNamer: whoever confirms a candidate, or signs with one, is told who it is.
+// NameSubject implements procedure.SubjectNamer: whoever confirms a candidate, or signs with one, is told who it is. Whoever returns
+// deposits is told which have been returned.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
-	if stage != Award.Name && stage != Signature.Name {
+	deposits := stage == Losers.Name || stage == Winner.Name
+	if stage != Award.Name && stage != Signature.Name && !deposits {
 		return "", nil
 	}
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return "", err
+	}
+	if deposits {
+		return depositNote(stage, r.Events), nil
 	}
 	rule, _, err := ruleOf(r.History.Pinned)
 	if err != nil {

@@ -95,6 +95,9 @@ func TestConsortiumDeduction(t *testing.T) {
 		r.Offers[0].Declared = declaredByMembers(r.Bidders[0].Members)
 		r.passes(Reported)
 		require.Equal(t, want, evaluated(r), share)
+		s, _ := r.Standings(rules.District{}, nil)
+		notes := map[int64]string{30: "联合体，小微企业份额 30%，报价扣除 5%", 99: "联合体，小微企业份额 99%，报价扣除 5%"}
+		require.Equal(t, notes[share], r.Form.evaluation(s, false).Bids[0].Note)
 		require.Contains(t, r.ranking(), "1. 联合体（甲、戊） 500,000.00 元")
 	}
 	r := joint(t, rules.Talks, 40)

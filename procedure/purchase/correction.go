@@ -107,11 +107,13 @@ func (f Form) corrections(book *procedure.ContractBook, h History, events []proc
 	return fields
 }
 
-// payBy is the last day on which the book wants some milestones paid; nil: nothing is owed for an acceptance.
+// payBy is the last day on which the book wants some milestones paid; nil: nothing was accepted. Those that are paid count only when
+// all are.
 func payBy(milestones []procedure.BookedMilestone) any {
 	var first calendar.Date
+	owing := slices.ContainsFunc(milestones, func(m procedure.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })
 	for _, m := range milestones {
-		if !m.Advance && !m.PayBy.IsZero() && (first.IsZero() || m.PayBy.Before(first)) {
+		if !m.Advance && (m.Owed > 0 || !owing) && !m.PayBy.IsZero() && (first.IsZero() || m.PayBy.Before(first)) {
 			first = m.PayBy
 		}
 	}

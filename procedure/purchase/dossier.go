@@ -60,7 +60,8 @@ func (i intake) readDossier(ctx context.Context, number string) (*dossierReader,
 	if r.Timeline, err = TimelineOf(record.Filed, record.Events); err != nil {
 		return nil, err
 	}
-	r.Dossier = purchasing.Dossier{Figures: procedure.Figures(r.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal()}
+	r.Dossier = purchasing.Dossier{Figures: procedure.Figures(r.pack), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
+		ProjectNumber: f.ProjectNumber(number)}
 	for n := range record.Events {
 		if err := r.read(ctx, n); err != nil {
 			return nil, err

@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"gongzhi/procedure"
@@ -79,6 +80,9 @@ func (f Form) evaluation(s Standings, blank bool) purchasing.Evaluation {
 		}
 		if o := f.offerOf(row.Label); row.Status == BidValid {
 			var notes []string
+			if row.Mixed {
+				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%", smallShare(row.Members), f.consortiumRate()))
+			}
 			if ground := corrections[o.Correction]; ground != "" {
 				notes = append(notes, "报价经修正，"+ground+"："+o.CorrectionNote)
 			}

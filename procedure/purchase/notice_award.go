@@ -127,7 +127,10 @@ func (n *notice) result(place int) error {
 		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
 	if place != n.history.Award {
-		notes = append(notes, n.history.voidedResult())
+		if voided := n.history.voidedResult(); voided != "" {
+			_, cause := voidNotices(n.before)
+			notes = append(notes, joined("，", cause, voided))
+		}
 	}
 	if slices.Contains(f.tied(n.rule), f.label(won)) && f.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
@@ -179,7 +182,11 @@ func (n *notice) contract() {
 func (n *notice) contractChange(title string, stage procedure.Stage) {
 	won := n.contractHead()
 	n.Section("原合同主要信息", Field("合同金额", inYuan(won.Price)), Field("履约期限", n.term()))
-	n.Section(title, stage.LastOpinion(n.before))
+	text := stage.LastOpinion(n.before)
+	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
+		text, _, _ = strings.Cut(text, "\n")
+	}
+	n.Section(title, text)
 	n.Item("公告日期", calendar.DateOf(n.posted.From).Long())
 }
 

@@ -20,6 +20,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 		return nil, err
 	}
 	duties := map[string]purchasing.NoticeDuty{}
+	void, _ := voidNotices(events)
 	for i, e := range events {
 		var p procedure.Posted
 		if e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &p) != nil {
@@ -36,7 +37,7 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 		if p.What == PaperAccepted {
 			d.Part, _, _ = strings.Cut(fieldOf(e.Note, partField), "（")
 		}
-		d.EndsContract = p.What == PaperTerminated
+		d.EndsContract, d.Void = p.What == PaperTerminated, void[p.Notice]
 		if own, day := calendar.DateOf(e.At), placed[p.Notice]; d.Required && day.After(own) {
 			recount, short, err := n.recount(cal, p.What, day, events[i+1:], placed)
 			if err != nil {

@@ -141,7 +141,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}
 		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 	case stage == TerminationNotice.Name && len(Judged(book.Milestones)) > 0: // the termination has ended the tasks that publish them
-		return &purchasing.Settlement{Says: book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。"}, nil
+		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + said(Judged(book.Milestones)) + "。")}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:

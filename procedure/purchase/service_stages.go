@@ -19,7 +19,8 @@ var (
 	Acceptance = procedure.Stage{Name: Accepted, Title: "验收", Segment: "履约", Does: "逐项验收，公布结果", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为本平台设定的 10 个工作日", "D"),
 		Within: span("acceptance", calendar.Workday), RemindDays: 2, Corrects: true, Asks: []string{"checked"}, Anew: true,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记验收结果并公布", Said: "已登记", Effect: procedure.Forward, Then: []string{"payment"}}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记验收结果并公布", Said: "已登记", Effect: procedure.Forward, Then: []string{"payment"},
+			After: "支付，期限按合同的约定从验收日算起；有不合格项目的，先整改"}}}
 	Rectify = procedure.Stage{Name: "rectify", Title: "整改", Segment: "履约", Does: "督促供应商整改没有通过的项目", Seat: buyer, EscalateTo: head,
 		Basis: by("本平台设定：验收没有通过的，10 个工作日内整改，再次验收", "D"), Within: span("rectification", calendar.Workday), RemindDays: 2,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，再次验收", Said: "已整改", Effect: procedure.Forward, Opinion: true, Then: []string{Accepted}}}}

@@ -27,6 +27,9 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	if err != nil {
 		return nil, err
 	}
+	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
+		return nil, err
+	}
 	views, err := s.Cases.NoticeViews(ctx, []record.Notice{n})
 	if err != nil {
 		return nil, err

@@ -3,11 +3,13 @@ package sim
 import (
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/record"
 )
 
 func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
@@ -49,6 +51,7 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.clerk().Get("/contracts/awaited").Into(&awaited)
 		awaited[0].Terms["pay_within"], awaited[0].Terms["number"] = 30, "HT-1"
 		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		s.paper(s.c, "acceptance", "", project.Number)
 		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业"}}).Must()
 		s.answer(s.c, "termination", "submit", Object{}).Must()
 		s.says(s.public("/cg/"+s.c.Number), "合同解除 · ")
@@ -57,6 +60,10 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.answer(s.c, "termination_notice", "publish", nil).Must()
 		page = s.says(s.public("/cg/"+s.c.Number), "本项目的合同已经解除", "合同解除 · 原成交供应商：示例-甲")
 		require.NotContains(t, page, "示例-甲，650,000.00 元")
+		require.NotContains(t, page, "意见见附件")
+		var linked struct{ Family record.Family }
+		s.clerk().Get("/cases/" + project.Number).Must().Into(&linked)
+		require.NotEmpty(t, linked.Family.Children[0].StateName)
 	})
 }
 
@@ -108,5 +115,38 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 		require.Equal(t, http.StatusNotFound, s.w.Stranger("公众").Get("//gys"+path+other).Status)
 		notices := s.placements().Notices
 		s.says(notices[len(notices)-1].Copy, "附件：中小企业声明函.txt")
+	})
+}
+
+func TestReplacedResultIsMarked(t *testing.T) {
+	t.Parallel()
+	playTender(t, func(s *scriptedTender) {
+		const void, returned = "已作废：质疑或者投诉成立", "登记退还"
+		s.announce(nil)
+		s.awardTo(s.c, 900_000_00, threeJudges)
+		task := func(stage string) string { return string(s.clerk().Get("/tasks/" + s.task(s.c, stage).ID).Must().Body) }
+		require.NotContains(t, task("bond_losers"), returned)
+		s.answer(s.c, "bond_losers", "submit", nil).Must()
+		require.NotContains(t, s.public("/cg/"+s.c.Number), "已作废")
+
+		challenge, r := s.challengeOnPaper(s.c.Number, "result")
+		r.Must()
+		s.answer(challenge, "answer", "next", nil).Must()
+		s.answer(s.c, "decide", "agree", nil).Must()
+		s.answer(s.c, "result", "publish", nil).Must()
+		page := s.says(s.public("/cg/"+s.c.Number), void, "（已作废）", "\n质疑或者投诉成立，")
+		require.Equal(t, 1, strings.Count(page, void))
+		s.says(s.public("/"), "结果公告（已作废）", "结果公告</b>")
+		s.says(string(s.clerk().Get("/cases/"+s.c.Number+"/documents").Must().Body), "结果公告（已作废）")
+		for _, n := range s.placements().Notices {
+			text := documenttest.TextOf(t, s.clerk().Get("/notices/"+n.ID+"/docx").Must().Body)
+			require.Equal(t, strings.Contains(n.Label, "已作废"), strings.Contains(text, void), n.Label)
+		}
+
+		s.says(task("bond_losers"), "原成交供应商示例-甲以外", returned)
+		s.answer(s.c, "bond_losers", "submit", nil).Must()
+		s.task(s.c, "signed")
+		s.answer(s.c, "signed", "submit", Object{"signed_on": s.w.Today().String(), "parts": []Object{{"day": s.c.Form()["until"], "price": 900_100_00}}}).Must()
+		s.says(task("bond_winner"), "不要重复退还")
 	})
 }

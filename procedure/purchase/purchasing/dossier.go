@@ -28,6 +28,8 @@ type Unsent struct {
 type Dossier struct {
 	// Figures are those of the case's rule pack.
 	Figures map[string]int64
+	// ProjectNumber is that of the purchase, also for its lots; empty: the case's own number.
+	ProjectNumber string
 	// Channel is the current method. Divided: the lots of the purchase are cases of their own. Renewal: the case renews a contract.
 	Channel          rules.Channel
 	Divided, Renewal bool

@@ -22,6 +22,7 @@ type NoticeDuty struct {
 	FileWord     string   // if set, only those of Files that have it in their names are public
 	Part         string   // of the service that it is about, if there are several
 	EndsContract bool     // it announces that the contract was terminated
+	Void         string   // why it no longer stands; empty: it does
 	// Late explains a period that was counted from the notice's own day although it appeared there later. Short tells that the period
 	// is not kept, or has yet to be waited out.
 	Late  string

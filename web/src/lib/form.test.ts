@@ -57,6 +57,8 @@ describe("conditions", () => {
     expect(isAsked("start", { title: "" }, hints)).toBe(false);
     expect(isAsked("start", { title: "事" }, hints)).toBe(true);
     expect(isAsked("content", {}, hints)).toBe(true);
+    const unlessLots = { when: { ceiling: { lots: null } } };
+    expect([undefined, [], [{ title: "助餐" }]].map((lots) => isAsked("ceiling", { lots }, unlessLots))).toEqual([true, true, false]);
   });
   it("neither asks for nor sends what a later stage asks for", () => {
     const now: FormHints = { later: ["start"], settled: ["title"] };

@@ -77,7 +77,7 @@ export function sectionsOf(schema: FieldSchema, hints: FormHints): FormSection[]
   return sections.filter((s) => s.fields.length > 0);
 }
 
-/** Whether a conditional field is shown, given the other values. */
+/** Whether a conditional field is shown, given the other values. A condition of null asks for an empty field. */
 export function isAsked(field: string, form: Record<string, unknown>, hints: FormHints): boolean {
   const conditions = hints.when?.[field] ?? {};
   if (hints.later?.includes(field)) {
@@ -85,6 +85,9 @@ export function isAsked(field: string, form: Record<string, unknown>, hints: For
   }
   return Object.entries(conditions).every(([other, wanted]) => {
     const value = form[other];
+    if (wanted === null) {
+      return isEmpty(value);
+    }
     if (wanted === true) {
       return Boolean(value);
     }

@@ -209,7 +209,7 @@ func (s *Service) contractFiles(ctx context.Context, c record.Case, list *cases.
 		list.Add("合同台账", cases.ArchiveFile{Name: name, What: "条款和全部登记", At: h.book.Entries[0].At, Link: link, Label: oneLine(name), Content: textFile(bookLines(h, place)...)})
 		for _, e := range h.book.Entries {
 			if e.Work == nil { // records of service are many, and stand in the book
-				list.Add("合同台账", cases.ArchiveFile{Name: e.What(), What: h.book.Line(e, place), At: e.At, Link: link, Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, e.What())})
+				list.Add("合同台账", cases.ArchiveFile{Name: h.book.What(e), What: h.book.Line(e, place), At: e.At, Link: link, Label: fmt.Sprintf("第 %d 笔　%s", e.Seq, h.book.What(e))})
 			}
 		}
 	}
@@ -232,7 +232,7 @@ func bookLines(h heldContract, place func(code string) string) []string {
 	}
 	lines = append(lines, "")
 	for _, e := range b.Entries {
-		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, e.What(), b.Line(e, place)))
+		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, b.What(e), b.Line(e, place)))
 	}
 	if b.Broken > 0 {
 		lines = append(lines, fmt.Sprintf("第 %d 笔在数据库里被改动过，它和以后的登记没有列出。", b.Broken))

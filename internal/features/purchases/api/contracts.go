@@ -244,7 +244,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
 		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Freed, Rejected: b.Rejected()}
+		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Released(), Rejected: b.Rejected()}
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}
@@ -261,7 +261,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
 	}
 	for _, e := range slices.Backward(b.Entries) {
-		line := ContractLine{Seq: e.Seq, What: e.What(), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
+		line := ContractLine{Seq: e.Seq, What: b.What(e), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
 			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands}
 		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
 			line.What = "复核合同"

@@ -67,7 +67,7 @@ func (s *Service) Module() module.Module {
 		Pages:   []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"}},
 		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.purchaseDetail, Archive: s.purchaseArchive,
-			NoticeText: s.printedText},
+			NoticeText: s.printedText, MarkNotices: s.markNotices},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
 			return module.Entry("contracts", slices.Contains(serving, role) || role == procedure.StreetHead || role == procedure.UnitReader || slices.Contains(access.DistrictRoles, role))

@@ -39,7 +39,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	}
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
-		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(n.Text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
+		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(p.text(n), origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			EndsContract: p.duties[n.ID].EndsContract}
 		if placed, is := p.current[n.ID]; is {
 			view.Placed = &publicPlacement{placed.Medium, placed.Where, placed.Link(), placed.Day.Long()}
@@ -151,7 +151,7 @@ func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotic
 			continue
 		}
 		until, _ := calendar.ParseDate(n.Until) // most have none
-		list = append(list, listedNotice{Title: n.Title, Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
+		list = append(list, listedNotice{Title: n.Title + p.voidMark(n), Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			Until: until, from: n.From, early: p.duties[n.ID].Early})
 	}
 	s.listings.mu.Lock()
@@ -163,14 +163,15 @@ func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotic
 	return list, nil
 }
 
-// add lists the last notice of a case while it runs. A hearing runs to its last day, and an intention until suppliers are invited.
-func (b *noticeBoard) add(c record.Case, last listedNotice, today calendar.Date) {
-	switch {
-	case !last.early:
-		if calendar.DateOf(last.from).DaysUntil(today) <= recentDays {
-			b.Recent = append(b.Recent, last)
+// add lists the notices of a case while they run. A hearing runs to its last day, and an intention until suppliers are invited.
+func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Date) {
+	for _, n := range slices.Backward(list) {
+		if !n.early && calendar.DateOf(n.from).DaysUntil(today) <= recentDays {
+			b.Recent = append(b.Recent, n)
 		}
-	case !c.State.Open():
+	}
+	switch last := list[len(list)-1]; {
+	case !last.early, !c.State.Open():
 	case last.Until.IsZero():
 		b.Intents = append(b.Intents, last)
 	case !last.Until.Before(today):
@@ -199,7 +200,7 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 			return page, err
 		}
 		if len(list) > 0 {
-			page.Board.add(c, list[len(list)-1], today)
+			page.Board.add(c, list, today)
 		}
 	}
 	for _, list := range [][]listedNotice{page.Board.Hearings, page.Board.Intents, page.Board.Recent} {

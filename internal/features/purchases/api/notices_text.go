@@ -30,18 +30,43 @@ func withOrigin(text, origin string) string {
 	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
 }
 
+// voidMark follows the title of a notice that no longer stands.
+func (p published) voidMark(n record.Notice) string {
+	if p.duties[n.ID].Void == "" {
+		return ""
+	}
+	return "（已作废）"
+}
+
+// text is that of a notice, headed by the reason if it no longer stands.
+func (p published) text(n record.Notice) string {
+	if why := p.duties[n.ID].Void; why != "" {
+		return "已作废：" + why + "。\n" + n.Text
+	}
+	return n.Text
+}
+
+// markNotices implements cases.Extension.MarkNotices.
+func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
+	p, err := s.published(ctx, c)
+	for i, n := range notices {
+		notices[i].Title, notices[i].Text = n.Title+p.voidMark(n), p.text(n)
+	}
+	return err
+}
+
 // label is the title of a notice, with its position, part and day if the case has others of that title.
 func (p published) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {
-		return n.Title
+		return n.Title + p.voidMark(n)
 	}
 	about := fmt.Sprintf("第 %d 份", 1+slices.IndexFunc(same, func(o record.Notice) bool { return o.ID == n.ID }))
 	if part := p.duties[n.ID].Part; part != "" {
 		about += "，" + part
 	}
 	day := calendar.DateOf(n.From)
-	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day)
+	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day) + p.voidMark(n)
 }
 
 // publicFiles returns the attachments that are public with a notice.

@@ -84,3 +84,25 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 	}
 	return nil
 }
+
+// What is Entry.What with the book's word for the money that comes back.
+func (b *Book) What(e Entry) string {
+	if e.Return != nil {
+		return "退回" + b.surplus()
+	}
+	return e.What()
+}
+
+// Released is the budget that a termination has given back, with the overpayment that has been returned since.
+func (b *Book) Released() int64 {
+	if b.Termination() == nil {
+		return 0
+	}
+	fen := b.Freed
+	for _, e := range b.Standing() {
+		if e.Return != nil {
+			fen += e.Return.Fen
+		}
+	}
+	return fen
+}

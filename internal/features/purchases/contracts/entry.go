@@ -153,7 +153,7 @@ func (e Entry) What() string {
 	case e.Settlement != nil:
 		return "结算"
 	case e.Return != nil:
-		return "退回结余"
+		return "退回款项"
 	case e.Termination != nil:
 		return "解除合同"
 	case e.Review != nil && e.Review.Seq == Registration:

@@ -48,6 +48,11 @@ func (b *Book) Booked(place int) procedure.BookedMilestone {
 	}
 	s := b.Stages[place-1]
 	m := procedure.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.stopped(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
+	for _, e := range b.Standing() { // a part that is paid already keeps its deadline
+		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
+			m.PayBy = a.PayBy
+		}
+	}
 	for _, item := range s.Items {
 		switch {
 		case s.Advance || item.Verdict == Stopped:

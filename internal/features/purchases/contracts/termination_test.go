@@ -69,6 +69,10 @@ func TestTerminationSettles(t *testing.T) {
 			if c.back > 0 {
 				p.does(Entry{Return: &Return{Fen: c.back * 100, Day: p.today, Voucher: "T1"}})
 			}
+			require.Equal(t, (c.freed+c.back)*100, p.book.Released())
+			if last := p.book.Entries[len(p.book.Entries)-1]; c.back > 0 {
+				require.Equal(t, "退回预付款", p.book.What(last))
+			}
 			sums := p.book.Balances
 			require.True(t, p.book.Finished())
 			require.Empty(t, p.book.ForCase().Left)
@@ -183,4 +187,15 @@ func TestTerminationDuringTheLastPart(t *testing.T) {
 	balanced(t, p.book)
 	require.Equal(t, []int64{0, 5_000_00}, []int64{p.book.Balances[Owed], p.book.Back()})
 	require.False(t, p.book.Terminable())
+}
+
+func TestPaidPartKeepsItsDeadlineForTheCase(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 0)
+	require.Zero(t, p.book.Booked(2).PayBy)
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	due := p.book.Booked(2).PayBy
+	require.NotZero(t, due)
+	p.does(paid(t, 2, 200_000_00, "P1"))
+	require.Equal(t, due, p.book.Booked(2).PayBy)
 }

@@ -30,7 +30,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 		r := b.Entries[e.Undo.Seq-1].Return
 		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(r.Fen), r.Voucher, e.Undo.Why)
 	case e.Undo != nil && b.Subject(e).Payment == nil:
-		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.Subject(e).What(), e.Undo.Why)
+		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.What(b.Subject(e)), e.Undo.Why)
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)

@@ -87,7 +87,7 @@ func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 // certificate is the part of a certificate that does not depend on the verdicts. nth counts the acceptances of the milestone.
 func (f file) certificate(b book, act purchasing.Act, milestone, nth int) paper[Acceptance] {
 	part := b.Stages[milestone-1].Name + when(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
-	d := Acceptance{Head: f.head(act, purchasing.Project{Number: f.Number, Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
+	d := Acceptance{Head: f.head(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
 		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: longDay(b.Term.From) + "至" + longDay(b.Term.Until), Places: f.places(act, b.Communities), Part: part,
 		Group: slices.Repeat([]string{""}, spareRows)}
 	return paper[Acceptance]{Act: act, title: "验收书·" + part, data: d}

@@ -163,7 +163,7 @@ func (f file) contracts(books []book) (all []paper[Contract]) {
 				d.Parts = append(d.Parts, Part{Name: p.Name, Due: day(p.Due), Sum: yuan(p.Fen)})
 			}
 		}
-		all = append(all, paper[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + when(c.Place > 1, fmt.Sprintf("·第 %d 名", c.Place)), data: d})
+		all = append(all, paper[Contract]{Act: c.Act, id: awardID(c.Round, c.Place), title: "合同" + when(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
 	}
 	return all
 }

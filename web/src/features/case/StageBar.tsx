@@ -22,6 +22,9 @@ export function StageBar({ detail }: { detail: CaseDetail }) {
   // A lot or a renewal begins where the case that it continues has left off.
   const continues = detail.family?.parent?.kind === detail.case.kind;
   const inherited = continues ? segments.findIndex((s) => s.stages.length > 0 || s.state === "now") : 0;
+  // A purchase with lots leaves its last segments to them.
+  const divided = detail.family?.children.some((c) => c.kind === detail.case.kind);
+  const leftToChildren = (i: number) => divided && segments.slice(i).every((s) => s.state === "skipped");
   return (
     <ol className="stage-bar" aria-label="办理环节">
       {segments.map((s, i) => (
@@ -37,7 +40,9 @@ export function StageBar({ detail }: { detail: CaseDetail }) {
             {s.title}
             {s.rounds > 1 && <span className="tag tag-grey">第 {s.rounds} 轮</span>}
           </span>
-          <span className="segment-note">{i < inherited ? "在原办件里办理" : noteOf(s)}</span>
+          <span className="segment-note">
+            {i < inherited ? "在原办件里办理" : leftToChildren(i) ? "在子办件里办理" : noteOf(s)}
+          </span>
         </li>
       ))}
     </ol>

@@ -228,6 +228,7 @@ function Dues({ of: c }: { of: Contract }) {
 
 function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const fen = (account: string) => c.accounts.find((a) => a.account === account)?.fen ?? 0;
+  const advance = c.stages.reduce((sum, s) => sum + (s.advance ? s.accepted - s.paid : 0), 0);
   return (
     <section className="panel panel-pad stack" aria-labelledby="money-title">
       <h2 id="money-title">经费</h2>
@@ -237,14 +238,22 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
         <dt>已支付</dt>
         <dd>{formatYuan(fen("paid"))} 元</dd>
         <dt>已验收待付</dt>
-        <dd>{formatYuan(fen("owed"))} 元</dd>
+        <dd>{formatYuan(fen("owed") - advance)} 元</dd>
+        {advance > 0 && (
+          <>
+            <dt>预付款待付</dt>
+            <dd>{formatYuan(advance)} 元</dd>
+          </>
+        )}
         {c.years.map((y) => (
           <YearPair key={y.year} {...y} ended={Boolean(c.termination) || isSettled(c)} />
         ))}
         {c.termination && (
           <>
             <dt>解除后释放的预算</dt>
-            <dd>{formatYuan(c.freed ?? 0)} 元</dd>
+            <dd>
+              {formatYuan(c.freed ?? 0)} 元 {c.back ? <span className="muted">另有 {formatYuan(c.back)} 元，退回以后释放</span> : null}
+            </dd>
           </>
         )}
         {c.bonds.map((b) => (

@@ -129,7 +129,7 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		require.NotContains(t, s.public("/cg/"+s.c.Number), "已作废")
 
-		challenge, r := s.challengeOnPaper(s.c.Number, "result")
+		challenge, r := s.challengeOnPaper(s.c.Number, "outcome")
 		r.Must()
 		s.answer(challenge, "answer", "next", nil).Must()
 		s.answer(s.c, "decide", "agree", nil).Must()

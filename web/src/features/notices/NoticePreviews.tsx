@@ -34,7 +34,10 @@ export function NoticePreviews({ task, answer, opinion, form }: Props) {
   }
   return (
     <section className="notice-previews" aria-label="将公布的公告">
-      <p className="field-label">办理后公布 {notices.length} 份公告，将这样张贴</p>
+      <p className="field-label">
+        办理后公布 {notices.length} 份公告，将这样张贴
+        {(text !== settled || query.isPlaceholderData) && <span className="muted">正在更新…</span>}
+      </p>
       {notices.map((n, i) => (
         <details key={n.title} open={i === 0}>
           <summary>

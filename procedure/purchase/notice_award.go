@@ -128,8 +128,8 @@ func (n *notice) result(place int) error {
 	}
 	if place != n.history.Award {
 		if voided := n.history.voidedResult(); voided != "" {
-			_, cause := voidNotices(n.before)
-			notes = append(notes, joined("，", cause, voided))
+			_, cause := voidNotices(n.before) // which lack the entries of stages
+			notes = append(notes, cmp.Or(cause, remedyUpheld)+"，"+voided)
 		}
 	}
 	if slices.Contains(f.tied(n.rule), f.label(won)) && f.TieBy != "" {

@@ -7,7 +7,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// voidNotices returns, by id, why the notices of a result and of its contract no longer stand. cause is that of the last of them.
+const remedyUpheld = "质疑或者投诉成立"
+
+// voidNotices returns, by id, why the notices of a result and of its contract no longer stand. cause is that of the last result, if the
+// events show one.
 func voidNotices(events []procedure.Event) (void map[string]string, cause string) {
 	void = map[string]string{}
 	var standing []string
@@ -25,12 +28,12 @@ func voidNotices(events []procedure.Event) (void map[string]string, cause string
 		case e.Type == procedure.StageLeft && p.Answer == Declined:
 			why = "供应商没有签订合同"
 		case e.Type == procedure.StageEntered && p.Stage == Award.Name:
-			why = "质疑或者投诉成立"
+			why = remedyUpheld
 		case e.Type != procedure.NoticePosted:
 		case p.What == PaperVoid:
 			why = "本次采购终止"
 		case awardOf(p.What) > 0 || p.What == PaperContract:
-			standing = append(standing, p.Notice)
+			standing, cause = append(standing, p.Notice), ""
 		}
 		if why == "" || len(standing) == 0 {
 			continue

@@ -136,7 +136,7 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		s.answer(s.c, "result", "publish", nil).Must()
 		page := s.says(s.public("/cg/"+s.c.Number), void, "（已作废）", "\n质疑或者投诉成立，")
 		require.Equal(t, 1, strings.Count(page, void))
-		s.says(s.public("/"), "结果公告（已作废）", "结果公告</b>")
+		s.says(s.public(""), "结果公告（已作废）", "结果公告</b>")
 		s.says(string(s.clerk().Get("/cases/"+s.c.Number+"/documents").Must().Body), "结果公告（已作废）")
 		for _, n := range s.placements().Notices {
 			text := documenttest.TextOf(t, s.clerk().Get("/notices/"+n.ID+"/docx").Must().Body)

@@ -122,7 +122,7 @@ func (w *World) contractWithoutCase(street string) {
 // complete adds what only the paper says: number, budgets of the years, items, an advance, a deposit.
 func (l *ledger) complete(terms Object) Object {
 	w := l.w
-	if terms["pay_within"] = 30; terms["number"] == "" {
+	if terms["pay_within"] = 30; terms["number"] == nil || terms["number"] == "" {
 		terms["number"] = fmt.Sprintf("HT-%d", w.requests)
 	}
 	terms["provider"] = Object{"name": l.provider.name, "code": l.provider.code}

@@ -1093,7 +1093,7 @@ export interface paths {
         put?: never;
         /**
          * 登记服务、验收、支付、变更和退还
-         * @description 一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同经 review（seq 为 1）同意以后才能支付。社区只能登记、冲销 work。
+         * @description 一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同、办件里没有写而预付款超过一半的合同，经 review（seq 为 1）同意以后才能支付。社区只能登记、冲销 work。
          */
         post: operations["writeContract"];
         delete?: never;

@@ -56,6 +56,28 @@ type SettlementGuard interface {
 	CheckSettlement(ctx context.Context, number string, today calendar.Date) error
 }
 
+// PaymentStager is a Contractor whose stages, not its contracts, set the periods for payments.
+type PaymentStager interface {
+	// PaymentStage returns the stage that records a payment.
+	PaymentStage(Payment) procedure.Stage
+}
+
+// Payment is a kind of payment under a grant.
+type Payment int
+
+// The kinds of payment.
+const (
+	AfterAcceptance Payment = iota
+	AfterSettlement
+	SurplusBack
+)
+
+// TierDescriber is the Intake of small purchases.
+type TierDescriber interface {
+	// DescribeTier says in Chinese what is required of a purchase that brings its item's total for the year to a sum of fen.
+	DescribeTier(pack rules.Pack, total int64) string
+}
+
 // Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
 type Purchaser interface {
 	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller adds those of the ledger.

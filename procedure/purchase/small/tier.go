@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -122,4 +123,11 @@ func (t Tier) source(pack rules.Pack) string {
 		return note
 	}
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
+}
+
+var _ purchasing.TierDescriber = intake{}
+
+// DescribeTier implements purchasing.TierDescriber.
+func (intake) DescribeTier(pack rules.Pack, total int64) string {
+	return TierOf(pack, total).Describe(pack)
 }

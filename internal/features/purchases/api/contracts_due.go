@@ -7,30 +7,31 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // payBy returns the last day for the money that an acceptance or a settlement makes due. A grant's project has periods of its own, and its
 // book keeps to them.
 func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entry) (calendar.Date, error) {
 	var day calendar.Date
-	stage := project.Second
+	due := purchasing.AfterAcceptance
 	switch {
 	case e.Acceptance != nil:
 		day = e.Acceptance.Day
 	case e.Settlement.Spent < b.Balances[contracts.Paid]:
-		day, stage = e.Settlement.Day, project.Refund
+		day, due = e.Settlement.Day, purchasing.SurplusBack
 	default:
-		day, stage = e.Settlement.Day, project.Rest
+		day, due = e.Settlement.Day, purchasing.AfterSettlement
 	}
 	kase, err := s.caseOf(ctx, b)
 	if err != nil {
 		return day, err
 	}
-	if kase.Kind != grant.Project {
+	own, ok := s.Cases.Intakes[kase.Kind].(purchasing.PaymentStager)
+	if !ok {
 		return s.after(ctx, day, b.PayWithin, calendar.Day)
 	}
+	stage := own.PaymentStage(due)
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, b.Case)
 	if err != nil {
 		return day, err

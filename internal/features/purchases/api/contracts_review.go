@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
@@ -50,7 +51,10 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 		return "", err
 	}
 	pack, err := who.Load(contracts.PackID)
-	return text + "按小额采购" + small.TierOf(pack, total).Describe(pack) + "。", err
+	if tiers, ok := s.Cases.Intakes[purchasing.Small].(purchasing.TierDescriber); ok && err == nil {
+		return text + "按小额采购" + tiers.DescribeTier(pack, total) + "。", nil
+	}
+	return text + "审批不在本系统里。", err
 }
 
 // headAvailable reports whether the buyer has a head who did not write an entry.

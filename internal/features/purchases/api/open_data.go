@@ -76,7 +76,7 @@ func (s *Service) sources(ctx context.Context, number string, pub *contracts.Pub
 		return nil, err
 	}
 	pub.Unit, pub.Buyer = root.Unit, cmp.Or(d.Notices[0].Buyer, root.UnitName)
-	pub.Pages = s.Proxies.Origin(ctx, s.PublicURL) + tenderPath("")
+	pub.Page = func(number string) string { return s.Proxies.Origin(ctx, s.PublicURL) + tenderPath(number) }
 	if d.Renews != "" {
 		_, prior, err := s.disclosure(ctx, d.Renews)
 		if err != nil {

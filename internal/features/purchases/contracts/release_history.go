@@ -21,10 +21,10 @@ const lotsExtension = "https://raw.githubusercontent.com/open-contracting-extens
 type Publication struct {
 	Prefix string // of the identifiers, as the Open Contracting Partnership has given it: ocds-213czf
 	URI    string
-	Unit   string // code of the buyer
-	Buyer  string // its name, where no notice gives one
-	Pages  string // the address of the public page of a case, less its number
-	Renews string // the process whose contract is renewed
+	Unit   string                     // code of the buyer
+	Buyer  string                     // its name, where no notice gives one
+	Page   func(number string) string // returns the address of the public page of a case
+	Renews string                     // the process whose contract is renewed
 }
 
 // Source is a case with the books of its contracts.
@@ -253,7 +253,7 @@ func run(pub Publication, changes []change) (all []*process, err error) {
 }
 
 func (pub Publication) begin(c change) *process {
-	p := &process{id: c.process, pages: pub.Pages, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
+	p := &process{id: c.process, page: pub.Page, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
 	if other := cmp.Or(c.retries, pub.Renews); other != "" {
 		relationship := map[bool]string{true: "unsuccessfulProcess", false: "prior"}[c.retries != ""]
 		p.related = []ocdsRelated{pub.relation(other, relationship)}

@@ -3,7 +3,6 @@ package contracts
 import (
 	"cmp"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +26,7 @@ type process struct {
 	tender    ocdsTender
 	related   []ocdsRelated
 	awards    []award
-	pages     string // see Publication.Pages
+	page      func(number string) string // see Publication.Page
 	agency    string
 	tenderers []ocdsRef
 	codeless  []ocdsRef // the firms without a credit code
@@ -85,7 +84,7 @@ func (p *process) document(n purchasing.Notice, kind string) []ocdsDocument {
 	if n.Heading == "" || n.Repeats {
 		return nil
 	}
-	return []ocdsDocument{{n.ID, kind, n.Heading, p.pages + url.PathEscape(n.Case), second(n.At), "text/html"}}
+	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), second(n.At), "text/html"}}
 }
 
 // method maps a channel. With a public invitation anybody can take part, whatever the channel is called.

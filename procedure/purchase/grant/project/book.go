@@ -155,3 +155,10 @@ func paidFor(milestones []procedure.BookedMilestone) (*purchasing.Settlement, er
 func lacks(code, format string, args ...any) (*purchasing.Settlement, error) {
 	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...)}, nil
 }
+
+var _ purchasing.PaymentStager = intake{}
+
+// PaymentStage implements purchasing.PaymentStager.
+func (intake) PaymentStage(p purchasing.Payment) procedure.Stage {
+	return [...]procedure.Stage{purchasing.AfterAcceptance: Second, purchasing.AfterSettlement: Rest, purchasing.SurplusBack: Refund}[p]
+}

@@ -4,7 +4,6 @@ package ocdstest
 import (
 	"bytes"
 	"encoding/json"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -105,8 +104,7 @@ func fits(t *testing.T, at, kind string, value any) {
 		require.Contains(t, strings.Split(codes, "|"), text, at)
 	}
 	if kind == "uri" {
-		u, err := url.Parse(text)
-		require.True(t, err == nil && u.IsAbs(), "%s: %s", at, text)
+		require.Regexp(t, `^[a-z][a-z0-9+.-]*:[!-~]+$`, text, at)
 	}
 	if kind == "date" {
 		_, err := time.Parse(time.RFC3339, text)

@@ -38,7 +38,24 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	}
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	waits, err := s.Reader.CaseWaits(ctx, in.Number)
-	return rest.Answer(CaseDays{Line: progress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now())), Findings: days.Plan.Findings}), err
+	line := progress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now()))
+	if err != nil || kase.ClosedAt == nil || kase.State == procedure.Completed {
+		return rest.Answer(CaseDays{Line: line, Findings: days.Plan.Findings}), err
+	}
+	copies, err := s.Cases.Reader.CaseCopies(ctx, in.Number)
+	return rest.Answer(CaseDays{Line: untilEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
+}
+
+// untilEnd drops what a case that has ended early never came to. Its last line is the end, with what the case said was left to do.
+func untilEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
+	end := cases.DayMark{DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)}, State: "done"}
+	for _, told := range copies {
+		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day {
+			end.Risk = told.Why
+		}
+	}
+	line = slices.DeleteFunc(line, func(m cases.DayMark) bool { return m.State != "done" && m.State != "held" || m.Day.After(end.Day) })
+	return append(line, end)
 }
 
 // progress says what of a plan is under way. A step whose task is open lasts until that is due, whatever was planned; one that no plan knows

@@ -14,9 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/caseapi"
 )
 
 func twoLots() []Object {
@@ -291,6 +293,12 @@ func TestWithdrawalRecallsDeposits(t *testing.T) {
 			s.w.Observe()
 			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool { return !strings.Contains(c.Why, "保证金请在") })
 			require.Len(t, told, copies)
+
+			var days caseapi.CaseDays
+			s.clerk().Get("/cases/" + s.c.Number + "/days").Must().Into(&days)
+			end := days.Line[len(days.Line)-1]
+			require.Equal(t, []any{s.w.Today(), s.c.Case.Result, deposit > 0}, []any{end.Day, end.Title, strings.Contains(end.Risk, "保证金")})
+			require.False(t, slices.ContainsFunc(days.Line, func(m cases.DayMark) bool { return m.Stage == "signed" }))
 		}
 		require.Contains(t, s.public(""), "终止公告")
 	})

@@ -218,7 +218,8 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		answered := s.w.Today()
 
 		s.w.Advance(answered.AddDays(2).Start().Add(9 * time.Hour))
-		letter, late := s.challenge("还有一点。")
+		letter, late := s.challenge("评分有误。")
+		require.NotEqual(t, timely.Number, late.Number, "the same words after the answer are a new letter")
 		require.Len(t, letter.Notes, 1)
 		s.refused(s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, Object{}), "remedy.late")
 		require.Contains(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "signed").ID).Must().Body), "（52110108MJ01234562），报价 2,390,000.00 元")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/purchases/bidding"
@@ -28,6 +29,8 @@ type ownLetter struct {
 	Answer, Answered string
 	AnswerFiles      []record.Attachment
 	at               time.Time
+	id               string
+	closed           bool
 }
 
 // registeredAs is the case of a letter; empty: it is not registered yet.
@@ -52,7 +55,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		if l.Supplier.ID != who.ID {
 			continue
 		}
-		v := ownLetter{Title: l.About.Title(), Points: l.Points, At: preciseTime(l.At), State: "采购单位还没有登记。", at: l.At, Path: tenderPath(number)}
+		v := ownLetter{Title: l.About.Title(), Points: l.Points, At: preciseTime(l.At), State: "采购单位还没有登记。", at: l.At, id: l.ID, Path: tenderPath(number)}
 		if v.Files, err = s.enclosed(ctx, l); err != nil {
 			return nil, err
 		}
@@ -83,7 +86,7 @@ func (s *Service) letterProgress(ctx context.Context, number string, v *ownLette
 	if err != nil || desk.Case.State.Open() {
 		return err
 	}
-	v.State = "已经办结，编号 " + number + "：" + procedure.FullStop(desk.Case.Result)
+	v.closed, v.State = true, "已经办结，编号 "+number+"："+procedure.FullStop(desk.Case.Result)
 	return s.addAnswer(ctx, desk, v)
 }
 
@@ -117,6 +120,11 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	}
 	if page.Divided() && (l.About == procedure.AboutSteps || l.About == procedure.AboutOutcome) {
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
+	}
+	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
+		return o.id == l.ID && (o.closed || calendar.DateOf(o.at) != calendar.DateOf(s.Clock.Now()))
+	}) {
+		l = l.Again() // the same words are a retry only on the day of a letter that is still open
 	}
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err

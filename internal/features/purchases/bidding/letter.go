@@ -49,3 +49,10 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 	l.ID = hex.EncodeToString(sum[:16])
 	return l, nil
 }
+
+// Again returns the letter as a new one with the same content.
+func (l Letter) Again() Letter {
+	sum := sha256.Sum256([]byte(l.ID))
+	l.ID = hex.EncodeToString(sum[:16])
+	return l
+}

@@ -38,7 +38,7 @@ func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPa
 			share = product.Quo(product, big.NewInt(price)).Int64()
 		}
 		left, price = left-share, price-p.Price
-		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - share})
+		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - share, SetOff: share})
 	}
 	return parts
 }

@@ -52,6 +52,7 @@ type contractView struct {
 		Term            struct{ From, Until calendar.Date }
 	}
 	Stages   []stageView
+	Earned   int64
 	Bonds    []struct{ Kind, Returned string }
 	Accounts []struct {
 		Account string
@@ -353,6 +354,8 @@ func (l *ledger) terminate(ground string) {
 	entry, earned := Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行"}, int64(0)
 	if s := l.view.Stages[0]; s.Advance && sum(l.acceptances) > 0 && l.w.Chance(50) {
 		earned = s.Items[0].Fen / 3
+	}
+	if earned = max(earned, l.view.Earned); earned > 0 {
 		entry["earned"] = earned
 	}
 	if ground != "annulled" && l.number == "" && l.w.Upset(30) {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
 )
 
 func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
@@ -32,8 +34,10 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		s.refused(sign(Object{"advance": 500_000_00}), "purchase.advance")
 		s.refused(sign(Object{"advance": 0, "pay_within": 61}), "purchase.pay_within")
 		require.False(t, sign(Object{"performance_bond": 50_000_01}).OK())
-		sign(Object{"contract_no": "HT-1", "advance": 300_000_00, "pay_within": 15, "performance_bond": 20_000_00}).Must()
-		signed := s.paper(s.c, "contract", "", "预付款 300,000.00", "200,000.00", "15 日内", "履约保证金 20,000.00")
+		from, _ := calendar.ParseDate(s.c.Form()["from"].(string))
+		parts := []Object{{"day": from.AddDays(10).String(), "price": 100_000_00}, {"day": s.c.Form()["until"], "price": 400_000_00}}
+		sign(Object{"contract_no": "HT-1", "parts": parts, "advance": 300_000_00, "pay_within": 15, "performance_bond": 20_000_00}).Must()
+		signed := s.paper(s.c, "contract", "", "预付款 300,000.00", "40,000.00", "160,000.00", "15 日内", "履约保证金 20,000.00")
 
 		bond := []Object{{"kind": "performance", "fen": 20_000_00, "due": s.c.Form()["until"]}}
 		for _, differs := range []Object{{"bonds": bond, "pay_within": 30}, {"bonds": bond, "number": "HT-2"}, {"bonds": []Object{}}} {
@@ -43,6 +47,17 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		r := register(Object{"bonds": bond})
 		payAdvance(r).Must()
 		require.Equal(t, signed, s.paper(s.c, "contract", ""))
+
+		var book struct{ ID string }
+		r.Into(&book)
+		s.w.Advance(from.AddDays(11).Start())
+		entries, today := "/contracts/"+book.ID+"/entries", s.w.Today().String()
+		s.clerk().Post(entries, Object{"acceptance": Object{"milestone": 2, "day": today, "asked": 20, "satisfied": 18, "opinion": "满意", "items": []Object{{"item": 1, "verdict": "passed"}}}}).Must()
+		end := func(earned int64) *Response {
+			return s.clerk().Post(entries, Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业", "earned": earned}})
+		}
+		s.refused(end(59_999_99), "contract.above")
+		require.Contains(t, string(end(60_000_00).Must().Body), "结算 100,000.00 元")
 
 		s.announce(Object{"deposit": 0, "title": "助浴服务", "item": "助浴"})
 		s.awardTo(s.c, 500_000_00, threeJudges)

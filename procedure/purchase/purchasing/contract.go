@@ -42,7 +42,8 @@ type ContractPart struct {
 	Name    string        // empty: it is named by its place
 	Due     calendar.Date // the last day of its service
 	Fen     int64
-	Advance bool // paid by then without an acceptance
+	Advance bool  // paid by then without an acceptance
+	SetOff  int64 // the share of the advance that Fen leaves out
 	// What is delivered, and by which standard it is accepted. Without What, the contract's item stands for it.
 	What, Standard string
 }

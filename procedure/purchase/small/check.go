@@ -69,7 +69,7 @@ func (k *checker) application() {
 			break
 		}
 	}
-	if warning := Prohibited(f.Title, f.Item); warning != "" {
+	if warning := purchasing.Prohibited(f.Title, f.Item); warning != "" {
 		k.Warn("small.prohibited", "item", "%s", warning)
 	}
 	k.days()

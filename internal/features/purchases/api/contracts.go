@@ -47,6 +47,7 @@ type ContractView struct {
 	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
 	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
 	Back        int64                  `json:"back,omitempty" doc:"what was paid beyond the final sum, and has to come back"`
+	Earned      int64                  `json:"earned,omitempty" doc:"the least that a termination must state as earned"`
 	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
 	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
 	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
@@ -244,7 +245,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
 		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Back(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.Released(), Rejected: b.Rejected()}
+		Terminable: b.Terminable(), Earned: b.Earned(), Termination: b.Termination(), Freed: b.Released(), Rejected: b.Rejected()}
 	for _, code := range b.Communities {
 		v.Places = append(v.Places, ContractPlace{code, place(code)})
 	}

@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -41,7 +40,7 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 		return "", err
 	}
 	text := "同一品目全年的预算合计 " + rules.Yuan(total) + " 元，"
-	if warning := small.Prohibited(t.Title, t.Item); warning != "" {
+	if warning := purchasing.Prohibited(t.Title, t.Item); warning != "" {
 		text = warning + "。" + text
 	}
 	if t.Channel != rules.BelowLimit {

@@ -121,6 +121,9 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 		return nil, errNotBuying
 	}
 	terms.Unit = by.Unit
+	for i := range terms.Milestones {
+		terms.Milestones[i].SetOff = 0
+	}
 	if units[by.Unit].Disabled && terms.Case == "" { // a case that runs on after a merger still needs its contract
 		return nil, rest.Invalid(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
 	}

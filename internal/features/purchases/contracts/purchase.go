@@ -26,7 +26,7 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 		if name == "" {
 			name = fmt.Sprintf("第 %d 期", i+1)
 		}
-		t.Milestones = append(t.Milestones, Milestone{Name: name, Due: p.Due, Advance: p.Advance, Items: []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}}})
+		t.Milestones = append(t.Milestones, Milestone{Name: name, Due: p.Due, Advance: p.Advance, SetOff: p.SetOff, Items: []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}}})
 	}
 	return t
 }

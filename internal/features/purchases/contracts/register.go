@@ -50,11 +50,13 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		return t, invalid(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
 	}
 	t.Provider.Name, t.Provider.Members, t.Item = c.Provider, c.Members, c.Item
+	t.Milestones = slices.Clone(t.Milestones)
 	return t, t.matchParts(known.Milestones)
 }
 
 // matchParts holds the milestones to the parts in which the case accepts and pays. A part may be split into several milestones, and a
-// purchase may pay some of its price in advance. The advance of a grant is an instalment of its own.
+// purchase may pay some of its price in advance. The advance of a grant is an instalment of its own. What a part's milestones leave of its
+// price is set off against the advance, and noted in the last of them.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
 	var due calendar.Date // of the advance
@@ -64,18 +66,21 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		return p.Advance
 	})
-	sums := make([]int64, len(parts))
-	for _, m := range t.Milestones {
+	sums, last := make([]int64, len(parts)), make([]*Milestone, len(parts))
+	for i, m := range t.Milestones {
 		at := slices.IndexFunc(parts, func(p Milestone) bool { return !m.Due.After(p.Due) })
+		if at < 0 {
+			at = len(parts) - 1
+		}
 		switch {
 		case m.Advance && t.Channel == rules.Grant && !due.IsZero() && m.Due != due:
 			return invalid(CodePurchase, "办件 %s 里首期款的拨付期限是%s：登记须与办件一致。", t.Case, due.Long())
 		case m.Advance:
 			advance -= m.Sum()
 		case at >= 0:
-			sums[at] += m.Sum()
-		case len(parts) > 0:
-			sums[len(parts)-1] += m.Sum()
+			if sums[at] += m.Sum(); last[at] == nil || m.Due.After(last[at].Due) {
+				last[at] = &t.Milestones[i]
+			}
 		}
 	}
 	if t.Channel == rules.Grant && advance != 0 {
@@ -85,6 +90,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
 			return invalid(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
+		last[i].SetOff = p.Sum() + p.SetOff - sums[i]
 	}
 	return nil
 }

@@ -72,6 +72,18 @@ func (b *Book) worth() (accepted, advances int64) {
 	return accepted, advances
 }
 
+// Earned is the least share of the advance that is the price of accepted work: what was set off against the parts that were served to their
+// end. A part that was accepted last, at a reduced price, may have been cut short.
+func (b *Book) Earned() (fen int64) {
+	for _, s := range b.Stages {
+		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.Accepted > 0 && o.Due.After(s.Due) })
+		if s.Supplement == "" && s.Accepted > 0 && (s.Accepted == s.Sum() || s.Settled() && followed) {
+			fen += s.SetOff
+		}
+	}
+	return fen
+}
+
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
 	return b.Channel != rules.Grant && !b.Void && (b.Balances[Open] > 0 || b.closing == nil && b.CutShort() > 0)
@@ -110,6 +122,8 @@ func (b *Book) judgeTermination(t Termination, today calendar.Date) error {
 		return invalid(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.Earned < 0 || t.Earned > advances:
 		return invalid(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
+	case t.Earned < b.Earned():
+		return invalid(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(b.Earned()))
 	case t.Earned > 0 && accepted == 0:
 		return invalid(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}

@@ -102,6 +102,7 @@ type Milestone struct {
 	// Advance means that it is paid by its day without an acceptance, as the contract provides (预付款).
 	Advance bool   `json:"advance,omitempty"`
 	Items   []Item `json:"items" minItems:"1" maxItems:"60"`
+	SetOff  int64  `json:"set_off,omitempty" doc:"the share of the advance that belongs to its price; taken from the case, whatever is sent"`
 }
 
 // Item is the smallest part of a milestone that is accepted separately.

@@ -104,7 +104,12 @@ export function TerminationFields({ of: c }: { of: Contract }) {
       <Day name="day" label="解除日期" />
       <Long name="text" label="事实和依据的文书" />
       {advances.length > 0 && accepted > 0 && (
-        <Form.Item name="earned" label="预付款里属于已验收服务的价款（没有可不填）">
+        <Form.Item
+          name="earned"
+          label="预付款里属于已验收服务的价款（没有可不填）"
+          initialValue={c.earned}
+          extra={c.earned ? `已经做完的各期从预付款里扣回了 ${formatYuan(c.earned)} 元，不能少于这个数` : undefined}
+        >
           <MoneyInput />
         </Form.Item>
       )}
@@ -161,7 +166,12 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
               return (
                 <>
                   {verdict === "reduced" && (
-                    <Form.Item name={["items", i, "fen"]} label="减价后付多少" rules={needed("金额")}>
+                    <Form.Item
+                      name={["items", i, "fen"]}
+                      label="减价后付多少"
+                      rules={needed("金额")}
+                      extra={stage?.set_off ? `不含以预付款抵的 ${formatYuan(stage.set_off)} 元。这一期没有做完就解除的，填已做部分的价款` : undefined}
+                    >
                       <MoneyInput />
                     </Form.Item>
                   )}

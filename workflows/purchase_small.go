@@ -48,7 +48,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 		return c.Close(procedure.Revoked, "合同提前解除，款项已结清")
 	}
 	if matter.AcceptedOn.IsZero() {
-		return c.Close(procedure.Completed, "已按合同的验收结果付清款项")
+		return c.Close(procedure.Completed, "已按合同的验收结果付清款项，实付金额见合同台账")
 	}
 	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(matter.Fen)+" 元")
 }

@@ -227,6 +227,7 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		require.Equal(t, procedure.Completed, c.Case.State)
 
 		require.Contains(t, s.paper(c, "small.contract"), fmt.Sprintf("签订日期：%d年%d月%d日", today.Year, today.Month, today.Day))
+		require.Regexp(t, "合同编号："+l.view.Terms.Number+`.*验收合格以后 \d+ 日内`, s.paper(c, "small.contract"))
 		require.Regexp(t, "验收书.*"+provider.name+".*合格", s.paper(c, "purchase.acceptance"))
 
 		other := petty("印刷")

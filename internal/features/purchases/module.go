@@ -57,7 +57,7 @@ func New(d Deps) module.Module {
 	m := service.Module()
 	r := reads{s.Reader, d.Store.Reader(), safe}
 	m.Reads.Books, m.Reads.Offers = r, r
-	m.Documents = append(m.Documents, smallpapers.Kinds()...)
+	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)
 	m.Remind = func(ctx context.Context) error {
 		return remindContracts(ctx, s, d.Store.Reader(), d.Store, d.Clock.Now())
 	}

@@ -6147,6 +6147,7 @@ export interface components {
             /** Format: int64 */
             price: number;
             provider: string;
+            rejected?: boolean;
             review?: boolean;
             signed: string;
             terminated?: boolean;
@@ -6188,6 +6189,7 @@ export interface components {
             /** Format: int64 */
             paid: number;
             pay_by?: string;
+            refused?: boolean;
             reversed?: boolean;
             /** Format: int64 */
             satisfied?: number;

@@ -92,7 +92,15 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 	_, write := directContract(t, w)
 	require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
-	require.True(t, servertest.Read[purchaseapi.ContractView](t, write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`)).Rejected)
+	row := func() purchaseapi.ContractRow {
+		return servertest.Read[struct{ Items []purchaseapi.ContractRow }](t, w.As("street").Do(http.MethodGet, "/contracts", nil)).Items[0]
+	}
+	require.False(t, row().Rejected)
+	require.NotZero(t, row().PayBy)
+	refused := servertest.Read[purchaseapi.ContractView](t, write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`))
+	require.True(t, refused.Rejected && refused.Stages[0].Refused && row().Rejected)
+	require.Zero(t, row().PayBy)
+	require.NotContains(t, fmt.Sprint(refused.Dues), "支付")
 	require.Contains(t, servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond).Detail, "作废登记")
 	require.Equal(t, 200, write("street", `{"void":{"why":"复核没有通过"}}`).Code)
 	v, _ := directContract(t, w)

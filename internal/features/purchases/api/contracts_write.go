@@ -120,7 +120,7 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	if !may {
 		return nil, errNotBuying
 	}
-	terms.Unit = by.Unit
+	terms.Unit, terms.Provider = by.Unit, terms.Provider.Normalized()
 	for i := range terms.Milestones {
 		terms.Milestones[i].SetOff = 0
 	}

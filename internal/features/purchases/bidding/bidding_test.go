@@ -50,6 +50,11 @@ func TestSupplierCheck(t *testing.T) {
 	s, err := good.Check()
 	require.NoError(t, err)
 	require.Equal(t, "示例-暖阳 养老", s.Name)
+	wide := good
+	wide.Phone = "０１０－５５５０１００"
+	s, err = wide.Check()
+	require.NoError(t, err)
+	require.Equal(t, good.Phone, s.Phone)
 	for _, change := range []func(*bidding.Supplier){
 		func(s *bidding.Supplier) { s.Name = " " },
 		func(s *bidding.Supplier) { s.Name = strings.Repeat("长", 61) },

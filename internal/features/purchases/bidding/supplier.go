@@ -6,6 +6,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"golang.org/x/text/width"
+
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 )
@@ -72,6 +74,7 @@ func (s Supplier) Check() (Supplier, error) {
 	if s.Code, err = ReadCode(s.Code); err != nil {
 		return s, err
 	}
+	s.Phone = width.Fold.String(s.Phone)
 	for _, f := range []struct {
 		value *string
 		title string

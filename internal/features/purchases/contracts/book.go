@@ -44,6 +44,8 @@ type Stage struct {
 	Heard     []Heard `json:"heard,omitempty"`
 	// Reversed marks the milestone of a reversed supplement. It keeps its place, and counts for nothing.
 	Reversed bool `json:"reversed,omitempty"`
+	// Refused marks a milestone that cannot be paid, because the reviewer has refused its contract or supplement.
+	Refused bool `json:"refused,omitempty"`
 
 	seq       int           // of the entry that added it
 	agreedDue calendar.Date // before any change
@@ -84,6 +86,9 @@ func Fold(entries []Entry) (*Book, error) {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
 		}
 		b.apply(e)
+	}
+	for i, s := range b.Stages {
+		b.Stages[i].Refused = b.Rejected() || b.refused(s.seq)
 	}
 	return b, nil
 }

@@ -11,6 +11,16 @@ import (
 // Label names the provider: 甲, or 联合体（甲、乙）.
 func (p Provider) Label() string { return procedure.BidderName(p.Name, p.Members) }
 
+// Normalized returns the provider with its credit codes in half-width capitals.
+func (p Provider) Normalized() Provider {
+	p.Code, _ = identity.CreditCode(p.Code)
+	p.Members = slices.Clone(p.Members)
+	for i, m := range p.Members {
+		p.Members[i].Code, _ = identity.CreditCode(m.Code)
+	}
+	return p
+}
+
 // checkMembers validates the firms of a consortium.
 func (p Provider) checkMembers() error {
 	if len(p.Members) == 0 {

@@ -113,6 +113,11 @@ func (b *Book) ForCase() *procedure.ContractBook {
 	for _, d := range b.Dues(calendar.Date{}, Limits{}) {
 		told.Left = append(told.Left, d.What)
 	}
+	for _, s := range b.Stages {
+		if s.Refused && s.Accepted > s.Paid {
+			told.Left = append(told.Left, "“"+s.Name+"”复核没有通过，不能支付")
+		}
+	}
 	return told
 }
 

@@ -29,6 +29,7 @@ type Summary struct {
 	Terminated  bool          `json:"terminated,omitempty"` // ended early
 	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
 	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
+	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
 }
 
 // Of reports whether this is the contract in force of a case.
@@ -44,7 +45,7 @@ func (b *Book) Summary(id string) Summary {
 	if b.Void {
 		return s // nothing is due
 	}
-	s.Price = b.Total()
+	s.Price, s.Rejected = b.Total(), b.Rejected()
 	s.Review = slices.ContainsFunc(b.Entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 	sooner := func(than *calendar.Date, day calendar.Date) {
 		if !day.IsZero() && (than.IsZero() || day.Before(*than)) {
@@ -52,7 +53,9 @@ func (b *Book) Summary(id string) Summary {
 		}
 	}
 	for _, stage := range b.Stages {
-		sooner(&s.PayBy, stage.PayBy)
+		if !stage.Refused {
+			sooner(&s.PayBy, stage.PayBy)
+		}
 		if !stage.Settled() {
 			sooner(&s.WorkBy, stage.Due)
 		}

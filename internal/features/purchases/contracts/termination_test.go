@@ -199,3 +199,22 @@ func TestPaidPartKeepsItsDeadlineForTheCase(t *testing.T) {
 	p.does(paid(t, 2, 200_000_00, "P1"))
 	require.Equal(t, due, p.book.Booked(2).PayBy)
 }
+
+// A refused contract has no payment that is due, and still keeps its case from ending.
+func TestRefusedContractIsNotDue(t *testing.T) {
+	t.Parallel()
+	terms := quarterly(t, 0).book.Terms
+	p := &play{t, &Book{}, day(t, "2027-06-20")}
+	p.does(Entry{Agreed: &terms, Pending: true})
+	require.Contains(t, p.book.Dues(p.today, Limits{})[0].What, "支付“预付款”")
+	p.does(review(Registration, false))
+	require.NotContains(t, p.book.Dues(p.today, Limits{})[0].What, "支付")
+	require.Contains(t, p.book.ForCase().Left, "“预付款”复核没有通过，不能支付")
+}
+
+func TestTerminationLineLabelsTheFacts(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 0)
+	p.does(terminated(t, 0))
+	require.Contains(t, p.book.Line(p.book.Entries[1], nil), "不再履行。事实和依据：来函停业。")
+}

@@ -63,7 +63,7 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	case e.Settlement != nil:
 		return fmt.Sprintf("%s结算，认定支出 %s 元：%s", on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
 	case e.Termination != nil:
-		return b.terminated(*e.Termination) + e.Termination.Why
+		return b.terminated(*e.Termination) + "事实和依据：" + procedure.FullStop(e.Termination.Why)
 	case e.Return != nil:
 		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。", on(e.Return.Day), b.surplus(), yuan(e.Return.Fen), e.Return.Voucher)
 	}
@@ -136,7 +136,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		list = append(list, Due{Day: day.String(), What: fmt.Sprintf(format, args...), Late: day.Before(today)})
 	}
 	for _, s := range b.Stages {
-		if owed := s.Accepted - s.Paid; owed > 0 {
+		if owed := s.Accepted - s.Paid; owed > 0 && !s.Refused {
 			add(s.PayBy, "支付“%s” %s 元", s.Name, rules.Yuan(owed))
 			if late := s.PayBy.DaysUntil(today); late > 0 && b.Channel != rules.Grant {
 				list[len(list)-1].Note = fmt.Sprintf("已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）", late, l.LateInterest)

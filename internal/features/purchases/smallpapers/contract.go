@@ -4,10 +4,12 @@ import (
 	"context"
 	_ "embed"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"gongzhi/internal/document"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -19,24 +21,29 @@ var contractTemplate string
 
 type contract struct {
 	Purchase
-	Places  string    `doc:"地点" help:"选定的社区；没有选的是全街道"`
-	From    time.Time `doc:"开始日期" help:"哪天购买或者开始服务"`
-	Until   time.Time `doc:"完成日期" help:"哪天完成"`
-	Amount  string    `doc:"合同金额,required" help:"单位是元"`
-	Capital string    `doc:"合同金额大写" help:"如“人民币肆万元整”"`
-	Signed  time.Time `doc:"签订日期" help:"还没有签订的为空"`
+	Places    string    `doc:"地点" help:"选定的社区；没有选的是全街道"`
+	From      time.Time `doc:"开始日期" help:"哪天购买或者开始服务"`
+	Until     time.Time `doc:"完成日期" help:"哪天完成"`
+	Amount    string    `doc:"合同金额,required" help:"单位是元"`
+	Capital   string    `doc:"合同金额大写" help:"如“人民币肆万元整”"`
+	Signed    time.Time `doc:"签订日期" help:"还没有签订的为空"`
+	Number    string    `doc:"合同编号" help:"登记合同以前为空"`
+	PayWithin string    `doc:"付款天数" help:"验收后几日内付款；登记合同以前为空"`
 }
 
-func contractKind() document.Kind {
+func contractKind(ledger contracts.Reader) document.Kind {
 	day := time.Date(2026, time.October, 12, 0, 0, 0, 0, time.UTC)
 	return document.Define(document.Spec[contract]{
-		Key: "small.contract", Title: "小额采购合同", Procedures: []procedure.Kind{purchasing.Small}, Template: contractTemplate, List: listContract,
+		Key: "small.contract", Title: "小额采购合同", Procedures: []procedure.Kind{purchasing.Small}, Template: contractTemplate,
+		List: func(_ context.Context, c document.Case) ([]document.Document[contract], error) {
+			return listContract(c, ledger)
+		},
 		Sample: contract{Purchase: samplePurchase, Places: "槐荫社区", From: day, Until: day.AddDate(0, 2, 0), Amount: "40,000.00", Capital: rules.CapitalYuan(40_000_00)},
 	})
 }
 
 // listContract returns the text to be signed while the signing is open, and the signed one while the signing stands.
-func listContract(_ context.Context, c document.Case) ([]document.Document[contract], error) {
+func listContract(c document.Case, ledger contracts.Reader) ([]document.Document[contract], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil {
 		return nil, err
@@ -63,6 +70,21 @@ func listContract(_ context.Context, c document.Case) ([]document.Document[contr
 		places = append(places, c.UnitName(code, doc.At))
 	}
 	data.Places = strings.Join(places, "、")
-	doc.Data = func(context.Context) (contract, error) { return data, nil }
+	doc.Data = func(ctx context.Context) (contract, error) { return data.withLedger(ctx, ledger, c.Number) }
 	return []document.Document[contract]{doc}, nil
+}
+
+// withLedger adds what was entered when the contract of a case was registered.
+func (d contract) withLedger(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
+	all, err := ledger.Contracts(ctx)
+	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.Of(number) })
+	if err != nil || i < 0 {
+		return d, err
+	}
+	book, err := ledger.Contract(ctx, all[i].ID)
+	if err != nil {
+		return d, err
+	}
+	d.Number, d.PayWithin = book.Number, strconv.Itoa(book.PayWithin)
+	return d, nil
 }

@@ -8,13 +8,16 @@ import (
 	"time"
 
 	"gongzhi/internal/document"
+	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Kinds returns the kinds of document.
-func Kinds() []document.Kind { return []document.Kind{quotesKind(), contractKind(), acceptanceKind()} }
+func Kinds(ledger contracts.Reader) []document.Kind {
+	return []document.Kind{quotesKind(), contractKind(ledger), acceptanceKind()}
+}
 
 // Purchase holds the placeholders that all documents have.
 type Purchase struct {

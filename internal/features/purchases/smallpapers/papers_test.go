@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-func TestTemplates(t *testing.T) { documenttest.Check(t, Kinds()...) }
+func TestTemplates(t *testing.T) { documenttest.Check(t, Kinds(nil)...) }
 
 func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 	at := time.Date(2026, time.October, 19, 2, 0, 0, 0, time.UTC)

@@ -212,6 +212,9 @@ function Dues({ of: c }: { of: Contract }) {
   if (c.finished) {
     return <p className="sentence-large tone-done">{finishedText(c)}</p>;
   }
+  if (dues.length === 0) {
+    return null;
+  }
   return (
     <ul className={`sentence-large ${late ? "tone-red" : ""}`} aria-label="到期事项">
       {dues.map((d) => (

@@ -3,7 +3,7 @@ import type { Contract, ContractStage } from "../../../api/types";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { EntryTarget } from "./EntryForm";
-import { formatVerdict, isOpen } from "./labels";
+import { formatPayments, formatVerdict, isOpen } from "./labels";
 
 interface Props {
   of: Contract;
@@ -14,7 +14,7 @@ interface Props {
 export function Stages({ of: c, onDo }: Props) {
   return (
     <>
-      {c.stages.map((s, i) => !s.reversed && <Stage key={s.name} of={s} place={i + 1} may={c.may} onDo={onDo} />)}
+      {c.stages.map((s, i) => !s.reversed && <Stage key={s.name} of={s} place={i + 1} contract={c} onDo={onDo} />)}
     </>
   );
 }
@@ -22,12 +22,12 @@ export function Stages({ of: c, onDo }: Props) {
 function Stage({
   of: s,
   place,
-  may,
+  contract: { may, termination },
   onDo,
 }: {
   of: ContractStage;
   place: number;
-  may: Contract["may"];
+  contract: Contract;
   onDo: Props["onDo"];
 }) {
   const open = s.items.some(isOpen);
@@ -39,9 +39,7 @@ function Stage({
         <h2 id={title}>
           {s.name} <span className="muted num">{shortDay(s.due)}前</span>
         </h2>
-        <span className="num">
-          已付 {formatYuan(s.paid)} 元{owed > 0 && `，待付 ${formatYuan(owed)} 元`}
-        </span>
+        <span className="num">{formatPayments(s, Boolean(termination))}</span>
       </div>
       <div className="panel-pad stack">
         <table className="plain-table card-table contract-items">
@@ -82,7 +80,7 @@ function Stage({
               <Button onClick={() => onDo({ kind: "change", place })}>变更完成日期</Button>
             </>
           )}
-          {owed > 0 && may.buy && (
+          {owed > 0 && may.buy && !s.refused && (
             <Button type="primary" onClick={() => onDo({ kind: "payment", place })}>
               登记支付
             </Button>

@@ -53,6 +53,22 @@ export function formatVerdict(item: ItemState): string {
   }
 }
 
+/** Says what is paid and owed for a milestone. A termination sets the advance off against accepted work. */
+export function formatPayments(
+  s: Pick<ContractStage, "accepted" | "paid" | "advance" | "refused"> & { items: Pick<ItemState, "taken">[] },
+  terminated: boolean,
+): string {
+  const setOff = terminated && !s.advance ? s.items.reduce((sum, item) => sum + item.taken, 0) - s.accepted : 0;
+  const owed = s.accepted - s.paid;
+  return [
+    (s.paid > 0 || setOff <= 0) && `已付 ${formatYuan(s.paid)} 元`,
+    setOff > 0 && `以预付款抵 ${formatYuan(setOff)} 元`,
+    owed > 0 && (s.refused ? `${formatYuan(owed)} 元复核没有通过，不能支付` : `待付 ${formatYuan(owed)} 元`),
+  ]
+    .filter(Boolean)
+    .join("，");
+}
+
 /** Splits a typed list of names. */
 export const namesOf = (text: string): string[] =>
   text

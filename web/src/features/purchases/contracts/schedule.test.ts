@@ -54,7 +54,7 @@ it("takes over what the purchase knows", () => {
     milestones,
     funds: [],
   };
-  const sent = termsOf({ ...initialTerms("2026-09-07", known as never), code: " 52510100mj0000018w " }, "talks");
+  const sent = termsOf({ ...initialTerms("2026-09-07", known as never), code: " ５２５１ 0100mj0000018w " }, "talks");
   expect(sent).toMatchObject({
     case: "XW-CG-2026-001",
     signed: "2026-09-01",

@@ -63,7 +63,7 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
 
 /** Converts the form to the request body. The server validates it. */
 export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): ContractTerms {
-  const firm = (name: string, code: string) => ({ name: name.trim(), code: code.trim().toUpperCase() });
+  const firm = (name: string, code: string) => ({ name: name.trim(), code: code.normalize("NFKC").replace(/\s/g, "").toUpperCase() });
   const lead = firm(f.provider, f.code);
   return {
     number: f.number.trim(),

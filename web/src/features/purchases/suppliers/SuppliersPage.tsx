@@ -40,7 +40,8 @@ export function Component() {
 
 function Suppliers({ text }: { text: string | undefined }) {
   const query = useSuppliers();
-  const fits = (s: KnownSupplier) => !text || [s.name, s.code, s.contact, s.phone].some((v) => v.includes(text));
+  const fold = (v: string) => v.normalize("NFKC").toUpperCase();
+  const fits = (s: KnownSupplier) => !text || [s.name, s.code, s.contact, s.phone].some((v) => fold(v).includes(fold(text)));
   return (
     <section className="panel" aria-label="供应商">
       <Loaded query={query} rows={6}>

@@ -55,6 +55,9 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	if c.matter.Untimely {
 		c.Decide(remedy.Dismissal, c.counted(remedy.Dismissal))
+		if c.matter.Early {
+			return c.Close(procedure.Refused, "质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
+		}
 		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
 	}
 	c.Join(c.matter.Holds)

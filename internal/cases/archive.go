@@ -87,7 +87,7 @@ func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
 	}); err != nil {
 		return err
 	}
-	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
+	notices, err := s.markedNotices(ctx, m)
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {

@@ -19,14 +19,11 @@ func (f Form) correctNeed(check *procedure.Check, today calendar.Date) {
 	if was == "" {
 		return
 	}
-	quotes := func(need string) bool {
-		return strings.Contains(strings.Join(strings.Fields(need), ""), strings.ReplaceAll(was, " ", ""))
-	}
 	need := fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))
 	why := ""
 	switch {
-	case !quotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return quotes(l.Need) }): // the lot corrects its own
-	case !quotes(f.Need):
+	case !f.quotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.quotes(l.Need) }): // the lot corrects its own
+	case !f.quotes(f.Need):
 		why = "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
 	case utf8.RuneCountInString(need) > longestNeed:
 		why = "需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
@@ -36,4 +33,15 @@ func (f Form) correctNeed(check *procedure.Check, today calendar.Date) {
 	if why != "" {
 		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Warn, Code: "purchase.change_need", Field: "change_was", Message: why})
 	}
+}
+
+// quotes reports whether a correction replaces words of a need.
+func (f Form) quotes(need string) bool {
+	was := strings.Join(strings.Fields(f.ChangeWas), "")
+	return was != "" && strings.Contains(strings.Join(strings.Fields(need), ""), was)
+}
+
+// correctsOtherLot reports whether a correction is about the need of some lot, but not of lot n, from 1.
+func (f Form) correctsOtherLot(n int) bool {
+	return !f.quotes(f.Need) && !f.quotes(f.Lots[n-1].Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.quotes(l.Need) })
 }

@@ -95,6 +95,9 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 			before.Open, before.OpenAt = lot.Form.Open, lot.Form.OpenAt
 		}
 		before.Change, before.ChangeWas = lot.Form.Change, lot.Form.ChangeWas
+		if parent.Form.correctsOtherLot(lot.Form.Origin.Lot) {
+			after.ChangeWas, after.Change = "", "更正的是其他采购包的需求，本包的需求不变。"
+		}
 	}
 	return withChanges(lot.Filed.Form, before, after, Procedure().Writable(rep.Stage))
 }

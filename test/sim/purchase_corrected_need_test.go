@@ -28,5 +28,10 @@ func TestCorrectionOfTheNeedReachesItsLot(t *testing.T) {
 		s.answer(s.c, "change", "publish", Object{"change_was": "每周两次", "change": "每周五次"}).Must()
 		_, lots := s.lots()
 		require.Contains(t, lots[0].Form()["need"], "更正为“每周五次”")
+
+		s.answer(s.c, "change", "publish", Object{"change_was": "每日送餐", "change": "每日两餐"}).Must()
+		require.Equal(t, "每日两餐", lots[0].Form()["change"])
+		require.Contains(t, lots[1].Form()["change"], "本包的需求不变")
+		require.NotContains(t, lots[1].Form(), "change_was")
 	})
 }

@@ -202,6 +202,10 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		}
 		require.NotContains(t, string(s.w.Auditor.Get("/cases/"+s.c.Number).Must().Body), "第 1 名候选供应商：")
 		s.answer(s.c, "decide", "agree", nil).Must()
+		_, early := s.challenge("评分有误。")
+		s.answer(early, early.OpenTasks()[0].Stage, "refuse", nil).Must()
+		require.Contains(t, s.page(0), "可以在法定期限内再提出")
+		require.Contains(t, string(s.clerk().Get("/cases/"+s.c.Number+"/archive").Must().Body), early.Number)
 		s.answer(s.c, "result", "publish", nil).Must()
 
 		lastDay, _ := calendar.Official().AddWorkdays(s.w.Today(), 8)

@@ -19,7 +19,7 @@ var replies = map[procedure.Answer]string{
 	purchase.Next:    "质疑成立，影响采购结果。原采购结果无效，从其他合格的候选供应商中依次另行确定。",
 	purchase.Anew:    "质疑成立，影响或者可能影响采购结果，重新开展采购活动。",
 	Compensate:       "质疑成立。合同已经履行或者解除，造成损失的，由责任人承担赔偿责任。",
-	procedure.Refuse: "质疑不在法定期限内提出，不予受理。",
+	procedure.Refuse: "质疑不在法定期限内提出，不予受理。提得过早的，可以在所质疑的环节结束以后再提出。",
 }
 
 // Dossier implements purchasing.Documenter: the letter, its answers, and the written reply to a 质疑.

@@ -41,6 +41,7 @@ type Facts struct {
 	// Online: the supplier filed it on its own pages, and nobody has looked at it yet. Untimely: that was too late or too early for a 质疑.
 	Online   bool `json:"online,omitempty"`
 	Untimely bool `json:"untimely,omitempty"`
+	Early    bool `json:"early,omitempty"`
 }
 
 func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: f.Code} }

@@ -255,6 +255,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 			return procedure.Filing{}, "", err
 		}
 		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+		facts.Early = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
 		facts.Holds = !facts.Untimely && (form.Holds || !h.Serving) // only a running service depends on the tick
 	}
 	filing, err := p.File(who, facts)

@@ -159,13 +159,41 @@ func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Ar
 	return nil
 }
 
+// linkedCases are the children of a case, and the cases of its letters that never joined it: a 质疑 that was not admitted.
+func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.Case, err error) {
+	scope := access.From(ctx).Scope
+	family, err := s.Cases.Reader.Family(ctx, scope, c.Number)
+	if err != nil {
+		return nil, err
+	}
+	if family != nil {
+		all = family.Children
+	}
+	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
+	for _, l := range letters {
+		number, err := s.registeredAs(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		if number == "" || slices.ContainsFunc(all, func(o record.Case) bool { return o.Number == number }) {
+			continue
+		}
+		if kase, err := s.Reader.Case(ctx, scope, number); err == nil {
+			all = append(all, kase)
+		} else if procedure.AsError(err) == nil {
+			return nil, err
+		}
+	}
+	return all, err
+}
+
 // remedyFiles are the text of each 询问, 质疑 and 投诉 with its answers and its documents. Their attachments come with the linked cases.
 func (s *Service) remedyFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	family, err := s.Cases.Reader.Family(ctx, access.From(ctx).Scope, c.Number)
-	if err != nil || family == nil {
+	linked, err := s.linkedCases(ctx, c)
+	if err != nil {
 		return err
 	}
-	for _, child := range family.Children {
+	for _, child := range linked {
 		r, err := s.remedyOf(ctx, child)
 		if err != nil {
 			return err

@@ -5911,6 +5911,11 @@ export interface components {
             due: string;
             items: components["schemas"]["ContractItem"][];
             name: string;
+            /**
+             * Format: int64
+             * @description the share of the advance that belongs to its price; taken from the case, whatever is sent
+             */
+            set_off?: number;
         };
         ContractNamed: {
             name: string;
@@ -6195,6 +6200,11 @@ export interface components {
             satisfied?: number;
             /** Format: int64 */
             served: number;
+            /**
+             * Format: int64
+             * @description the share of the advance that belongs to its price; taken from the case, whatever is sent
+             */
+            set_off?: number;
             supplement?: string;
         };
         ContractSupplement: {
@@ -6286,6 +6296,11 @@ export interface components {
             closed?: boolean;
             /** @description what is to be done, and by when */
             dues: components["schemas"]["ContractDue"][];
+            /**
+             * Format: int64
+             * @description the least that a termination must state as earned
+             */
+            earned?: number;
             finished: boolean;
             /**
              * Format: int64

@@ -38,6 +38,9 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 			d.Part, _, _ = strings.Cut(fieldOf(e.Note, partField), "（")
 		}
 		d.EndsContract, d.Void = p.What == PaperTerminated, void[p.Notice]
+		if d.Cancels = p.What == PaperVoid; d.Cancels && strings.Contains(e.Note, refundLead) {
+			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(e.At), int(n.pack.Figures[Losers.Within.Figure].Value))
+		}
 		if own, day := calendar.DateOf(e.At), placed[p.Notice]; d.Required && day.After(own) {
 			recount, short, err := n.recount(cal, p.What, day, events[i+1:], placed)
 			if err != nil {

@@ -95,7 +95,7 @@ func (n *notice) invitation() {
 		period = n.period("tender_notice")
 	}
 	n.Section("公告期限", period)
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), Field("代理服务费", f.feeLine()), f.scoringNotice(n.rule, n.pack))
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), n.depositTerms(), Field("代理服务费", f.feeLine()), f.scoringNotice(n.rule, n.pack))
 	n.contacts()
 }
 
@@ -125,6 +125,16 @@ func (f Form) depositText() string {
 		return "见各采购包"
 	}
 	return cmp.Or(inYuan(f.Deposit), "不收取")
+}
+
+// depositTerms says how a deposit is paid and returned (政府采购法实施条例第三十三条); empty: none is asked.
+func (n *notice) depositTerms() string {
+	if n.form.Deposit == 0 {
+		return ""
+	}
+	return fmt.Sprintf("保证金在截止时间以前以非现金形式交纳，收款账户请向采购人询问。未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
+		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
+		n.form.awardWord(), n.pack.Figures[Losers.Within.Figure].Value, n.pack.Figures[Winner.Within.Figure].Value, channels[n.form.Channel].papers)
 }
 
 func (f Form) ceilingText() string {
@@ -218,12 +228,15 @@ func (n *notice) formBefore(stage string) (Form, error) {
 	return n.form, nil
 }
 
+// refundLead begins the sentence of a cancellation about the deposits.
+const refundLead = "应当退还的保证金"
+
 func (n *notice) cancellation() {
 	n.Section("项目基本情况", Field("采购项目编号", n.number()), Field("采购项目名称", n.title()))
 	n.Section("项目终止的原因", n.form.voidReason(n.before))
 	deposits := ""
 	if n.form.Deposit > 0 {
-		deposits = "应当退还的保证金，请按下面的联系方式办理退还。"
+		deposits = fmt.Sprintf("%s，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", refundLead, n.pack.Figures[Losers.Within.Figure].Value)
 	}
 	n.Section("其他补充事宜", n.history.voidedResult(), deposits)
 	n.contacts()

@@ -135,7 +135,7 @@ func (f Form) voidReason(before []procedure.Event) (reason string) {
 func AbortReason(what string, o procedure.Outcome, note string) string {
 	reason := o.Result
 	if o.State == procedure.Withdrawn || o.State == procedure.Cancelled {
-		reason = what + "任务取消"
+		return procedure.FullStop(cmp.Or(strings.TrimSpace(note), "本次"+what+"已经撤销"))
 	}
 	if note != "" {
 		reason += "：" + note

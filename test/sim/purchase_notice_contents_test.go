@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
+
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/record"
 )
@@ -80,13 +82,18 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
 		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "900000", "statement": "每日送餐。"}, File{"files", "方案.txt", []byte("方案")}).Must()
 		require.NotContains(t, s.says(s.page(0), "开启以后，对方")+s.public("/cg/"+s.c.Number), ended)
+		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
 		s.withdraw(s.c).Must()
-		s.says(s.public("/cg/"+s.c.Number), ended, refund)
+		last, _ := calendar.Official().AddWorkdays(s.w.Today(), 5)
+		s.says(s.public("/cg/"+s.c.Number), ended, refund, "本次采购已经终止", "保证金最迟 "+last.Long())
+		form := s.says(scriptedSmall{s}.paper(s.c, "approval"), "任务取消。", "中途停止")
+		require.NotContains(t, form, "办件已结束")
 		require.NotContains(t, s.says(s.page(0), ended+"，您递交的响应文件不再开启"), "开启以后，对方")
 
 		s.announce(Object{"deposit": 0, "item": "助浴"})
 		s.withdraw(s.c).Must()
 		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), "终止公告"), refund)
+		require.NotContains(t, s.public("/cg/"+s.c.Number), "保证金最迟")
 	})
 }
 

@@ -1,10 +1,12 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -19,9 +21,19 @@ func (s scriptedSmall) displayed(item string) *Case {
 func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		withdrawn := s.displayed("演出")
+		last, _ := calendar.Official().AddWorkdays(s.w.Today(), 3)
+		until := "到 " + last.Long() + "为止"
+		s.says(s.public(""), until)
+		require.NotContains(t, s.says(s.public("/cg/"+withdrawn.Number), "项目编号："+withdrawn.Number, "公示期："+s.w.Today().Long()+"至 "), "已作废")
 		s.clerk().Post("/cases/"+withdrawn.Number+"/actions", Object{"action": "withdraw", "opinion": "有异议，不买了"}).Must()
+		require.NotContains(t, s.says(s.public(""), "小额采购公示（已作废）"), until)
+		require.NotContains(t, s.says(s.public("/cg/"+withdrawn.Number), "已作废：本次采购已于", "终止的理由：有异议，不买了。", "本次采购已经终止"), "保证金")
+		require.Regexp(t, "(?s)有异议，不买了.*"+s.clerk().Name+".*采购公示.*中途停止", s.paper(withdrawn, "approval"))
 		given := s.displayed("印刷")
+		s.task(given, "signing")
+		require.NotContains(t, s.says(s.paper(given, "approval"), "已届满"), "到期后结束")
 		s.answer(given, "signing", "abandon", nil).Must()
+		require.NotContains(t, s.says(s.public("/cg/"+given.Number), "终止的理由："), "终止的理由：不再购买。")
 		withdrawn.refresh()
 		require.Equal(t, procedure.Cancelled, withdrawn.Case.State)
 		require.Contains(t, withdrawn.Case.Result, "批准后撤销")
@@ -29,6 +41,18 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 			require.Len(t, c.Notices, 2)
 			require.Contains(t, c.Notices[0].Text+c.Notices[1].Text, "此前的公示不再有效")
 		}
+	})
+}
+
+func TestSmallPurchase_RevisionVoidsItsDisplay(t *testing.T) {
+	playSmall(t, func(s scriptedSmall) {
+		c := s.displayed("演出")
+		s.answer(c, "signing", "revise", nil).Must()
+		s.answer(c, "revision", "submit", Object{"from": s.w.Today().String()}).Must()
+		s.answer(c, "approval", "agree", nil).Must()
+		s.answer(c, "meeting", "agree", nil).Must()
+		require.Len(t, c.Notices, 2)
+		require.Equal(t, 1, strings.Count(s.public("/cg/"+c.Number), "已作废：情况有变"))
 	})
 }
 

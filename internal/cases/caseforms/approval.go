@@ -55,7 +55,7 @@ type deadline struct {
 	From   string `doc:"起算" help:"起算的时间"`
 	Length string `doc:"长度" help:"如“5 个工作日”"`
 	Due    string `doc:"到期" help:"最后一天"`
-	State  string `doc:"状态" help:"计时中、已暂停、按期结束或者到期后结束"`
+	State  string `doc:"状态" help:"计时中、已暂停、按期结束、到期后结束、已届满或者中途停止"`
 	Basis  string `doc:"依据" help:"期限的依据"`
 }
 
@@ -72,7 +72,7 @@ func Approval(detail func(context.Context, string) (*cases.CaseDetail, error)) d
 				if err != nil {
 					return approval{}, err
 				}
-				a, err := approvalOf(d, c.Units)
+				a, err := approvalOf(d, c)
 				if !a.Resident && withinOneUnit(c.Procedure) {
 					a.Seals = []string{"办理单位"}
 				}
@@ -102,12 +102,12 @@ func moment(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-func approvalOf(d *cases.CaseDetail, units record.Tree) (approval, error) {
+func approvalOf(d *cases.CaseDetail, of document.Case) (approval, error) {
 	const titleLength = 30
 	c := d.Case
 	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: byResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
 		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.Result, standing(d)), Tallies: tallies(d.Tasks),
-		Opinions: opinions(d.Tasks), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+		Opinions: append(opinions(d.Tasks), ending(of)...), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: moment(asOf(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
 	if runes := []rune(c.Title); len(runes) > titleLength {
 		a.ShortTitle = string(runes[:titleLength-1]) + "…"
 	}
@@ -118,9 +118,9 @@ func approvalOf(d *cases.CaseDetail, units record.Tree) (approval, error) {
 		a.Attachments = append(a.Attachments, file.Name)
 	}
 	for _, v := range d.Deadlines {
-		a.Deadlines = append(a.Deadlines, deadlineOf(v.Deadline))
+		a.Deadlines = append(a.Deadlines, deadlineOf(v.Deadline, d))
 	}
-	f, err := newForm(d.Filing, units, c.ClosedAt)
+	f, err := newForm(d.Filing, of.Units, c.ClosedAt)
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
@@ -149,7 +149,7 @@ func standing(d *cases.CaseDetail) string {
 	return strings.Join(parts, "；")
 }
 
-func deadlineOf(d record.Deadline) deadline {
+func deadlineOf(d record.Deadline, of *cases.CaseDetail) deadline {
 	out := deadline{Title: d.Title, From: moment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"), Basis: d.Basis.Text}
 	if p := d.Deadline.Rule.Period; p.N > 0 {
 		out.Length = p.String()
@@ -157,6 +157,9 @@ func deadlineOf(d record.Deadline) deadline {
 	if d.Deadline.Provisional {
 		out.Due += "（暂定）"
 	}
+	// A period that is waited out, such as a display, is neither kept nor missed.
+	awaited := slices.ContainsFunc(of.Waits, func(w cases.WaitView) bool { return w.For == d.Title+"届满" })
+	dropped := slices.ContainsFunc(of.Tasks, func(t cases.TaskView) bool { return t.Clock == d.Clock && droppedAtEnd(t) })
 	switch {
 	case d.State == "paused":
 		out.State = "已暂停"
@@ -164,8 +167,12 @@ func deadlineOf(d record.Deadline) deadline {
 		out.State = "计时中"
 	case d.Stopped == nil || d.Deadline.Due.IsZero():
 		out.State = "已结束"
+	case d.Stopped.Before(d.Deadline.Due) && (awaited || dropped):
+		out.State = "中途停止"
 	case d.Stopped.Before(d.Deadline.Due):
 		out.State = "按期结束"
+	case awaited:
+		out.State = "已届满"
 	default:
 		out.State = "到期后结束"
 	}

@@ -2,11 +2,13 @@ package caseforms
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -34,9 +36,31 @@ func opinions(tasks []cases.TaskView) (all []opinion) {
 	return all
 }
 
-// lapsed reports whether a task was closed in time because nothing called for it, such as a withdrawal when nobody withdrew.
+// ending returns the row of the person who has withdrawn or terminated a case, if anybody has.
+func ending(c document.Case) []opinion {
+	for _, e := range c.Events {
+		var closed procedure.Closed
+		if e.Type != procedure.CaseClosed || e.Actor.User == "" || json.Unmarshal(e.Data, &closed) != nil {
+			continue
+		}
+		o := opinion{Stage: "撤销", Unit: c.UnitName(e.Actor.Unit, e.At), By: e.Actor.Name, At: moment(e.At), Text: strings.TrimSpace(closed.Outcome.Result + "\n" + e.Note)}
+		if closed.Outcome.State == procedure.Terminated {
+			o.Stage = "终止"
+		}
+		return []opinion{o}
+	}
+	return nil
+}
+
+// droppedAtEnd reports whether a task was still open when its case ended.
+func droppedAtEnd(t cases.TaskView) bool {
+	return t.State == record.TaskClosed && strings.HasPrefix(t.WhyClosed, "办件已结束")
+}
+
+// lapsed reports whether a task was closed in time because nothing called for it: a withdrawal when nobody withdrew, or any task of a case that
+// has ended.
 func lapsed(t cases.TaskView) bool {
-	return t.State == record.TaskClosed && t.WhyClosed == "事项已结束" && t.Card == "" && !t.Late
+	return (t.State == record.TaskClosed && t.WhyClosed == "事项已结束" || droppedAtEnd(t)) && t.Card == "" && !t.Late
 }
 
 // said returns how a task ended. A button that tells its user what to write gives way to the words of the record.

@@ -17,14 +17,15 @@ import (
 type intake struct{ procedure.Reads }
 
 var (
-	_ procedure.Announcer   = intake{}
-	_ procedure.AnswerGuard = intake{}
-	_ procedure.Supposer    = intake{}
-	_ procedure.Writer      = intake{}
-	_ purchasing.Contractor = intake{}
-	_ purchasing.Payer      = intake{}
-	_ purchasing.Purchaser  = intake{}
-	_ purchasing.Settler    = intake{}
+	_ procedure.Announcer     = intake{}
+	_ procedure.AnswerGuard   = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.OutcomeWriter = intake{}
+	_ purchasing.Advertiser   = intake{}
+	_ purchasing.Contractor   = intake{}
+	_ purchasing.Payer        = intake{}
+	_ purchasing.Purchaser    = intake{}
+	_ purchasing.Settler      = intake{}
 )
 
 // Intake returns the validator of small purchases.

@@ -1,8 +1,10 @@
 package small
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongzhi/calendar"
@@ -34,8 +36,11 @@ func (f Facts) Termination() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
+// ReadsOutcomes implements procedure.OutcomeWriter.
+func (intake) ReadsOutcomes() {}
+
 // Names implements procedure.Writer.
-func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return "", err
@@ -44,7 +49,15 @@ func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string
 	if n.What == PaperOverrun {
 		amount = "原来批准的" + amount + "\n实际金额：" + rules.Yuan(f.Final) + " 元\n超支的原因：" + f.WhyOver
 	}
-	lines := []string{"品目：" + f.Item, "供应商：" + f.Supplier, amount, fmt.Sprintf("报价的供应商：%d 家", len(f.Quotes)+1)}
+	var lines []string
+	if len(before) > 0 {
+		lines = append(lines, "项目编号："+before[0].Case)
+	}
+	lines = append(lines, "品目："+f.Item, "供应商："+f.Supplier, amount)
+	if n.What == purchase.PaperVoid {
+		return strings.Join(append(lines, "终止的理由："+endReason(before)), "\n"), nil
+	}
+	lines = append(lines, fmt.Sprintf("报价的供应商：%d 家", len(f.Quotes)+1))
 	if strings.TrimSpace(f.WhyFew) != "" {
 		lines = append(lines, "报价不足的理由："+f.WhyFew)
 	}
@@ -57,7 +70,30 @@ func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string
 		}
 		lines = append(lines, "没有比价、签合同的理由："+f.WhyUnmet)
 	}
+	if last, err := calendar.ParseDate(n.Until); err == nil {
+		lines = append(lines, "公示期："+calendar.DateOf(n.From).Long()+"至 "+last.Long())
+	}
 	return strings.Join(lines, "\n"), nil
+}
+
+// endReason says why a purchase has ended early. An approver's opinion is not public.
+func endReason(events []procedure.Event) string {
+	for _, e := range slices.Backward(events) {
+		var closed procedure.Closed
+		var a procedure.Answered
+		switch {
+		case e.Type == procedure.CaseClosed && e.Command != "" && json.Unmarshal(e.Data, &closed) == nil:
+			return purchase.AbortReason("采购", closed.Outcome, e.Note)
+		case e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil:
+		case a.Answer == procedure.Abandon:
+			return procedure.FullStop(cmp.Or(strings.TrimSpace(e.Note), "不再购买"))
+		case a.Answer == procedure.Object:
+			return "重新报批没有获得批准。"
+		default:
+			return "不再购买。"
+		}
+	}
+	return "不再购买。"
 }
 
 // Announce implements procedure.Announcer: the last approval of a tier with a display publishes the notice.

@@ -39,6 +39,8 @@ func workdays(figure string) *procedure.Span {
 	return &procedure.Span{Figure: figure, Unit: calendar.Workday}
 }
 
+const reasonIsPublic = "已经公示的，随即发布终止公告，您写的理由在公告里公开"
+
 const revision = purchasing.SmallRevision
 
 var (
@@ -53,7 +55,8 @@ var (
 			Then: []string{purchasing.SmallAcceptance}},
 	}
 	revise  = procedure.Option{Answer: Revise, Label: "情况有变，修改后重新报批", Said: "重新报批", Effect: procedure.Stop, Opinion: true, Then: []string{revision}}
-	abandon = procedure.Option{Answer: procedure.Abandon, Label: "不再购买", Said: "不再购买", Effect: procedure.Stop, Opinion: true, Danger: true}
+	abandon = procedure.Option{Answer: procedure.Abandon, Label: "不再购买", Said: "不再购买", Effect: procedure.Stop, Opinion: true, Danger: true,
+		After: "办件结束。" + reasonIsPublic}
 )
 
 // The stages before the purchase. The tier says which of the first three a case has.
@@ -104,7 +107,7 @@ var (
 			{Answer: Rework, Label: "不合格，要求整改", Said: "不合格", Effect: procedure.Stop, Opinion: true, After: "供应商整改以后再次验收，合格以前不付款"},
 			revise,
 			{Answer: abandon.Answer, Label: abandon.Label, Said: abandon.Said, Effect: abandon.Effect, Opinion: true, Danger: true,
-				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付"},
+				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付。" + reasonIsPublic},
 		}}
 	OverrunReview   = ofOverrun(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
 	OverrunApproval = ofOverrun(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
@@ -145,7 +148,7 @@ func Procedure() procedure.Procedure {
 		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
 		Prefix:   "XE", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
 		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
-		AbortHint: "已经公示的，随即发布终止公告。",
+		AbortHint: reasonIsPublic + "。",
 		Sealed:    Acceptance.Name, SealedToo: Signing.Name,
 		SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,

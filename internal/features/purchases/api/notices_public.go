@@ -18,7 +18,8 @@ import (
 // publicNotice is a notice as anybody sees it.
 type publicNotice struct {
 	Title, Label, Text, Signed, Day string
-	EndsContract                    bool
+	EndsContract, Cancels           bool
+	Refund                          calendar.Date // of the deposits
 	Files                           []publicFile
 	Placed                          *publicPlacement
 }
@@ -40,7 +41,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
 		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(p.text(n), origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
-			EndsContract: p.duties[n.ID].EndsContract}
+			EndsContract: p.duties[n.ID].EndsContract, Cancels: p.duties[n.ID].Cancels, Refund: p.duties[n.ID].Refund}
 		if placed, is := p.current[n.ID]; is {
 			view.Placed = &publicPlacement{placed.Medium, placed.Where, placed.Link(), placed.Day.Long()}
 		}
@@ -151,6 +152,9 @@ func (s *Service) listed(ctx context.Context, c record.Case) (list []listedNotic
 			continue
 		}
 		until, _ := calendar.ParseDate(n.Until) // most have none
+		if p.duties[n.ID].Void != "" {
+			until = calendar.Date{}
+		}
 		list = append(list, listedNotice{Title: n.Title + p.voidMark(n), Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			Until: until, from: n.From, early: p.duties[n.ID].Early})
 	}

@@ -44,7 +44,7 @@ func samples() (purchase, grant file) {
 	purchase.Case = document.Case{Case: record.Case{Number: p.Number, Unit: "XW-01"}, Units: record.Tree{"XW-01": {Name: "梧桐里街道办事处"}, "0101": {Name: "槐荫社区"}}}
 	grant.Case = purchase.Case
 	purchase.Dossier = purchasing.Dossier{
-		Figures: map[string]int64{"challenge": 7, "signing": 30, "payment": 30, "complaint": 15}, Channel: rules.Talks,
+		Figures: map[string]int64{"challenge": 7, "signing": 30, "payment": 30, "complaint": 15, "bond_losers": 5, "bond_winner": 5}, Channel: rules.Talks,
 		Solicitations: []purchasing.Solicitation{{Act: act(3, 3), Project: p}},
 		Openings:      []purchasing.Opening{{Act: act(3, 15), Project: p, Bids: bids}},
 		Evaluations: []purchasing.Evaluation{{Act: act(3, 16), Project: p, Announced: act(3, 3).At, Day: sampleDay(3, 15), Bids: bids, Talks: "与两家供应商分别磋商，服务要求没有变动。",

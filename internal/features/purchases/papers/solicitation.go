@@ -18,23 +18,25 @@ type Solicitation struct {
 	Head
 	Scoring
 	Clauses
-	Corrections []Correction `doc:"更正,required" help:"到这一版为止的各次更正"`
-	Budget      string       `doc:"预算" help:"元"`
-	Ceiling     string       `doc:"最高限价,required" help:"元；没有另设的是预算。分包的见各包"`
-	Lots        []Lot        `doc:"采购包,required" help:"不分包的没有"`
-	Deposit     string       `doc:"保证金" help:"元；不收取的为空"`
-	Closes      string       `doc:"截止时间,required" help:"日期和钟点，也是开启的时间"`
-	Place       string       `doc:"开启地点" help:"没有填写的留空"`
-	Page        string       `doc:"供应商网页" help:"本项目网页的网址；没有设置本系统网址的，前一半留空"`
-	Contact     string       `doc:"联系方式" help:"采购人的联系人、电话和地址，也用来接收质疑"`
-	AgencyTerms string       `doc:"代理事项" help:"代理机构的地址、电话和代理费"`
-	Special     []string     `doc:"特定资格要求" help:"法定条件以外的，一行一项"`
-	Consortia   bool         `doc:"接受联合体" help:"是否接受联合体"`
-	SmallFirms  []string     `doc:"中小企业政策" help:"预留份额、价格扣除，一项一段"`
-	Competes    bool         `doc:"有竞争" help:"招标、磋商或者谈判"`
-	Negotiated  bool         `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
-	Challenge   int64        `doc:"质疑期限" help:"工作日"`
-	Signing     int64        `doc:"签约期限" help:"通知书发出后多少日"`
+	Corrections  []Correction `doc:"更正,required" help:"到这一版为止的各次更正"`
+	Budget       string       `doc:"预算" help:"元"`
+	Ceiling      string       `doc:"最高限价,required" help:"元；没有另设的是预算。分包的见各包"`
+	Lots         []Lot        `doc:"采购包,required" help:"不分包的没有"`
+	Deposit      string       `doc:"保证金" help:"元；不收取的为空"`
+	RefundLosers int64        `doc:"未成交退还期限" help:"通知书发出后多少个工作日内退还保证金"`
+	RefundWinner int64        `doc:"成交退还期限" help:"合同签订后多少个工作日内退还保证金"`
+	Closes       string       `doc:"截止时间,required" help:"日期和钟点，也是开启的时间"`
+	Place        string       `doc:"开启地点" help:"没有填写的留空"`
+	Page         string       `doc:"供应商网页" help:"本项目网页的网址；没有设置本系统网址的，前一半留空"`
+	Contact      string       `doc:"联系方式" help:"采购人的联系人、电话和地址，也用来接收质疑"`
+	AgencyTerms  string       `doc:"代理事项" help:"代理机构的地址、电话和代理费"`
+	Special      []string     `doc:"特定资格要求" help:"法定条件以外的，一行一项"`
+	Consortia    bool         `doc:"接受联合体" help:"是否接受联合体"`
+	SmallFirms   []string     `doc:"中小企业政策" help:"预留份额、价格扣除，一项一段"`
+	Competes     bool         `doc:"有竞争" help:"招标、磋商或者谈判"`
+	Negotiated   bool         `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
+	Challenge    int64        `doc:"质疑期限" help:"工作日"`
+	Signing      int64        `doc:"签约期限" help:"通知书发出后多少日"`
 }
 
 // Correction is a change of the documents.
@@ -117,7 +119,7 @@ func (f file) solicitationData(s purchasing.Solicitation) Solicitation {
 		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: closing(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
 		Special: lines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirms(s.Project), Competes: s.TieRule != "", Negotiated: negotiated(s.Channel),
-		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"]}
+		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"], RefundLosers: f.Figures["bond_losers"], RefundWinner: f.Figures["bond_winner"]}
 	switch {
 	case s.Replaced && d.Status == "":
 		d.Status = "本文件已经更正，以更正后的文件为准"

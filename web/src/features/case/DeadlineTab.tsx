@@ -30,7 +30,7 @@ export function DeadlineTab({ detail }: { detail: CaseDetail }) {
       </div>
       <ul className="clocks">
         {sorted.map((d, i) => (
-          <Clock key={d.clock} of={d} number={detail.case.number} first={i === 0} />
+          <Clock key={d.clock} of={d} detail={detail} first={i === 0} />
         ))}
       </ul>
     </>
@@ -38,9 +38,9 @@ export function DeadlineTab({ detail }: { detail: CaseDetail }) {
 }
 
 /** One deadline: how it is reckoned, where it comes from, and its ledger day by day. */
-function Clock({ of: d, number, first }: { of: Deadline; number: string; first: boolean }) {
+function Clock({ of: d, detail, first }: { of: Deadline; detail: CaseDetail; first: boolean }) {
   const [open, setOpen] = useState(first);
-  const ledger = useLedger(number, d.clock, open);
+  const ledger = useLedger(detail.case.number, d.clock, open);
   const { period } = d.deadline.rule;
   const paused = (d.deadline.pauses ?? []).find((p) => !p.to);
   return (
@@ -50,7 +50,7 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
           <h3>
             {d.title}{" "}
             <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>
-              {clockState(d)}
+              {clockState(d, detail)}
             </span>
           </h3>
           <p className="muted">

@@ -15,7 +15,7 @@ import (
 // other procedures. A change here affects the running cases of every office: what a line records must not change without workflow.GetVersion.
 func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var def flow.Definition
-	if err := json.Unmarshal(filing.Text, &def); err != nil || def.Format != flow.Format {
+	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.Readable(def.Format) {
 		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
 	}
 	var matter flow.Facts

@@ -152,7 +152,7 @@ func TestFlow_TheRecordKeepsTheDigestAlone(t *testing.T) {
 func TestFlow_ALaterFormatWaits(t *testing.T) {
 	t.Parallel()
 	d := everyVerb()
-	d.Format++
+	d.Format = flow.Format + 1
 	c := newHarness(t, monday)
 	c.ExecuteWorkflow(Flow, flowFiling(d, clerk, nil))
 	require.ErrorAs(t, c.GetWorkflowError(), new(*temporal.PanicError))

@@ -132,8 +132,8 @@ func (c *checker) whole() {
 		c.flaw("size", "一个事项最多 %d 步、%d 个栏目、10 个时限、10 项准备，共 %d KB", maxLines, maxFields, MaxBytes>>10)
 		return
 	}
-	if d.Format != Format {
-		c.flaw("format", "格式应为 %d", Format)
+	if !Readable(d.Format) {
+		c.flaw("format", "格式应为 1 至 %d", Format)
 	}
 	c.said(d.Name, "事项名称", 20)
 	c.said(d.Summary, "一句话的说明", 120)

@@ -51,8 +51,8 @@ func Read(file []byte) (*Definition, error) {
 		return nil, unreadable("%s 的内容类型不对；是文字的，请加上引号。", kind.Field)
 	case err != nil:
 		return nil, unreadable("有不认识的栏目：%.60s。", strings.TrimPrefix(err.Error(), "json: unknown field "))
-	case d.Format != Format:
-		return nil, unreadable("文件开头应有 format: %d。", Format)
+	case !Readable(d.Format):
+		return nil, unreadable("文件开头应有 format: 1 或者 format: %d。", Format)
 	}
 	d.NameLines()
 	return &d, nil
@@ -84,7 +84,11 @@ func (d *Definition) NameLines() {
 
 // Text returns the definition's JSON as it is stored and pinned in a case.
 func (d *Definition) Text() []byte {
-	text, err := json.Marshal(d)
+	stored := *d
+	if Readable(d.Format) {
+		stored.Format = d.NeededFormat()
+	}
+	text, err := json.Marshal(stored)
 	if err != nil {
 		panic(err) // it has nothing but texts, numbers and lists
 	}

@@ -8,9 +8,6 @@ import (
 	"gongzhi/rules"
 )
 
-// Format is the version of the definition format. The meaning of a version never changes, because running cases replay on it.
-const Format = 1
-
 // Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
 	Format int `json:"format"`

@@ -20,7 +20,7 @@ type Published struct {
 // Publish builds a Published version from the text of a definition that has passed Check.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var d Definition
-	if err := json.Unmarshal(text, &d); err != nil || d.Format != Format {
+	if err := json.Unmarshal(text, &d); err != nil || !Readable(d.Format) {
 		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read: %w", kind, version, d.Format, err)
 	}
 	p := d.Procedure()

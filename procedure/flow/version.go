@@ -1,0 +1,19 @@
+package flow
+
+import "slices"
+
+// Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
+const Format = 2
+
+// Readable reports whether this program knows a format.
+func Readable(format int) bool { return format >= 1 && format <= Format }
+
+// NeededFormat is the earliest format that can express a definition. It is stored with that one, so that an older worker runs what it can,
+// and refuses the rest.
+func (d *Definition) NeededFormat() int {
+	since2 := []bool{}
+	if slices.Contains(since2, true) {
+		return 2
+	}
+	return 1
+}

@@ -285,6 +285,6 @@ func TestTenderWithTwoValidOffersFails(t *testing.T) {
 		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[2]["void"], o[2]["proof"] = true, "没有盖章" })).Must()
 		require.True(t, s.c.At("again"))
 		require.Contains(t, s.page(0), "终止公告")
-		require.Contains(t, s.page(0), "有效的响应不足，有 2 家")
+		require.Contains(t, s.page(0), "有效的投标不足，有 2 家")
 	})
 }

@@ -9,14 +9,19 @@ import (
 type Addressee struct {
 	Role   Role    `json:"role"`
 	Levels []Level `json:"levels,omitempty" enum:"city,district,department,street,community"` // none: at every level
+	People int     `json:"people,omitempty" doc:"people are chosen by name, at most so many; absent: one post or person"`
 }
 
 // Admits validates the assignee h, whose unit is at level, and returns nil if h is allowed. A named person must come with
 // their post.
 func (a Addressee) Admits(h *Holder, level Level) *Error {
 	switch {
+	case h == nil && a.People > 0:
+		return Errorf(Invalid, "target.choice", "请选择人员。")
 	case h == nil || h.Unit == "":
 		return Errorf(Invalid, "target.choice", "请选择交给哪个单位。")
+	case a.People > 0 && h.User == "":
+		return Errorf(Invalid, "target.person", "请选择人员，不能只选岗位。")
 	case h.Role != a.Role:
 		return Errorf(Invalid, "target.post", "只能交给%s，%s不是。", a.Role.Title(), h.Title())
 	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
@@ -27,4 +32,26 @@ func (a Addressee) Admits(h *Holder, level Level) *Error {
 		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。", strings.Join(titles, "、"), h.UnitName, level.Title())
 	}
 	return nil
+}
+
+// admitsMore validates the number of people whom an answer names beside the first.
+func (a Addressee) admitsMore(first Holder, more []Holder) *Error {
+	if len(more) >= max(a.People, 1) {
+		return Errorf(Invalid, "target.many", "最多选 %d 位。", max(a.People, 1))
+	}
+	for i, h := range more {
+		if h.User == first.User || slices.ContainsFunc(more[:i], func(o Holder) bool { return o.User == h.User }) {
+			return Errorf(Invalid, "target.twice", "%s选了两次。", h.UserName)
+		}
+	}
+	return nil
+}
+
+// Titles returns the display names of some holders as one text.
+func Titles(holders []Holder) string {
+	titles := make([]string, len(holders))
+	for i, h := range holders {
+		titles[i] = h.Title()
+	}
+	return strings.Join(titles, "、")
 }

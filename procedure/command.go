@@ -77,8 +77,9 @@ type Command struct {
 	At       time.Time  `json:"at"`                // case time at which the API accepted it
 	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
 
-	Others []string     `json:"others,omitempty"` // of ActUrge: more tasks whose holders are reminded
-	Seats  []Assignment `json:"seats,omitempty"`  // of ActReseat: the task's holder as he is now, or the units that have got its missing post
+	AlsoTo []Holder     `json:"also_to,omitempty"` // of an answer that names several people: those beside Target
+	Others []string     `json:"others,omitempty"`  // of ActUrge: more tasks whose holders are reminded
+	Seats  []Assignment `json:"seats,omitempty"`   // of ActReseat: the task's holder as he is now, or the units that have got its missing post
 }
 
 // Amended is what the workflow needs of a corrected application (补正). The form itself stays in the database, as the fields of the event that

@@ -261,7 +261,8 @@ type Answered struct {
 	Mode     ReturnMode `json:"mode,omitempty"`
 	Late     bool       `json:"late,omitempty"`
 	Amends   *Amends    `json:"amends,omitempty"`
-	To       *Holder    `json:"to,omitempty"` // to whom it gives the matter (派单)
+	To       *Holder    `json:"to,omitempty"`      // to whom it gives the matter (派单)
+	AlsoTo   []Holder   `json:"also_to,omitempty"` // where it names several people
 }
 
 // Words returns the answer's label with the assignee's name, if any: 受理，派给 槐荫社区.
@@ -269,7 +270,7 @@ func (a Answered) Words() string {
 	if a.To == nil {
 		return a.Label
 	}
-	return strings.TrimSuffix(a.Label, "…") + " " + a.To.Title()
+	return strings.TrimSuffix(a.Label, "…") + " " + Titles(append([]Holder{*a.To}, a.AlsoTo...))
 }
 
 // Amends marks an event whose fields are the corrected application, which is the current one from then on.

@@ -59,7 +59,10 @@ func (t TaskSnapshot) fitsAnswer(c Command) *Error {
 		return t.fitsReturn(c)
 	}
 	if i := slices.IndexFunc(t.Options, func(o Option) bool { return o.Answer == c.Answer }); i >= 0 && t.Options[i].To != nil {
-		return t.Options[i].To.Admits(c.Target, c.Level)
+		if no := t.Options[i].To.Admits(c.Target, c.Level); no != nil {
+			return no
+		}
+		return t.Options[i].To.admitsMore(*c.Target, c.AlsoTo)
 	}
 	return nil
 }

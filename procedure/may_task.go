@@ -100,9 +100,9 @@ func (d Snapshot) mayAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Owner != nil || t.Parent != "" { // advice decides nothing
 		return nil
 	}
-	if t.Stage.Sign == All || t.Stage.Sign == InTurn {
+	if t.Stage.Sign.Cosigned() {
 		same := func(o TaskSnapshot) bool {
-			return o.Task != t.Task && o.Round == t.Round && o.Done && o.User == c.Actor.User
+			return o.Task != t.Task && o.Round == t.Round && o.Done && o.signedBy(c.Actor)
 		}
 		if i := slices.IndexFunc(d.Tasks, same); i >= 0 {
 			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Tasks[i].Holder.UnitName)
@@ -112,6 +112,16 @@ func (d Snapshot) mayAnswer(t TaskSnapshot, c Command) *Error {
 		return t.goesBack()
 	}
 	return nil
+}
+
+// signedBy reports whether an answered task uses up the actor's signature. Where votes are counted, an added signer's advice is no vote, and
+// a deputy's vote is also that of the person represented.
+func (t TaskSnapshot) signedBy(a Actor) bool {
+	if t.Stage.Sign != ByQuorum {
+		return t.User == a.User
+	}
+	voted := func(user string) bool { return user != "" && (user == t.User || user == t.For) }
+	return t.Parent == "" && (voted(a.User) || voted(a.For))
 }
 
 func (t TaskSnapshot) goesBack() *Error {

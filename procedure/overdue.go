@@ -46,7 +46,7 @@ func (d *Delay) say(w words) words {
 // unmanned says why nobody can act on a task, and what makes it go on.
 func (p Pending) unmanned(w words) words {
 	w = w.plain(p.Title + "无人可办：")
-	role := "「" + p.Holder.Role.Title() + "」"
+	role := "「" + p.Holder.PostTitle() + "」"
 	switch {
 	case p.Recused:
 		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")

@@ -169,6 +169,8 @@ const (
 	Any     Sign = "any"     // 或签: the first answer decides
 	InTurn  Sign = "in_turn" // 依次: B's task opens only after A agreed
 	Collect Sign = "collect" // 征求意见: everyone is heard, nobody decides
+	// ByQuorum is a 会签 that passes when so many agree as Stage.Quorum says, and fails when that can no longer happen.
+	ByQuorum Sign = "quorum"
 )
 
 // Silence says what no answer means once the period is over.
@@ -190,12 +192,18 @@ const (
 	AtStreets     Where = "streets"     // the streets of the communities concerned
 	AtCommunities Where = "communities" // the communities concerned
 	AtTarget      Where = "target"      // the one unit the step was opened for
+	AtNamed       Where = "named"       // the units that the seat names, or those into which they have been merged
 )
 
 // Seat is who must act: a kind of post and where to look for it.
 type Seat struct {
-	Role  Role  `json:"role"`
-	Where Where `json:"where"`
+	Role  Role     `json:"role"`
+	Where Where    `json:"where"`
+	Units UnitList `json:"units,omitempty" doc:"the codes of the named units, separated by spaces"`
+	// User is asked by name while he holds the post in the named unit. Afterwards the post is asked.
+	User string `json:"user,omitempty"`
+	// Everyone: each person in the post has a task. Otherwise one of them answers for the unit.
+	Everyone bool `json:"everyone,omitempty"`
 }
 
 // Span is a period whose number is a figure of the pinned rule pack.
@@ -223,6 +231,7 @@ type Stage struct {
 	Basis   Basis    `json:"basis"`
 	Seat    Seat     `json:"seat"`
 	Sign    Sign     `json:"sign,omitempty"`
+	Quorum  *Quorum  `json:"quorum,omitempty"`
 	Options []Option `json:"options"`
 	Within  *Span    `json:"within,omitempty"` // nil: the stage has no period of its own (see Clock)
 	// Clock names a clock of the case that the stage runs on instead of one of its own: it keeps running over rounds.

@@ -63,14 +63,17 @@ func (r Role) Title() string {
 	if t, ok := roleTitles[r]; ok {
 		return t
 	}
+	if _, title, own := r.parseOwn(); own {
+		return title
+	}
 	return string(r)
 }
 
 // Duties lists the roles that an administrator can give: Roles, and those that prepare, read or act for a buyer.
 func Duties() []Role { return append(Roles(), Assistant, UnitReader, DistrictReader, PurchaseAgent) }
 
-// ByNameOnly reports whether a role reads only the cases in which the person is given a task.
-func (r Role) ByNameOnly() bool { return r == Member || r == PurchaseAgent }
+// ByNameOnly reports whether a role reads only the cases in which the person or the post has a part.
+func (r Role) ByNameOnly() bool { return r == Member || r == PurchaseAgent || r.Own() }
 
 // ReadOnly reports whether a role reads cases and never acts on them.
 func (r Role) ReadOnly() bool { return r == UnitReader || r == DistrictReader }
@@ -90,10 +93,13 @@ func (r Role) Level() Level {
 	case StreetOffice, StreetHead, StreetCounsel, PurchaseReview, StreetParty, PurchaseAgent:
 		return Street
 	}
+	if level, _, own := r.parseOwn(); own {
+		return level
+	}
 	return Department
 }
 
 // OfDistrict reports whether a role belongs to a district's departments, not to a street, a community or any unit.
 func (r Role) OfDistrict() bool {
-	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member
+	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()
 }

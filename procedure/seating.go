@@ -50,7 +50,7 @@ func (h Holder) Post() string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
 	}
-	return h.UnitName + "的" + h.Role.Title()
+	return h.UnitName + "的" + h.PostTitle()
 }
 
 // Seating decides who acts on one stage of one case on a civil day.
@@ -112,11 +112,11 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 	above := []Seat{s.Above}
 	switch post.Role.Level() {
 	case Community:
-		above = append(above, Seat{StreetOffice, AtStreets}, Seat{StreetHead, AtStreets})
+		above = append(above, Seat{Role: StreetOffice, Where: AtStreets}, Seat{Role: StreetHead, Where: AtStreets})
 	case Street:
-		above = append(above, Seat{StreetHead, AtStreets})
+		above = append(above, Seat{Role: StreetHead, Where: AtStreets})
 	}
-	for _, seat := range append(above, Seat{GovernmentOffice, AtDistrict}, Seat{Supervision, AtDistrict}) {
+	for _, seat := range append(above, Seat{Role: GovernmentOffice, Where: AtDistrict}, Seat{Role: Supervision, Where: AtDistrict}) {
 		if seat.Role == "" {
 			continue
 		}
@@ -126,7 +126,7 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 			return nil, fmt.Errorf("holders of %s: %w", seat.Role, err)
 		}
 		for _, h := range holders {
-			if s.Sign.Unanimous() && slices.ContainsFunc(taken, h.Same) {
+			if s.Sign.Cosigned() && slices.ContainsFunc(taken, h.Same) {
 				continue
 			}
 			unit := h.Unit
@@ -145,5 +145,5 @@ func (s Seating) Substitute(ctx context.Context, post Holder, taken []Holder) (*
 // Same reports whether two holders are the same post or person, whatever they are called.
 func (h Holder) Same(o Holder) bool { return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User }
 
-// Unanimous reports whether every holder must sign, each by a different person.
-func (s Sign) Unanimous() bool { return s == All || s == InTurn }
+// Cosigned reports whether each seat is signed by a different person.
+func (s Sign) Cosigned() bool { return s == All || s == InTurn || s == ByQuorum }

@@ -13,7 +13,7 @@ import (
 
 // Cosigned returns the key of the co-signing round (会签) in which a task is a seat, or "" if there is none.
 func Cosigned(t record.Task) string {
-	if !t.Sign.Unanimous() || t.Parent != "" {
+	if !t.Sign.Cosigned() || t.Parent != "" {
 		return ""
 	}
 	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)

@@ -39,7 +39,7 @@ func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 		add(m.lastAnswered(confirmed))
 	}
 	for _, o := range m.Tasks {
-		if (t.Sign == procedure.All || t.Sign == procedure.InTurn) && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
+		if t.Sign.Cosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
 			add(o)
 		}
 	}

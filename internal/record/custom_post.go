@@ -7,20 +7,25 @@ import (
 )
 
 // CustomPost is a post that a district defines (自设岗位): a title, and the built-in duties that it carries. An appointment to it is stored
-// as one Post per duty, so that seats, policies and notifications need to know only built-in roles.
+// as one Post per duty, so that seats, policies and notifications need to know only roles.
 type CustomPost struct {
 	ID      string           `json:"id"`
 	Owner   string           `json:"owner" doc:"code of the district or city in whose units it can be held"`
 	Title   string           `json:"title"`
 	Duties  []procedure.Role `json:"duties"`
+	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"with a level, definitions can use it"`
+	Role    procedure.Role   `json:"role,omitempty" doc:"by which definitions name it; set with the level, and never changed"`
 	Version int64            `json:"version" doc:"grows with each change"`
 }
 
 // AppliesTo reports whether the post can be held in a unit.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
-// Roles returns the roles of an appointment's rows: the duties, or procedure.Member if there are none.
+// Roles returns the roles of an appointment's rows: its own role and the duties, or procedure.Member if it has neither.
 func (c CustomPost) Roles() []procedure.Role {
+	if c.Role != "" {
+		return append([]procedure.Role{c.Role}, c.Duties...)
+	}
 	if len(c.Duties) == 0 {
 		return []procedure.Role{procedure.Member}
 	}

@@ -1,0 +1,49 @@
+package procedure
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A post that a district defines with a level has a role of its own: "own.street.出纳". The code has the level and the first title, so that
+// a definition can be read without the database and moved to a district that has a post of that name. Renaming the post does not change it.
+
+// AnyOwnRole is the prefix of these roles. In a query for roles it stands for all of them.
+const AnyOwnRole Role = "own."
+
+// OwnLevels returns the levels that a district can give to a post.
+func OwnLevels() []Level { return []Level{Community, Street, Department} }
+
+// OwnRole returns the role of a new post. It differs from the taken ones, since a renamed post keeps the code of its first title.
+func OwnRole(level Level, title string, taken []Role) Role {
+	role := Role(fmt.Sprintf("%s%s.%s", AnyOwnRole, level, title))
+	for n := 2; slices.Contains(taken, role); n++ {
+		role = Role(fmt.Sprintf("%s%s-%d.%s", AnyOwnRole, level, n, title))
+	}
+	return role
+}
+
+// Own reports whether the role is that of a post which a district has defined.
+func (r Role) Own() bool {
+	_, _, own := r.parseOwn()
+	return own
+}
+
+func (r Role) parseOwn() (level Level, title string, own bool) {
+	rest, own := strings.CutPrefix(string(r), string(AnyOwnRole))
+	if !own {
+		return "", "", false
+	}
+	head, title, _ := strings.Cut(rest, ".")
+	head, _, _ = strings.Cut(head, "-")
+	return Level(head), title, title != "" && slices.Contains(OwnLevels(), Level(head))
+}
+
+// PostTitle returns the name of the holder's post. That of a district's own post may have changed since its role was made.
+func (h Holder) PostTitle() string {
+	if h.Role.Own() && h.RoleName != "" {
+		return h.RoleName
+	}
+	return h.Role.Title()
+}

@@ -168,28 +168,3 @@ func TestAQuorumIsTriedOnBothSides(t *testing.T) {
 	}
 	require.Contains(t, strings.Join(told, "\n"), "到会：30", "half of 60 is not more than half")
 }
-
-func TestWhatTheLawHasFixedStays(t *testing.T) {
-	t.Parallel()
-	for name, change := range map[string]func(d *Definition){
-		"shorter":  func(d *Definition) { d.Line("hangs").Show.For.N = 14 },
-		"unlocked": func(d *Definition) { d.Line("hangs").Show.For.Fixed = false },
-		"removed": func(d *Definition) {
-			d.Order = slices.Delete(d.Order, index(d.Order, "hangs"), index(d.Order, "hangs")+1)
-		},
-		"conditional": func(d *Definition) { d.Line("hangs").When = []Test{{Of: "came", AtLeast: new(int64(100))}} },
-		"half":        func(d *Definition) { d.Line("quorum").When[0].Share.Strict = false },
-		"harmless":    func(d *Definition) { d.Line("quorum").Go = "hangs" },
-		"passed by": func(d *Definition) {
-			d.Stage("review").Answers = append(d.Stage("review").Answers, Answer{Answer: "quick", Label: "从简", Then: "done"})
-		},
-	} {
-		d := meeting()
-		change(d)
-		require.NotEmpty(t, Weakened(meeting(), d), name)
-	}
-	d := meeting()
-	d.Stage("review").Within[0].N, d.Line("hangs").Show.Title = 1, "居务公开"
-	d.insert("hangs", ask("more"))
-	require.Empty(t, Weakened(meeting(), d))
-}

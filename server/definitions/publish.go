@@ -134,9 +134,7 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	if len(found.flaws) > 0 {
 		found.ways = nil // nobody is there to play them
 	}
-	if template := flow.Template(d.text.Template); template != nil {
-		found.flaws = append(found.flaws, flow.Weakened(template, d.text)...)
-	}
+	found.flaws = append(found.flaws, flow.Unlawful(d.text)...)
 	for _, p := range s.Cases.Catalog() {
 		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})

@@ -1,0 +1,233 @@
+package flow
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// law is what the fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go guards their order.
+type law struct {
+	template *Definition
+	fields   []string // that a fixed test reads, or that must lie a fixed period ahead
+	lines    []string // all that must stay: those with a fixed figure, and those below
+	failures []string // lines with a fixed test, which are carried out when a vote has failed
+	votes    []string // the stages that enter the numbers which these read
+	displays []string // notices with a fixed period
+	meetings []summons
+}
+
+// summons is how a meeting is called: a stage sets its day, a notice announces it, and the case waits for it.
+type summons struct{ stage, notice, wait string }
+
+// laws are those of the library's templates that fix something.
+var laws = sync.OnceValue(func() (all []*law) {
+	for _, name := range Templates() {
+		if l := lawOf(Template(name)); len(l.lines) > 0 {
+			all = append(all, l)
+		}
+	}
+	return all
+})
+
+// Unlawful returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken from the library,
+// never from the marks of the definition itself. Check must have found no flaw in d.
+func Unlawful(d *Definition) (flaws []Flaw) {
+	for _, l := range governing(d) {
+		for _, f := range l.violations(d) {
+			if l.template.Template != d.Template {
+				f.Message += "（本事项的环节或栏目大多和模板「" + l.template.Name + "」相同，按它的法定要求检查）"
+			}
+			flaws = append(flaws, f)
+		}
+	}
+	return flaws
+}
+
+func lawOf(t *Definition) *law {
+	w := &law{template: t}
+	add := func(list *[]string, name string) {
+		if name != "" && !slices.Contains(*list, name) {
+			*list = append(*list, name)
+		}
+	}
+	lines := t.Lines()
+	for _, f := range t.Form {
+		if f.Ahead == nil || !f.Ahead.Fixed {
+			continue
+		}
+		s := summons{stage: f.At}
+		for _, l := range lines {
+			if l.Wait != nil && l.Wait.Until == f.Name {
+				s.wait = l.Name
+				break
+			}
+			if l.Show != nil && slices.Contains(l.needs(), f.Name) {
+				s.notice = l.Name
+			}
+		}
+		add(&w.fields, f.Name)
+		w.meetings = append(w.meetings, s)
+		for _, name := range []string{s.stage, s.notice, s.wait} {
+			add(&w.lines, name)
+		}
+	}
+	for _, l := range lines {
+		if slices.ContainsFunc(l.When, func(t Test) bool { return t.Fixed }) {
+			for _, name := range t.reads(Line{When: l.When}) {
+				if f := t.Field(name); f != nil {
+					add(&w.fields, name)
+					if add(&w.lines, f.At); f.Type == procedure.FieldNumber {
+						add(&w.votes, f.At)
+					}
+				}
+			}
+			add(&w.failures, l.Name)
+			add(&w.lines, l.Name)
+		}
+		if slices.ContainsFunc(t.periods(*l), func(p Period) bool { return p.Fixed }) {
+			if add(&w.lines, l.Name); l.Show != nil {
+				add(&w.displays, l.Name)
+			}
+		}
+	}
+	return w
+}
+
+// comparison is a copy while it is compared with the law of a template.
+type comparison struct {
+	*checker
+	*law
+	names counterparts
+	// quorums are the copy's own tests, for the kinds of meeting of which the law says nothing.
+	quorums []string
+}
+
+func (w *law) violations(d *Definition) []Flaw {
+	c := &comparison{checker: &checker{d: d}, law: w, names: match(w.template, d)}
+	for _, name := range w.fields {
+		c.keepsField(*w.template.Field(name))
+	}
+	for _, name := range w.lines {
+		c.keepsLine(*w.template.Line(name))
+	}
+	if len(c.flaws) == 0 {
+		c.keepsOrder()
+	}
+	return c.flaws
+}
+
+func (c *comparison) keepsField(f Field) {
+	mine := c.d.Field(c.names[f.Name])
+	c.at = Flaw{Field: c.names[f.Name], Message: "栏目「" + f.Title + "」"}
+	if mine == nil {
+		c.flaw("fixed", "法律规定的人数或期限要看它，不能去掉")
+		return
+	}
+	if f.Ahead != nil && (mine.Ahead == nil || !atLeast(*mine.Ahead, *f.Ahead)) {
+		c.flaw("fixed", "法律规定至少提前 %s，不能缩短", f.Ahead.Length())
+	}
+	// All else is compared as a whole, so that whatever the format gains is guarded too.
+	want := f
+	want.Name, want.Title, want.Help, want.Choices, want.Ahead = mine.Name, mine.Title, mine.Help, mine.Choices, mine.Ahead
+	want.At, want.Within, want.When = c.names[f.At], c.names[f.Within], mine.When
+	want.Only = mine.Only // the checker refuses a private field that a line reads
+	if !reflect.DeepEqual(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
+		c.flaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
+	}
+	if f.Type == procedure.FieldChoice {
+		c.keepsChoices(f, *mine)
+	}
+}
+
+// keepsChoices requires a test for every choice, such as a quorum for every kind of meeting. A district may have choices that the law
+// does not name only where the template has one.
+func (c *comparison) keepsChoices(f, mine Field) {
+	var named []string
+	var model []Test
+	for _, name := range c.failures {
+		if when := c.template.Line(name).When; when[0].Of == f.Name {
+			named, model = append(named, when[0].Is...), c.names.tests(when)
+		}
+	}
+	for _, choice := range mine.Choices {
+		if model == nil || slices.Contains(named, choice.Title) {
+			continue
+		}
+		if len(named) == len(f.Choices) || slices.ContainsFunc(named, func(title string) bool { return strings.Contains(choice.Title, title) }) {
+			c.flaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
+			continue
+		}
+		own := first(c.d.Order, func(l Line) bool {
+			if len(l.When) != len(model) || l.Go == "" || !slices.Contains(l.When[0].Is, choice.Title) {
+				return false
+			}
+			want := slices.Clone(model)
+			want[0].Is = l.When[0].Is
+			for i, t := range l.When {
+				if t.Share != nil && want[i].Share != nil { // the share is the district's to set
+					want[i].Share = &Share{Ratio: t.Share.Ratio, Of: want[i].Share.Of}
+				}
+			}
+			return sameTests(want, l.When)
+		})
+		if own == nil {
+			c.flaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项", choice.Title, named[0])
+			continue
+		}
+		c.quorums = append(c.quorums, own.Name)
+	}
+}
+
+func (c *comparison) keepsLine(l Line) {
+	t, mine := c.template, c.d.Line(c.names[l.Name])
+	c.at = Flaw{Line: c.names[l.Name], Message: t.called(l.Name)}
+	if mine == nil || !sameTests(c.names.tests(l.When), mine.When) || !c.keepsPeriods(l, *mine) ||
+		l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until] {
+		c.flaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.onlyIf(l.When)+t.verb(l))
+		return
+	}
+	if index(t.Order, l.Name) >= 0 && index(c.d.Order, mine.Name) < 0 {
+		c.flaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
+	}
+	for _, name := range l.needs() {
+		f, ours := t.Field(name), c.names[name]
+		figure := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate)
+		if l.Show != nil && figure && ours != "" && !slices.Contains(mine.needs(), ours) {
+			c.flaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.called(ours))
+		}
+	}
+}
+
+// keepsPeriods reports whether the fixed periods of a line stand. Those of a notice and a wait are minimums.
+func (c *comparison) keepsPeriods(l, mine Line) bool {
+	theirs, ours := c.template.periods(l), c.d.periods(mine)
+	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {
+		return true
+	}
+	return slices.EqualFunc(theirs, ours, func(p, o Period) bool {
+		long := p.Length() == o.Length() || (l.Show != nil || l.Wait != nil) && atLeast(o, p)
+		return sameTests(c.names.tests(p.When), o.When) && (long || !p.Fixed)
+	})
+}
+
+// atLeast reports whether a period is never shorter than another.
+func atLeast(p, least Period) bool {
+	days := map[calendar.Unit]int{calendar.Workday: 1, calendar.Month: 28, calendar.Year: 365}[p.Unit]
+	return p.Unit == least.Unit && p.N >= least.N || least.Unit == calendar.Day && p.N*days >= least.N
+}
+
+// sameTests compares tests as whole values, except for their marks.
+func sameTests(a, b []Test) bool {
+	return slices.EqualFunc(a, b, func(t, o Test) bool {
+		t.Fixed = o.Fixed
+		if len(t.Is) == 0 && len(o.Is) == 0 {
+			t.Is = o.Is
+		}
+		return reflect.DeepEqual(t, o)
+	})
+}

@@ -1,0 +1,203 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a condition may
+// come out either way, unless it is one that the graph was asked to decide. So what holds on all its paths holds for all cases.
+type graph struct {
+	d     *Definition
+	after map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
+	nodes []*vertex         // the first is where a case begins
+}
+
+// vertex is a line, with the last answers of the stages that decided conditions read.
+type vertex struct {
+	line  *Line
+	known Values
+	arcs  []arc
+}
+
+type arc struct {
+	from, to *vertex
+	done     bool // the line was carried out: not skipped, returned, left unanswered or left without its fields
+	returns  bool // a return or a correction
+}
+
+// newGraph builds the graph. The conditions of the lines in decided read nothing but answers of stages.
+func newGraph(d *Definition, decided []string) *graph {
+	g := &graph{d: d, after: map[string]string{}}
+	g.link(d.Order, "")
+	var tracked []string
+	for _, name := range decided {
+		for _, t := range d.Line(name).When {
+			tracked = append(tracked, t.Of)
+		}
+	}
+	at := func(name string, known Values) *vertex {
+		i := slices.IndexFunc(g.nodes, func(v *vertex) bool {
+			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool { return v.known.Get(stage).Is != known.Get(stage).Is })
+		})
+		if i < 0 {
+			i, g.nodes = len(g.nodes), append(g.nodes, &vertex{line: d.Line(name), known: known})
+		}
+		return g.nodes[i]
+	}
+	at(d.Order[0].Name, nil)
+	for i := 0; i < len(g.nodes); i++ {
+		v := g.nodes[i]
+		l, certain := v.line, slices.Contains(decided, v.line.Name)
+		add := func(to string, answer procedure.Answer, done bool) {
+			known := v.known
+			if answer != procedure.NoAnswer && slices.Contains(tracked, l.Name) {
+				known = known.With(Value{Name: l.Name, Is: string(answer)})
+			}
+			a := arc{from: v, done: done, returns: answer == procedure.Return}
+			if to != "" {
+				a.to = at(to, known)
+			}
+			v.arcs = append(v.arcs, a)
+		}
+		if len(l.When) > 0 && (!certain || !v.known.Hold(l.When)) {
+			add(g.after[l.Name], procedure.NoAnswer, false)
+		}
+		if !certain || v.known.Hold(l.When) {
+			g.exits(l, add)
+		}
+	}
+	g.corrections()
+	return g
+}
+
+func (g *graph) link(list []Line, after string) {
+	for _, l := range slices.Backward(list) {
+		g.after[l.Name] = after
+		for _, inner := range l.lists() {
+			g.link(inner, after)
+		}
+		after = l.Name
+	}
+}
+
+// exits reports where a line leads when its condition holds. A direct return needs no arc of its own: Advance skips only lines whose
+// inputs are unchanged.
+func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
+	next := func(to string) string {
+		if to == "" || to == Onward {
+			return g.after[l.Name]
+		}
+		return to
+	}
+	switch {
+	case l.End != nil:
+		add("", procedure.NoAnswer, true)
+	case len(l.lists()) > 0:
+		for _, inner := range l.lists() {
+			add(inner[0].Name, procedure.NoAnswer, true)
+		}
+	case l.Ask == nil:
+		add(next(l.Go), procedure.NoAnswer, true)
+	default:
+		for _, a := range l.Ask.Answers {
+			if a.Then != Back {
+				add(next(a.Then), a.Answer, !a.Aside && !a.Danger)
+				continue
+			}
+			for _, o := range g.d.Lines() {
+				if o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name }) {
+					add(o.Name, a.Answer, true)
+				}
+			}
+		}
+		for _, back := range l.Ask.Back {
+			add(back, procedure.Return, false)
+		}
+		if l.Ask.Silence != "" {
+			add(next(l.Ask.Silence), procedure.Silent, false)
+		}
+	}
+}
+
+// corrections adds the arcs from a stage that corrects the application back to the first lines that have read a field of it.
+func (g *graph) corrections() {
+	if !g.d.correctable() {
+		return
+	}
+	names := append(g.d.askedAt(""), string(procedure.AtCommunities))
+	var more []arc
+	for _, name := range names {
+		reads := func(v *vertex) bool { return slices.Contains(g.d.dependsOn(*v.line), name) }
+		for _, reader := range g.search("", func(a arc) bool { return reads(a.from) }).order {
+			if !reads(reader) {
+				continue
+			}
+			for _, v := range g.nodes {
+				if v.line.Ask != nil && v.line.Ask.Corrects && g.d.later(v.line.Name, reader.line.Name) {
+					more = append(more, arc{from: v, to: reader, returns: true})
+				}
+			}
+		}
+	}
+	for _, a := range more {
+		a.from.arcs = append(a.from.arcs, a)
+	}
+}
+
+// reached is the result of a breadth-first search.
+type reached struct {
+	order []*vertex
+	by    map[*vertex]arc
+	first map[*vertex]bool
+}
+
+// search finds what a case can come to without taking a closed arc: after a line was carried out, or from the filing if from is empty.
+func (g *graph) search(from string, closed func(arc) bool) reached {
+	r := reached{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
+	visit := func(a arc, first bool) {
+		if _, seen := r.by[a.to]; !seen && a.to != nil {
+			r.order, r.by[a.to], r.first[a.to] = append(r.order, a.to), a, first
+		}
+	}
+	if from == "" {
+		visit(arc{to: g.nodes[0]}, true)
+	}
+	for _, v := range g.nodes {
+		for _, a := range v.arcs {
+			if v.line.Name == from && a.done {
+				visit(a, true)
+			}
+		}
+	}
+	for i := 0; i < len(r.order); i++ {
+		for _, a := range r.order[i].arcs {
+			if !closed(a) {
+				visit(a, false)
+			}
+		}
+	}
+	return r
+}
+
+// find returns a vertex at which a line can be carried out, or nil.
+func (r reached) find(line string) *vertex {
+	for _, v := range r.order {
+		if v.line.Name == line && slices.ContainsFunc(v.arcs, func(a arc) bool { return a.done }) {
+			return v
+		}
+	}
+	return nil
+}
+
+// path returns the arcs that lead to a vertex.
+func (r reached) path(to *vertex) (arcs []arc) {
+	for v := to; r.by[v].from != nil; v = r.by[v].from {
+		if arcs = append(arcs, r.by[v]); r.first[v] {
+			break
+		}
+	}
+	slices.Reverse(arcs)
+	return arcs
+}

@@ -1,0 +1,140 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// A file may have lost its template line, and its lines and fields may have other names. They are then recognised by their titles.
+
+// governing returns the templates whose law applies to a definition: the one that it names, and the one that it resembles most.
+func governing(d *Definition) (all []*law) {
+	var best *law
+	most := 0
+	for _, l := range laws() {
+		if l.template.Template == d.Template {
+			all = append(all, l)
+		}
+		if n := resemblance(l.template, d); n > most || n > 0 && n == most && l.template.Template == d.Template {
+			best, most = l, n
+		}
+	}
+	if best != nil && !slices.Contains(all, best) {
+		all = append(all, best)
+	}
+	return all
+}
+
+// resemblance is the percentage of a template's stages and fields that d has too, by name or title. It is 0 unless d has more than
+// half of the stages or more than three quarters of the fields.
+func resemblance(template, d *Definition) int {
+	var stages, sameStages, sameFields int
+	mine := d.Lines()
+	for _, l := range template.Lines() {
+		if l.Ask != nil {
+			stages++
+			sameStages += count(slices.ContainsFunc(mine, func(o *Line) bool { return o.Ask != nil && (o.Name == l.Name || o.Ask.Title == l.Ask.Title) }))
+		}
+	}
+	for _, f := range template.Form {
+		sameFields += count(slices.ContainsFunc(d.Form, func(o Field) bool { return o.Name == f.Name || o.Title == f.Title }))
+	}
+	if 2*sameStages <= stages && 4*sameFields <= 3*len(template.Form) {
+		return 0
+	}
+	return 100 * (sameStages + sameFields) / (stages + len(template.Form))
+}
+
+// counterparts maps the names of a template's fields and lines to those of a copy. What the copy lacks has no entry.
+type counterparts map[string]string
+
+func match(template, d *Definition) counterparts {
+	m, taken := counterparts{}, map[string]bool{}
+	pair := func(theirs, ours string, same bool) {
+		if same && m[theirs] == "" && !taken[ours] {
+			m[theirs], taken[ours] = ours, true
+		}
+	}
+	// A title comes before a name, since people fill in what the title asks for.
+	for _, byName := range []bool{false, true} {
+		for _, f := range template.Form {
+			for _, o := range d.Form {
+				pair(f.Name, o.Name, f.Title == o.Title || byName && f.Name == o.Name)
+			}
+		}
+	}
+	theirs, ours := template.Lines(), d.Lines()
+	for _, same := range []func(l, o *Line) bool{
+		func(l, o *Line) bool { return l.Name == o.Name },
+		func(l, o *Line) bool { return caption(l) != "" && caption(l) == caption(o) },
+		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.tests(l.When), o.When) },
+		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
+		func(l, o *Line) bool {
+			return slices.ContainsFunc(template.askedAt(l.Name), func(name string) bool { return slices.Contains(d.askedAt(o.Name), m[name]) })
+		},
+	} {
+		for _, l := range theirs {
+			for _, o := range ours {
+				pair(l.Name, o.Name, m[l.Name] == "" && sameVerb(l, o) && same(l, o))
+			}
+		}
+	}
+	return m
+}
+
+func sameVerb(l, o *Line) bool {
+	verb := func(l *Line) [6]bool {
+		return [6]bool{l.Ask != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completes(l)}
+	}
+	return verb(l) == verb(o)
+}
+
+func completes(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
+
+// caption is what people know a line by, without its variables.
+func caption(l *Line) string {
+	switch {
+	case l.Ask != nil:
+		return l.Ask.Title
+	case l.Wait != nil:
+		return l.Wait.Title
+	case l.Enter != nil:
+		return l.Enter.Register + l.Enter.State
+	}
+	return strings.TrimSpace(fill(l.texts()[0], func(string) string { return "" }))
+}
+
+// tests returns tests of the template in the names of the copy.
+func (m counterparts) tests(all []Test) []Test {
+	all = slices.Clone(all)
+	for i, t := range all {
+		if all[i].Of = m[t.Of]; t.Share != nil {
+			share := *t.Share
+			share.Of = m[share.Of]
+			all[i].Share = &share
+		}
+	}
+	return all
+}
+
+// lines returns those of some lines of the template that the copy has, in its names.
+func (m counterparts) lines(names []string) (all []string) {
+	for _, name := range names {
+		if m[name] != "" {
+			all = append(all, m[name])
+		}
+	}
+	return all
+}
+
+// original returns the template's name for a name of the copy; empty: it is new.
+func (m counterparts) original(name string) string {
+	for theirs, ours := range m {
+		if ours == name {
+			return theirs
+		}
+	}
+	return ""
+}

@@ -1,0 +1,245 @@
+package flow
+
+import (
+	"regexp"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Every rule of order has one form: between an origin (the filing, a vote, a failed test) and a consequence (a publication, the
+// execution phase, an end, the next vote) a case passes a guard (one of some lines of the law). A copy must obey each such rule that
+// holds on the graph of its template.
+
+// ordering compares the graph of a copy with that of its template.
+type ordering struct {
+	*comparison
+	theirs, ours *graph
+}
+
+// rule is an origin, empty for the filing, and a guard, in the names of the template.
+type rule struct {
+	from  string
+	guard []string
+}
+
+func (c *comparison) keepsOrder() {
+	var decided []string
+	for _, name := range c.lines {
+		when := c.template.Line(name).When
+		if len(when) > 0 && !slices.ContainsFunc(when, func(t Test) bool { return c.template.Stage(t.Of) == nil }) {
+			decided = append(decided, name)
+		}
+	}
+	o := ordering{c, newGraph(c.template, decided), newGraph(c.d, c.names.lines(decided))}
+	for _, s := range c.meetings {
+		o.noticeAtOnce(s)
+	}
+	guards := o.guards()
+	for _, from := range slices.Concat(c.failures, c.votes, []string{""}) {
+		// One way round violates many rules, so only the first is reported.
+		if slices.ContainsFunc(guards, func(guard []string) bool { return !o.obeys(rule{from, guard}, c.names[from], c.names.lines(guard)) }) {
+			return
+		}
+	}
+	o.ownQuorums(guards)
+	o.meetingsInOrder()
+	o.otherEnds()
+	o.noFalseSuccess()
+}
+
+// counts are the stages at which heads are counted: the votes, and the template's other way of deciding, such as a consultation.
+func (o ordering) counts() []string {
+	all := slices.Clone(o.votes)
+	for _, l := range o.template.Lines() {
+		for _, t := range o.template.tests(*l) {
+			if f := o.template.Field(t.Of); t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
+				all = append(all, f.At)
+			}
+		}
+	}
+	return all
+}
+
+// guards are the counts, each line of the law, and each pair of displays: a decision is published by one notice or by another.
+func (o ordering) guards() (all [][]string) {
+	if len(o.votes) > 0 {
+		all = append(all, o.counts())
+	}
+	for _, name := range o.lines {
+		all = append(all, []string{name})
+	}
+	for i, a := range o.displays {
+		for _, b := range o.displays[:i] {
+			all = append(all, []string{b, a})
+		}
+	}
+	return all
+}
+
+// avoiding searches without carrying out a line of a guard.
+func (g *graph) avoiding(from string, guard []string, returns bool) reached {
+	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
+}
+
+// untested searches without coming to a test, and without failing any of the others: so they may stand in any order.
+func (g *graph) untested(from, test string, all []string) reached {
+	return g.search(from, func(a arc) bool {
+		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
+	})
+}
+
+// obeys checks one rule; from and guard are its lines in the copy.
+func (o ordering) obeys(r rule, from string, guard []string) bool {
+	failed := slices.Contains(o.failures, r.from)
+	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
+	allowed, found := o.theirs.avoiding(r.from, r.guard, returns), o.ours.avoiding(from, guard, returns)
+	if slices.Contains(o.failures, r.guard[0]) {
+		if failed {
+			return true // the next vote is an origin itself
+		}
+		allowed, found = o.theirs.untested(r.from, r.guard[0], o.failures), o.ours.untested(from, guard[0], o.ourFailures())
+	}
+	possible := o.theirs.avoiding(r.from, nil, true)
+	for _, v := range found.order {
+		l, theirs := v.line, o.names.original(v.line.Name)
+		var forbidden bool
+		switch {
+		case found.find(l.Name) != v:
+		case completes(l):
+			if theirs == "" { // a new end counts as the usual one
+				theirs = (*first(o.template.Lines(), completes)).Name
+			}
+			forbidden = allowed.find(theirs) == nil
+		case l.End != nil && possible.find(theirs) == nil:
+			forbidden = !slices.ContainsFunc(allowed.order, func(v *vertex) bool { return v.line.End != nil })
+		case theirs == "" || allowed.find(theirs) != nil:
+		case l.End != nil || l.Phase != "" || slices.Contains(o.votes, theirs) || slices.Contains(o.displays, theirs):
+			forbidden = true
+		case failed && slices.Equal(r.guard, o.counts()): // any other line, unless the copy has it before the vote
+			forbidden = o.ours.avoiding("", guard, true).find(l.Name) == nil
+		}
+		if forbidden {
+			o.bypassed(found.path(v), l, guard, failed)
+			return false
+		}
+	}
+	return true
+}
+
+// bypassed reports a path that avoids a guard, at its first jump that the template does not have.
+func (o ordering) bypassed(path []arc, to *Line, guard []string, failed bool) {
+	o.inLine(*to)
+	for _, a := range path {
+		from, next := o.names.original(a.from.line.Name), o.names.original(a.to.line.Name)
+		if o.ours.after[a.from.line.Name] != a.to.line.Name && !slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
+			return v.line.Name == from && slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
+		}) {
+			o.inLine(*a.from.line)
+			break
+		}
+	}
+	var words string
+	for i, name := range guard {
+		if l := o.d.Line(name); l.Go != "" {
+			words += when(i > 0, "或") + "对“" + o.d.all(l.When) + "”的判断"
+		} else {
+			words += when(i > 0, "或") + o.d.called(name)
+		}
+	}
+	o.flaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", when(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.called(to.Name))
+}
+
+// ownQuorums requires the district's own quorums to be tested before a success, and holds their failure to the rules of the law's first.
+func (o ordering) ownQuorums(guards [][]string) {
+	for _, own := range o.quorums {
+		if slices.ContainsFunc(guards, func(guard []string) bool { return !o.obeys(rule{o.failures[0], guard}, own, o.names.lines(guard)) }) {
+			return
+		}
+		for _, vote := range o.votes {
+			o.obeys(rule{vote, o.failures[:1]}, o.names[vote], []string{own})
+		}
+	}
+}
+
+func (o ordering) ourFailures() []string { return slices.Concat(o.names.lines(o.failures), o.quorums) }
+
+// meetingsInOrder requires the day to be set, then announced, then waited for.
+func (o ordering) meetingsInOrder() {
+	for _, s := range o.meetings {
+		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
+			from, guard := o.names[step[0]], o.names.lines(step[1:])
+			found := o.ours.avoiding(from, guard, true)
+			for _, vote := range o.names.lines(o.votes) {
+				if v := found.find(vote); v != nil && from != "" && len(guard) > 0 {
+					o.bypassed(found.path(v), v.line, guard, false)
+				}
+			}
+		}
+	}
+}
+
+// noticeAtOnce refuses what takes time between setting the day and announcing it: the fixed period is counted from the former.
+func (o ordering) noticeAtOnce(s summons) {
+	if s.stage == "" || s.notice == "" {
+		return
+	}
+	stage, notice := o.names[s.stage], o.names[s.notice]
+	for _, v := range o.ours.avoiding(stage, []string{stage, notice}, true).order {
+		l := v.line
+		takesTime := l.Ask != nil || l.Open != nil || l.Wait != nil || len(o.d.periods(*l)) > 0
+		if takesTime && l.Name != stage && l.Name != notice && o.ours.avoiding(l.Name, []string{stage}, true).find(notice) != nil {
+			o.inLine(*l)
+			o.flaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后", o.d.called(stage))
+		}
+	}
+}
+
+// otherEnds guards the ends at which the template completes a case without any line of the law, because the matter is handed over. Once
+// it is being carried out, only the stages that hand it over in the template lead there.
+func (o ordering) otherEnds() {
+	free := o.theirs.avoiding("", o.lines, true)
+	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })
+	for _, end := range o.template.Lines() {
+		if !completes(end) || free.find(end.Name) == nil {
+			continue
+		}
+		var stages []string
+		for _, v := range o.theirs.nodes {
+			if slices.ContainsFunc(v.arcs, func(a arc) bool { return a.to != nil && a.to.line.Name == end.Name }) {
+				stages = append(stages, v.line.Name)
+			}
+		}
+		guard := o.names.lines(slices.Compact(stages))
+		for _, l := range o.d.Lines() {
+			if theirs := o.names.original(l.Name); theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
+				continue
+			}
+			found := o.ours.search(l.Name, func(a arc) bool { return slices.Contains(guard, a.from.line.Name) })
+			if v := found.find(o.names[end.Name]); v != nil {
+				o.bypassed(found.path(v), v.line, guard, false)
+				break
+			}
+		}
+	}
+}
+
+// success matches the usual words for a vote that has passed.
+var success = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
+
+// noFalseSuccess refuses a notice of success between a failed test and the next meeting.
+func (o ordering) noFalseSuccess() {
+	anew := o.names.lines(o.counts())
+	for _, s := range o.meetings {
+		anew = append(anew, o.names[s.stage])
+	}
+	before := o.ours.avoiding("", anew, true)
+	for _, from := range o.ourFailures() {
+		for _, v := range o.ours.avoiding(from, anew, true).order {
+			if l := v.line; l.Show != nil && before.find(l.Name) == nil && success.MatchString(l.Show.Title+"\n"+l.Show.Text) {
+				o.inLine(*l)
+				o.flaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”", success.FindString(l.Show.Title+"\n"+l.Show.Text))
+			}
+		}
+	}
+}

@@ -305,7 +305,12 @@ type Option struct {
 	Told bool `json:"told,omitempty"`
 	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
 	Resident string `json:"resident,omitempty"`
+	// SkipsForm: the answer is given without the fields of its stage, and leaves the form as it is.
+	SkipsForm bool `json:"skips_form,omitempty"`
 }
+
+// TakesForm reports whether the answer comes with the form, at a stage that writes it.
+func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
 // Leads reports whether the answer moves the case forward and needs no further input.
 func (o Option) Leads() bool {

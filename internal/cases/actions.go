@@ -122,7 +122,7 @@ func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told && m.Case.InitiatorRole == procedure.Resident, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
-			Form: m.corrects(t) && option.Effect == procedure.Forward}, Next: m.next(option, t),
+			Form: m.corrects(t) && option.TakesForm()}, Next: m.next(option, t),
 	}}
 	o = m.authorize(o, m.as(t))
 	stage, _ := m.proc.Stage(t.Stage)

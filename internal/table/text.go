@@ -17,7 +17,7 @@ const (
 
 // readText reads a .csv, or a text with tabs.
 func readText(content []byte, spec Spec, known names) ([]sheet, error) {
-	text, ok := decode(content)
+	text, ok := Decode(content)
 	if !ok {
 		return nil, spec.refuse("encoding", "文件的编码不是 UTF-8、GB18030 或 UTF-16，请另存为“CSV UTF-8”或 .xlsx 再导入")
 	}
@@ -62,9 +62,9 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	return []sheet{s}, nil
 }
 
-// decode returns the text in UTF-8. What is neither that nor marked or built as UTF-16 is read as GB18030, in which Chinese
+// Decode returns the text in UTF-8. What is neither that nor marked or built as UTF-16 is read as GB18030, in which Chinese
 // spreadsheets save .csv.
-func decode(content []byte) (string, bool) {
+func Decode(content []byte) (string, bool) {
 	if rest, ok := bytes.CutPrefix(content, []byte("\uFEFF")); ok {
 		return strings.ToValidUTF8(string(rest), "\uFFFD"), true
 	}

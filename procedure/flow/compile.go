@@ -95,7 +95,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 // somebody before whose answer it can be taken back.
 func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
-		Danger: a.Danger, Told: a.Told, Resident: a.Resident}
+		Danger: a.Danger, Told: a.Told, Resident: a.Resident, SkipsForm: a.SkipsForm}
 	if a.Names != nil {
 		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels}, strings.TrimSuffix(a.Label, "…")+"…"
 	}

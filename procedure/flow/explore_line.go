@@ -126,7 +126,7 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 		if a.Names != nil {
 			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
 		}
-		if stage.Corrects && stage.Options[n].Effect == procedure.Forward {
+		if stage.Corrects && stage.Options[n].TakesForm() {
 			forms = e.forms(t.form, l.Name)
 		}
 		for _, form := range forms {

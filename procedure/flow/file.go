@@ -7,8 +7,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
+	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -23,50 +24,55 @@ func unreadable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "definition.unreadable", format, args...)
 }
 
-// Read parses a definition file, YAML or JSON. It refuses unknown keys; Check validates everything else.
+var errTooLarge = unreadable("事项定义最多 %d KB。", MaxBytes>>10)
+
+// Read parses a definition file in UTF-8, YAML or JSON. It refuses, with the line and the cause, what it cannot read with certainty and
+// what the editor could not save. Check validates everything else.
 func Read(file []byte) (*Definition, error) {
-	if len(file) > MaxBytes {
-		return nil, unreadable("事项定义最多 %d KB。", MaxBytes>>10)
+	if len(file)-bytes.Count(file, []byte("\r\n")) > MaxBytes {
+		return nil, errTooLarge
 	}
-	var tree any
-	from := yaml.NewDecoder(bytes.NewReader(file))
-	if err := from.Decode(&tree); err != nil {
-		return nil, unreadable("这不是事项定义的文件，或者不是 UTF-8 编码%s。", rowOf(err))
+	lines, err := sourceLines(file)
+	if err != nil {
+		return nil, err
 	}
-	if from.Decode(new(any)) != io.EOF {
-		return nil, unreadable("一个文件只能有一个事项定义。")
+	roots, err := documents(lines)
+	r := &fileReader{lines: lines}
+	switch {
+	case err != nil:
+		return nil, syntaxError(lines, err)
+	case len(roots) == 0:
+		return nil, unreadable("文件是空的，不是事项定义。")
+	case len(roots) > 1:
+		return nil, atLine(roots[1].Line, "一个文件只能有一个事项定义")
+	case roots[0].Kind != yaml.MappingNode:
+		return nil, r.refuse(roots[0], "这不是事项定义的文件，开头应有 format: 1")
+	}
+	top, err := r.members(roots[0], 0)
+	if err != nil {
+		return nil, err
+	}
+	if format, _ := strconv.Atoi(folded(memberText(top, "format"))); format > Format {
+		return nil, unreadable("文件是更新的程序写的（格式 %d），请先升级。", format)
+	}
+	r.survey(roots[0])
+	r.size = 0
+	tree, err := r.value(roots[0], reflect.TypeFor[Definition](), slot{key: "文件"})
+	if err != nil {
+		return nil, err
 	}
 	text, err := json.Marshal(tree)
-	if err != nil || len(text) > MaxBytes || !bytes.HasPrefix(text, []byte("{")) {
+	var d Definition
+	if err != nil || json.Unmarshal(text, &d) != nil {
 		return nil, unreadable("这不是事项定义的文件。")
 	}
-	var d Definition
-	strict := json.NewDecoder(bytes.NewReader(text))
-	strict.DisallowUnknownFields()
-	var kind *json.UnmarshalTypeError
-	switch err := strict.Decode(&d); {
-	case d.Format > Format:
-		return nil, unreadable("文件是更新的程序写的（格式 %d），请先升级。", d.Format)
-	case errors.As(err, &kind):
-		return nil, unreadable("%s 的内容类型不对；是文字的，请加上引号。", kind.Field)
-	case err != nil:
-		return nil, unreadable("有不认识的栏目：%.60s。", strings.TrimPrefix(err.Error(), "json: unknown field "))
-	case !Readable(d.Format):
+	if !Readable(d.Format) {
 		return nil, unreadable("文件开头应有 format: 1 或者 format: %d。", Format)
 	}
-	d.NameLines()
-	return &d, nil
-}
-
-// rowOf is the line that an error of YAML names.
-func rowOf(err error) string {
-	var n int
-	if _, after, ok := strings.Cut(err.Error(), "line "); ok {
-		if _, err := fmt.Sscan(strings.Replace(after, ":", " ", 1), &n); err == nil {
-			return fmt.Sprintf("（第 %d 行）", n)
-		}
+	if d.NameLines(); len(d.Text()) > MaxBytes {
+		return nil, errTooLarge
 	}
-	return ""
+	return &d, nil
 }
 
 // NameLines gives a name to every line that has none, so that findings and differences can refer to it.

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,7 +13,7 @@ import (
 func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 	t.Parallel()
 	odd := Template("simple")
-	odd.Prepare = []string{"123", "2026-01-01", "yes", "null", "a: b", "# c", " d ", "<<", "一\n二", "1e3", "~", "*x"}
+	odd.Prepare = []string{"123", "2026-01-01", "yes", "null", "a: b", "# c", " d ", "<<", "1e3", "~", "*x", "true", "010", "甲 #1"}
 	all := []*Definition{odd}
 	for _, name := range Templates() {
 		all = append(all, Template(name))
@@ -38,7 +39,6 @@ func TestWhatIsNoDefinitionIsNamed(t *testing.T) {
 		"format: 1\nname: [\n":             "第 2 行",
 		"format: 1\nname: a\nname: b":      "第 3 行",
 		"format: 1\nnmae: 事项":              "nmae",
-		"format: 1\nname: 12":              "引号",
 		"format: 3\nsomething: new":        "先升级",
 		"name: 事项":                         "format: 1",
 		"format: 1\n---\nformat: 1":        "只能有一个",
@@ -80,6 +80,9 @@ func FuzzRead(f *testing.F) {
 		require.NoError(f, err)
 		f.Add(file)
 	}
+	for _, edit := range slices.Concat(readEdits, refusedEdits) {
+		f.Add(edit.file())
+	}
 	simple := Template("simple")
 	f.Fuzz(func(t *testing.T, file []byte) {
 		d, err := Read(file)
@@ -87,6 +90,9 @@ func FuzzRead(f *testing.F) {
 			require.NotNil(t, procedure.AsError(err))
 			return
 		}
+		again, err := Read(d.Text())
+		require.NoError(t, err, "what was read can be stored and read again")
+		require.JSONEq(t, string(d.Text()), string(again.Text()))
 		d.Words()
 		Differences(simple, d)
 		proof := Check(d)

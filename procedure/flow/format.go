@@ -160,6 +160,8 @@ type Answer struct {
 	Then       string           `json:"then,omitempty" doc:"a line, or back; absent: the next"`
 	// Aside: it leads to a stage that can send the matter back here (then: back), while the period of this one goes on: 申请延期.
 	Aside bool `json:"aside,omitempty"`
+	// SkipsForm: it is given without the fields of its stage, as a refusal or a request for more time is. They may be empty afterwards.
+	SkipsForm bool `json:"skips_form,omitempty"`
 	// Of a public procedure: the resident reads its opinion, or may give the answer himself with these words (回访).
 	Told     bool   `json:"told,omitempty"`
 	Resident string `json:"resident,omitempty"`

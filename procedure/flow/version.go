@@ -11,7 +11,9 @@ func Readable(format int) bool { return format >= 1 && format <= Format }
 // NeededFormat is the earliest format that can express a definition. It is stored with that one, so that an older worker runs what it can,
 // and refuses the rest.
 func (d *Definition) NeededFormat() int {
-	since2 := []bool{}
+	since2 := []bool{
+		d.skipsForms(),
+	}
 	if slices.Contains(since2, true) {
 		return 2
 	}

@@ -31,6 +31,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.warn("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", unstartedWords(k))
 		}
 	}
+	c.needlessFields()
 	return c.warnings
 }
 

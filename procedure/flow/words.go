@@ -265,6 +265,9 @@ func (d *Definition) answers(s *Stage) []string {
 		if a.Aside {
 			words += "，本环节的期限照走"
 		}
+		if a.SkipsForm {
+			words += "，不用填表"
+		}
 		all = append(all, words)
 	}
 	for _, back := range s.Back {

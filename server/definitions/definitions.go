@@ -82,14 +82,16 @@ type VersionView struct {
 // NewDefinition is a request to create a definition from a template or from the text of a file.
 type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
-	File     string `json:"file,omitempty" maxLength:"100000" text:"lines"`
+	File     string `json:"file,omitempty" maxLength:"120000" text:"file"`
+	Bytes    []byte `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
 
 // DefinitionDraft is a request to save a draft, given as a definition or as the text of a file.
 type DefinitionDraft struct {
 	Revision   int64            `json:"revision"`
 	Definition *flow.Definition `json:"definition,omitempty"`
-	File       string           `json:"file,omitempty" maxLength:"100000" text:"lines"`
+	File       string           `json:"file,omitempty" maxLength:"120000" text:"file"`
+	Bytes      []byte           `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
 
 type draftDefinitionInput struct {
@@ -238,9 +240,9 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		return nil, rest.Conflict("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
 	}
 	text := flow.Template(in.Body.Template)
-	if in.Body.File != "" {
+	if in.Body.File != "" || in.Body.Bytes != nil {
 		var err error
-		if text, err = flow.Read([]byte(in.Body.File)); err != nil {
+		if text, err = readFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}
 	}
@@ -284,7 +286,7 @@ func (s *Service) draftDefinition(ctx context.Context, in *draftDefinitionInput)
 	}
 	text := in.Body.Definition
 	if text == nil {
-		if text, err = flow.Read([]byte(in.Body.File)); err != nil {
+		if text, err = readFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}
 	}

@@ -139,6 +139,9 @@ func (p *parser) value(path string, depth int) (any, error) {
 		}
 		return p.object(path, depth)
 	case string:
+		if path == "file" { // it may be the text of a file; checkShape decides
+			return t, nil
+		}
 		return t, cleanText(path, t, true)
 	}
 	return t, nil
@@ -245,7 +248,8 @@ var (
 )
 
 // checkShape refuses names that the type does not have, in exactly this writing, and line breaks in fields that are one line.
-// A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines. It also refuses a day that is
+// A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines. The body's member "file" may have
+// text:"file": its reader then deals with byte order marks, line ends and control characters. It also refuses a day that is
 // out of range: a calendar.Date, or a text whose tag says format:"date".
 func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) error {
 	for t.Kind() == reflect.Pointer {
@@ -261,7 +265,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 				return &strictError{"input.date_range", path, err.Error()}
 			}
 		}
-		if t.Kind() == reflect.String {
+		if t.Kind() == reflect.String && tag.Get("text") != "file" {
 			return cleanText(path, v, tag.Get("text") == "lines")
 		}
 	case []any:

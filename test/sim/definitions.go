@@ -249,6 +249,9 @@ func (d *definitionCase) answer(t *Turn) {
 	}
 	t.Answer = offer.Answer
 	d.given[stage+"/"+string(t.Answer)]++
+	if a := s.Answer(t.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
+		d.Failf("definition.form", "%s of %s demands the form", a.Label, s.Title)
+	}
 	if !offer.Needs.Form {
 		return
 	}

@@ -119,6 +119,12 @@ func (a *author) lines() []flow.Line {
 		assessment.When, assessment.Ask.Sign, assessment.Ask.Answers = nil, procedure.Single, assessment.Ask.Answers[:2]
 		assessment.Ask.Who = flow.Who{Role: procedure.StreetCounsel, At: "streets"}
 		a.def.Form = append(a.def.Form, flow.Field{Name: field, Title: field, Type: procedure.FieldMoney, At: assessment.Name})
+		if a.Chance(50) {
+			refusal := verdicts("")[1]
+			refusal.Then, refusal.SkipsForm = "", true
+			refusal.Answer, refusal.Label = "unassessed", "无法评估"
+			assessment.Ask.Answers = slices.Insert(assessment.Ask.Answers, 1, refusal)
+		}
 		large := a.approval(true)
 		large.When = []flow.Test{{Of: field, AtLeast: new(int64(200_000))}}
 		return []flow.Line{assessment, large}

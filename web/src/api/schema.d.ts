@@ -6534,8 +6534,15 @@ export interface components {
         CustomPost: {
             duties: string[];
             id: string;
+            /**
+             * @description with a level, definitions can use it
+             * @enum {string}
+             */
+            level?: "community" | "street" | "department";
             /** @description code of the district or city in whose units it can be held */
             owner: string;
+            /** @description by which definitions name it; set with the level, and never changed */
+            role?: string;
             title: string;
             /**
              * Format: int64
@@ -6560,10 +6567,17 @@ export interface components {
              */
             holders: number;
             id: string;
+            /**
+             * @description with a level, definitions can use it
+             * @enum {string}
+             */
+            level?: "community" | "street" | "department";
             may_change: boolean;
             /** @description code of the district or city in whose units it can be held */
             owner: string;
             owner_name: string;
+            /** @description by which definitions name it; set with the level, and never changed */
+            role?: string;
             title: string;
             /**
              * Format: int64
@@ -6718,6 +6732,8 @@ export interface components {
             name: string;
         };
         DefinitionDraft: {
+            /** @description instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK */
+            bytes?: string;
             definition?: components["schemas"]["FlowDefinition"];
             file?: string;
             /** Format: int64 */
@@ -7521,6 +7537,7 @@ export interface components {
             resident?: string;
             /** @description in the record; absent: the label */
             said?: string;
+            skips_form?: boolean;
             /** @description a line, or back; absent: the next */
             then?: string;
             told?: boolean;
@@ -8597,6 +8614,8 @@ export interface components {
             told?: boolean;
         };
         NewDefinition: {
+            /** @description instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK */
+            bytes?: string;
             file?: string;
             template?: string;
         };
@@ -9697,6 +9716,11 @@ export interface components {
         };
         ProcedureAddressee: {
             levels?: ("city" | "district" | "department" | "street" | "community")[];
+            /**
+             * Format: int64
+             * @description people are chosen by name, at most so many; absent: one post or person
+             */
+            people?: number;
             role: string;
         };
         ProcedureAlternative: {
@@ -9863,6 +9887,7 @@ export interface components {
             opinion: boolean;
             resident?: string;
             said?: string;
+            skips_form?: boolean;
             stands?: string;
             then?: string[];
             to?: components["schemas"]["ProcedureAddressee"];
@@ -9878,6 +9903,15 @@ export interface components {
             doubts: string[];
             explanations?: string[];
             station: string;
+        };
+        ProcedureQuorum: {
+            /**
+             * Format: int64
+             * @description at least so many
+             */
+            count?: number;
+            /** @description of all who are asked */
+            share?: components["schemas"]["Ratio"];
         };
         ProcedureRecused: {
             from: components["schemas"]["ProcedureHolder"];
@@ -9899,7 +9933,11 @@ export interface components {
             unseated?: string[];
         };
         ProcedureSeat: {
+            everyone?: boolean;
             role: string;
+            /** @description the codes of the named units, separated by spaces */
+            units?: string;
+            user?: string;
             where: string;
         };
         ProcedureSpan: {
@@ -9921,6 +9959,7 @@ export interface components {
             next?: string;
             optional?: boolean;
             options: components["schemas"]["ProcedureOption"][];
+            quorum?: components["schemas"]["ProcedureQuorum"];
             recall?: boolean;
             /** Format: int64 */
             remind_days?: number;

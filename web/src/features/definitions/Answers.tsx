@@ -23,6 +23,7 @@ function marksOf(a: Answer): string[] {
     [a.opinion, "须写意见"],
     [a.attachment, "须有附件"],
     [a.danger, "红色"],
+    [a.skips_form, "不用填表"],
     [a.when?.length, "有条件"],
     [a.names, "派单"],
     [a.clocks?.length, "动时限"],
@@ -116,6 +117,9 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
         <CheckField label="须写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
         <CheckField label="须有附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
         <CheckField label="红色按钮" value={a.danger} onChange={(danger) => put({ danger, opinion: danger || a.opinion })} />
+        {(a.skips_form || stage.corrects || d.form.some((f) => f.at === at.name)) && (
+          <CheckField label="不用填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
+        )}
       </FormRow>
       {(stage.sign === "all" || stage.sign === "in_turn") && (
         <FormRow lead="会签">

@@ -27,7 +27,7 @@ export function Component() {
   const { message } = App.useApp();
   const repeatable = useIdempotencyKey();
   const making = useMutation({
-    mutationFn: (from: { template?: string; file?: string }) => create(from, repeatable.header(from)),
+    mutationFn: (from: { template?: string; bytes?: string }) => create(from, repeatable.header(from)),
     onSuccess: (made, from) => navigate(`/definitions/${made.kind}`, { state: from.template && "copied" }),
   });
   return (
@@ -38,7 +38,7 @@ export function Component() {
           <p className="muted">复制一个模板，改成本区的办法；边改边检查、预演，发布以后就能发起。</p>
         </div>
         {query.data?.may_edit && (
-          <ImportButton onText={(file) => making.mutateAsync({ file })}>从文件导入</ImportButton>
+          <ImportButton onFile={(bytes) => making.mutateAsync({ bytes })}>从文件导入</ImportButton>
         )}
         {query.data?.may_edit && (
           <Button type="primary" onClick={toTemplates}>

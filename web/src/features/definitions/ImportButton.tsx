@@ -1,13 +1,13 @@
 import { App, Button } from "antd";
 import { useRef, useState } from "react";
 import { errorMessage } from "../../api/errors";
-import { printable, textOf } from "./decode";
+import { base64Of } from "./decode";
 
-// The server takes 96 KB of UTF-8; in UTF-16 that is twice as much.
-const maxBytes = 200 << 10;
+// The server takes 96 KB of UTF-8, which is about twice as much in UTF-16. In base64 it must fit a request of 256 KB.
+const maxBytes = 190 << 10;
 
-/** Reads the file of a definition, and hands on its text. */
-export function ImportButton({ children, onText }: { children: string; onText: (text: string) => Promise<unknown> }) {
+/** Reads the file of a definition, and hands on its bytes in base64. */
+export function ImportButton({ children, onFile }: { children: string; onFile: (bytes: string) => Promise<unknown> }) {
   const { modal } = App.useApp();
   const input = useRef<HTMLInputElement>(null);
   const [busy, setBusy] = useState(false);
@@ -18,9 +18,8 @@ export function ImportButton({ children, onText }: { children: string; onText: (
     }
     setBusy(true);
     try {
-      const text = textOf(new Uint8Array(await file.arrayBuffer()));
-      const readable = text.trim() !== "" && printable(text) === text;
-      await (readable ? onText(text) : refuse("文件是空的，或者不是纯文字。请选择从「事项设计」导出的文件。"));
+      const bytes = base64Of(new Uint8Array(await file.arrayBuffer()));
+      await (bytes ? onFile(bytes) : refuse("文件是空的。请选择从「事项设计」导出的文件。"));
     } catch (error) {
       refuse(errorMessage(error));
     }

@@ -34,8 +34,8 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
       await navigate("/definitions");
     }
   };
-  const take = async (file: string) => {
-    await draft.command((revision) => save(kind, { revision, file }));
+  const take = async (bytes: string) => {
+    await draft.command((revision) => save(kind, { revision, bytes }));
     void message.success("已导入为草稿，可以撤销。");
   };
   const drafted = view.drafted || draft.dirty;
@@ -43,7 +43,7 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
     <div className="stack">
       <div className="row">
         {drafted && <Button onClick={() => tried(draft.flush().then(() => download(kind, name)))}>导出草稿</Button>}
-        {view.may_edit && <ImportButton onText={take}>导入为草稿</ImportButton>}
+        {view.may_edit && <ImportButton onFile={take}>导入为草稿</ImportButton>}
         {view.may_edit && drafted && (
           <Button
             danger

@@ -47,12 +47,12 @@ export type DryRunQuery = ReturnType<typeof useDryRun>;
 
 const at = (kind: string, header = once()) => ({ path: { kind }, header });
 
-export const create = (body: { template?: string; file?: string }, header: ReturnType<typeof once>) =>
+export const create = (body: { template?: string; bytes?: string }, header: ReturnType<typeof once>) =>
   data(api.POST("/api/v1/definitions", { params: { header }, body }));
 
 export const save = (
   kind: string,
-  body: { revision: number; definition?: Definition; file?: string },
+  body: { revision: number; definition?: Definition; bytes?: string },
   header?: ReturnType<typeof once>,
 ) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body }));
 

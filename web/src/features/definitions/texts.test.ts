@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { printable, textOf } from "./decode";
+import { base64Of, printable } from "./decode";
 import { changed, newHistory, redone, undone } from "./history";
 import { layoutOf } from "./layout";
 import { placeOf } from "./order";
@@ -27,21 +27,8 @@ describe("a text", () => {
   });
 });
 
-describe("a file", () => {
-  const text = "format: 1\r\nname: 报事\r\n";
-  const utf8 = (s: string) => [...new TextEncoder().encode(s)];
-  const utf16 = (s: string, big: boolean) =>
-    [...s].map((c) => c.charCodeAt(0)).flatMap((n) => (big ? [n >> 8, n & 255] : [n & 255, n >> 8]));
-  it.each([
-    ["UTF-8", utf8(text)],
-    ["UTF-8 with a mark", utf8(`\ufeff${text}`)],
-    ["UTF-16", utf16(`\ufeff${text}`, false)],
-    ["UTF-16, big end first", utf16(`\ufeff${text}`, true)],
-    ["UTF-16 without a mark", utf16(text, false)],
-    ["GBK", [...utf8("format: 1\r\nname: "), 0xb1, 0xa8, 0xca, 0xc2, 13, 10]],
-  ])("is read in %s", (_, bytes) => {
-    expect(textOf(Uint8Array.from(bytes))).toBe("format: 1\nname: 报事\n");
-  });
+it("sends a file byte for byte, whatever its encoding", () => {
+  expect(base64Of(Uint8Array.from([0xb1, 0xa8, 0xca, 0xc2, 13, 10]))).toBe("sajKwg0K");
 });
 
 it("undoes what was typed into one field as a whole", () => {

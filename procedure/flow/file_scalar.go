@@ -1,0 +1,221 @@
+package flow
+
+import (
+	"encoding"
+	"math/big"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+var textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
+
+func (r *fileReader) scalar(n *yaml.Node, t reflect.Type, at slot) (any, error) {
+	switch zero := reflect.Zero(t); {
+	case n.Kind != yaml.ScalarNode && t.Kind() == reflect.String:
+		return nil, atLine(n.Line, "%s 只能写一段文字；以 { 或 [ 开头的、里面有半角冒号的，请加上半角引号", at.key)
+	case n.Kind != yaml.ScalarNode:
+		return nil, atLine(n.Line, "%s 只能写一个值", at.key)
+	case t.Kind() == reflect.Interface:
+		return r.constant(n, at)
+	case t.Kind() == reflect.Bool:
+		if is, known := truthWords[folded(n.Value)]; known {
+			return is, nil
+		}
+		return nil, r.refuse(n, "%s 应写 true（是）或者 false（否），不能写 %.20q", at.key, n.Value)
+	case zero.CanInt() || zero.CanUint():
+		return r.integer(n, at)
+	}
+	text, err := r.text(n, at)
+	if err != nil {
+		return nil, err
+	}
+	if parser, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler); ok && parser.UnmarshalText([]byte(text)) != nil {
+		return nil, atLine(n.Line, "%s 不能写 %.20q", at.key, text)
+	}
+	return r.code(n, text, t, at)
+}
+
+var truthWords = map[string]bool{"true": true, "yes": true, "on": true, "是": true, "false": false, "no": false, "off": false, "否": false}
+
+var (
+	numberPattern = regexp.MustCompile(`^([-+]?(?:\d{1,3}(?:,\d{3})+|\d[\d_]{0,24})(?:\.\d{0,9})?(?:e[-+]?\d{1,2})?)\s*(万?元?)$`)
+	numberSign    = regexp.MustCompile(`^#\d`)
+	embeddedKey   = regexp.MustCompile(`[，、；\s]([a-z_]+)\s*[:：]`)
+	wideVariable  = regexp.MustCompile(`｛[^{}｛｝]*[}｝]|\{[^{}｛｝]*｝`)
+)
+
+// maxInteger is the largest integer that a browser holds exactly.
+const maxInteger = 1<<53 - 1
+
+// integer reads decimal digits of either width; leading zeros mean nothing. An amount that looks like yuan is refused: the format counts fen.
+func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
+	text := folded(n.Value)
+	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
+		return based, nil
+	}
+	parts, number := numberPattern.FindStringSubmatch(strings.TrimPrefix(text, "¥")), new(big.Rat)
+	if parts == nil {
+		return nil, r.refuse(n, "%s 应写整数，只用阿拉伯数字，不能写 %.20q", at.key, n.Value)
+	}
+	number.SetString(strings.NewReplacer(",", "", "_", "").Replace(parts[1])) // the pattern admits only numbers
+	if strings.HasPrefix(parts[2], "万") {
+		number.Mul(number, big.NewRat(10_000, 1))
+	}
+	yuan := parts[2] != "" || strings.HasPrefix(text, "¥")
+	switch fen := new(big.Rat).Mul(number, big.NewRat(100, 1)); {
+	case at.money && (yuan || strings.Contains(text, ".")):
+		return nil, atLine(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s", number.FloatString(2), fen.FloatString(0))
+	case yuan || !number.IsInt():
+		return nil, atLine(n.Line, "%s 应写整数，不带小数和单位，不能写 %.20q", at.key, n.Value)
+	case number.Num().CmpAbs(big.NewInt(maxInteger)) > 0:
+		return nil, atLine(n.Line, "%s 的数字太大", at.key)
+	}
+	value := number.Num().Int64()
+	if least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64); err == nil && value < least && (value != 0 || !omittable(at.tag)) {
+		return nil, atLine(n.Line, "%s 至少是 %d", at.key, least)
+	}
+	if most, err := strconv.ParseInt(at.tag.Get("maximum"), 10, 64); err == nil && value > most {
+		return nil, atLine(n.Line, "%s 最大是 %d", at.key, most)
+	}
+	return value, nil
+}
+
+// constant reads a value whose type only another procedure's form knows, so it refuses what could be read in two ways.
+func (r *fileReader) constant(n *yaml.Node, at slot) (any, error) {
+	switch tag := n.ShortTag(); {
+	case tag == "!!bool":
+		return truthWords[folded(n.Value)], nil
+	case tag != "!!int" && tag != "!!float":
+		at.tag = `text:"lines"`
+		return r.text(n, at)
+	case len(n.Value) > 1 && n.Value[0] == '0' || len(n.Value) > 15 || tag == "!!float":
+		return nil, atLine(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号", at.key)
+	}
+	return r.integer(n, at)
+}
+
+// text reads a text as it is written, even if YAML would make a number or a date of it.
+func (r *fileReader) text(n *yaml.Node, at slot) (string, error) {
+	text, oneLine := n.Value, at.tag.Get("text") != "lines"
+	if oneLine && n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
+		text = strings.TrimRight(text, "\n")
+	}
+	switch {
+	case strings.ContainsFunc(text, invisible):
+		return "", atLine(n.Line, "%s 里有看不见的控制字符，请删除", at.key)
+	case oneLine && strings.ContainsAny(text, "\n\t"):
+		return "", atLine(n.Line, "%s 只能写一行，里面不能有换行和制表符（Tab）", at.key)
+	case n.Style == 0:
+		if err := r.unquoted(n, at); err != nil {
+			return "", err
+		}
+	}
+	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
+		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))
+		if f := first(r.fields, func(f Field) bool { return f.Title == name }); f != nil && namePattern.MatchString(f.Name) {
+			return "{" + f.Name + "}"
+		}
+		if namePattern.MatchString(folded(name)) {
+			return "{" + folded(name) + "}"
+		}
+		return written
+	}), nil
+}
+
+// unquoted refuses a text without quotes that was probably meant as something else.
+func (r *fileReader) unquoted(n *yaml.Node, at slot) error {
+	if numberSign.MatchString(n.LineComment) {
+		return atLine(n.Line, "空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
+	}
+	if at.owner == nil {
+		return nil
+	}
+	fields := jsonFields(at.owner)
+	own := first(fields, func(f reflect.StructField) bool { return f.Name == at.key })
+	_, truth := truthWords[strings.ToLower(n.Value)]
+	switched := truth && len(n.Value) == len([]rune(n.Value)) && own.Type == reflect.TypeFor[string]() && omittable(at.tag)
+	if (switched || n.ShortTag() == "!!bool") && !slices.Contains(r.names, n.Value) {
+		return atLine(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号", at.key, n.Value)
+	}
+	for _, match := range embeddedKey.FindAllStringSubmatch(n.Value, -1) {
+		if slices.ContainsFunc(fields, func(f reflect.StructField) bool { return f.Name == match[1] }) {
+			return atLine(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格", match[1], at.key)
+		}
+	}
+	return nil
+}
+
+// code reads a value of an enumeration, given by its code or by the word that the screens use. Other texts stay as they are.
+func (r *fileReader) code(n *yaml.Node, text string, t reflect.Type, at slot) (string, error) {
+	var codes []string
+	switch {
+	case at.tag.Get("enum") != "":
+		codes = strings.Split(at.tag.Get("enum"), ",")
+	case t == reflect.TypeFor[procedure.Role]():
+		for _, role := range procedure.Roles() {
+			codes = append(codes, string(role))
+		}
+	case at.owner == reflect.TypeFor[Who]() && at.key == "at":
+		t, codes = reflect.TypeFor[procedure.Where](), []string{"initiator", "district", "streets", "communities"}
+	}
+	words := func(code string) []string { return wordsFor(reflect.ValueOf(code).Convert(t).Interface()) }
+	if code := first(codes, func(code string) bool {
+		return code == folded(text) || slices.Contains(words(code), strings.TrimSpace(text))
+	}); code != nil {
+		return *code, nil
+	}
+	if at.tag.Get("enum") == "" || text == "" && omittable(at.tag) && !isList(at) {
+		return text, nil
+	}
+	return "", r.refuse(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joined(codes, func(code string) string {
+		if all := words(code); len(all) > 0 && all[0] != "" {
+			return code + "（" + all[0] + "）"
+		}
+		return code
+	}))
+}
+
+func isList(at slot) bool {
+	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool { return f.Name == at.key && f.Type.Kind() == reflect.Slice })
+}
+
+// codeWords are the Chinese words for the values of enumerations that have no title of their own. The first is the usual one.
+var codeWords = map[any][]string{
+	calendar.Hour: {"小时", "个小时"}, calendar.Day: {"日", "天", "自然日"}, calendar.Workday: {"工作日", "个工作日"}, calendar.Month: {"月", "个月"}, calendar.Year: {"年"},
+	procedure.All: {"会签"}, procedure.Any: {"或签"}, procedure.InTurn: {"依次"}, procedure.Collect: {"征求意见"},
+	Start: {"起算"}, Stop: {"结束"}, Pause: {"暂停"}, Resume: {"恢复"}, Extend: {"延长"},
+	procedure.AtInitiator: {"发起单位"}, procedure.AtDistrict: {"全区"}, procedure.AtStreets: {"所在街道"}, procedure.AtCommunities: {"所在社区"},
+}
+
+func wordsFor(code any) []string {
+	word := ""
+	switch code := code.(type) {
+	case interface{ Title() string }:
+		word = code.Title()
+	case procedure.CaseState:
+		word = code.Ending()
+	case procedure.FieldType:
+		word = typeWords[code]
+	case procedure.RegisterReaders:
+		word = readersWords[code]
+	case procedure.RegisterKey:
+		word = keyWords[code]
+	}
+	if word == "" {
+		return codeWords[code]
+	}
+	return []string{word}
+}
+
+// isMoney reports whether a type, as a file writes it, is that of an amount.
+func isMoney(written string) bool {
+	return folded(written) == string(procedure.FieldMoney) || written == typeWords[procedure.FieldMoney]
+}

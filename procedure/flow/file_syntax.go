@@ -1,0 +1,131 @@
+package flow
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"sort"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// The YAML parser names the place where it gave up, which is often not the mistyped line, and never the cause. This file finds both.
+
+// typo is a common typing mistake. Replacing pattern by repair removes it.
+type typo struct {
+	pattern      *regexp.Regexp
+	repair, says string
+}
+
+const keyPattern = `((?:^[\s-]*|[{,，]\s*)[A-Za-z_]+)`
+
+var typos = []typo{
+	{regexp.MustCompile(`^([ -]*)\t+`), "$1  ", "缩进用了制表符（Tab），请改用空格"},
+	{regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`), "$1 ", "有全角空格或者从网页复制来的空格，请改用半角空格"},
+	{regexp.MustCompile(keyPattern + `\s*：`), "$1: ", "用了全角冒号“：”，请改成半角冒号，后面空一格"},
+	{regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`), "$2, $1", "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”"},
+	{regexp.MustCompile(keyPattern + `:(\S)`), "$1: $2", "冒号后面少了一个空格"},
+	{regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`), "$1- $2", "列表的每一项以半角的“-”开头，后面要空一格"},
+	{regexp.MustCompile(`([:,\[-]\s*)｛`), "$1{", "用了全角括号“｛”，请改成半角的 { }"},
+	{regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), "}$1", "用了全角括号“｝”，请改成半角的 { }"},
+	{regexp.MustCompile(`(:\s*)[［【]`), "$1[", "用了全角的方括号，请改成半角的 [ ]"},
+	{regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), "]$1", "用了全角的方括号，请改成半角的 [ ]"},
+	{regexp.MustCompile(`^([^"]*)"([^"]*)$`), "$1$2", "引号不成对，前后都要用半角引号"},
+	{regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`), "${1}x", "文字里有 { }，请给整段文字加上半角引号"},
+	{regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `), "$1", "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行"},
+}
+
+// typoIn returns the first typing mistake that a line seems to have, or an empty string.
+func typoIn(line string) string {
+	if t := first(typos, func(t typo) bool { return t.pattern.MatchString(line) }); t != nil {
+		return t.says
+	}
+	return ""
+}
+
+func atLine(n int, format string, args ...any) error {
+	return unreadable("第 %d 行：%s。", n, fmt.Sprintf(format, args...))
+}
+
+// invisible reports whether the API refuses a character in every text.
+func invisible(r rune) bool {
+	return unicode.IsControl(r) && r != '\n' && r != '\t' || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0xfeff ||
+		r >= utf8.RuneError && r <= 0xffff
+}
+
+// sourceLines splits a file into lines, whichever system has saved it.
+func sourceLines(file []byte) ([]string, error) {
+	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(string(file), "\ufeff")), "\n")
+	for i, line := range lines {
+		if strings.ContainsRune(line, utf8.RuneError) {
+			return nil, atLine(i+1, "有乱码，请改正后用 UTF-8 编码保存")
+		}
+		if at := strings.IndexFunc(line, invisible); at >= 0 {
+			return nil, atLine(i+1, "第 %d 个字是看不见的控制字符，请删除", utf8.RuneCountInString(line[:at])+1)
+		}
+	}
+	return lines, nil
+}
+
+// documents parses YAML and returns the root of each document that is not empty.
+func documents(lines []string) (roots []*yaml.Node, err error) {
+	from := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n")))
+	for {
+		var doc yaml.Node
+		if err := from.Decode(&doc); errors.Is(err, io.EOF) {
+			return roots, nil
+		} else if err != nil {
+			return nil, err
+		}
+		roots = append(roots, slices.DeleteFunc(doc.Content, isNull)...)
+	}
+}
+
+// maxRepairs bounds how often a file is parsed again to find a typing mistake.
+const maxRepairs = 20
+
+// syntaxError explains why lines could not be parsed. A typing mistake is the cause if the parser's error changes once it is repaired.
+func syntaxError(lines []string, failure error) error {
+	fails := func(lines []string) bool {
+		_, err := documents(lines)
+		return err != nil && err.Error() == failure.Error()
+	}
+	last := min(sort.Search(len(lines), func(i int) bool { return fails(lines[:i+1]) }), len(lines)-1)
+	tried := 0
+	for i := min(last+1, len(lines)-1); i >= 0 && tried < maxRepairs; i-- {
+		for _, t := range typos {
+			if !t.pattern.MatchString(lines[i]) || strings.HasPrefix(strings.TrimSpace(lines[i]), "#") {
+				continue
+			}
+			repaired := slices.Clone(lines)
+			repaired[i] = t.pattern.ReplaceAllString(lines[i], t.repair)
+			// The line after the error is a suspect only if its repair leaves no error at all.
+			if _, err := documents(repaired); err == nil || i <= last && err.Error() != failure.Error() {
+				return atLine(i+1, "%s", t.says)
+			}
+			tried++
+		}
+	}
+	says := "缩进不对，或者少了冒号：同一层的各项要对齐，写成“名称: 内容”"
+	switch text := failure.Error(); {
+	case strings.Contains(text, "','"), strings.Contains(text, "node content"):
+		says = "括号不成对，或者括号里少了逗号；文字里有 , : [ ] { } 的，请加上半角引号"
+	case strings.Contains(text, "anchor"), strings.Contains(text, "alphabetic"):
+		says = "* 引用的内容须先用 & 定义；是文字的，请加上半角引号"
+	case strings.Contains(text, "escape"), strings.Contains(text, "hexdecimal"):
+		says = `双引号里的 \ 要写成 \\`
+	case strings.Contains(text, "end of stream"):
+		says = "引号不成对，前后都要用半角引号"
+	case strings.Contains(text, "cannot start any token"):
+		says = "以符号开头的文字，请加上半角引号"
+	}
+	if t := typoIn(lines[last]); t != "" {
+		says = t
+	}
+	return atLine(last+1, "%s", says)
+}

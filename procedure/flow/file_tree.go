@@ -1,0 +1,236 @@
+package flow
+
+import (
+	"cmp"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"golang.org/x/text/width"
+
+	"gongzhi/procedure"
+)
+
+// fileReader converts the YAML of a definition to JSON values. The Go type at each place says how to read what stands there, not YAML's
+// own guess. It refuses what the API would refuse when the editor saves the definition.
+type fileReader struct {
+	lines  []string
+	fields []Field  // name, title and type of each field of the form, as written
+	names  []string // everything that the file gives a name to
+	size   int      // of the nodes visited so far, which aliases can multiply
+}
+
+// maxNesting keeps a definition within the depth that the API takes.
+const maxNesting = 30
+
+// slot is the place of a value.
+type slot struct {
+	key   string
+	tag   reflect.StructTag
+	owner reflect.Type // the struct that has the key; nil in a map
+	money bool         // its numbers are fen
+	depth int
+}
+
+type member struct{ key, value *yaml.Node }
+
+func isNull(n *yaml.Node) bool { return n.Kind == yaml.ScalarNode && n.ShortTag() == "!!null" }
+
+func resolved(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
+
+func folded(text string) string { return strings.ToLower(strings.TrimSpace(width.Fold.String(text))) }
+
+// refuse names a typing mistake in the node's line if there is one: it explains a wrong structure better than the structure does.
+func (r *fileReader) refuse(n *yaml.Node, format string, args ...any) error {
+	if n.Line >= 1 && n.Line <= len(r.lines) {
+		if says := typoIn(r.lines[n.Line-1]); says != "" {
+			return atLine(n.Line, "%s", says)
+		}
+	}
+	return atLine(n.Line, format, args...)
+}
+
+func (r *fileReader) visit(n *yaml.Node, depth int) error {
+	if r.size += 1 + len(n.Value); r.size > 4*MaxBytes {
+		return errTooLarge
+	}
+	if depth > maxNesting {
+		return atLine(n.Line, "套的层数太多")
+	}
+	return nil
+}
+
+// members lists a mapping with what it merges (<<). Its own keys come first and override merged ones.
+func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) {
+	var merged []*yaml.Node
+	seen := map[string]int{}
+	for pair := range slices.Chunk(n.Content, 2) {
+		key, value := pair[0], resolved(pair[1])
+		if err := r.visit(key, depth); err != nil {
+			return nil, err
+		}
+		if line, twice := seen[folded(key.Value)]; twice {
+			return nil, atLine(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”", key.Value, line)
+		}
+		switch seen[folded(key.Value)] = key.Line; {
+		case key.ShortTag() != "!!merge":
+			all = append(all, member{resolved(key), value})
+		case value.Kind == yaml.SequenceNode:
+			merged = value.Content
+		default:
+			merged = []*yaml.Node{value}
+		}
+	}
+	for _, other := range merged {
+		if other = resolved(other); other.Kind != yaml.MappingNode {
+			return nil, atLine(other.Line, "<< 只能引用写成“名称: 内容”的一段")
+		}
+		more, err := r.members(other, depth+1)
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range more {
+			if _, own := seen[folded(m.key.Value)]; !own {
+				all, seen[folded(m.key.Value)] = append(all, m), m.key.Line
+			}
+		}
+	}
+	return all, nil
+}
+
+func memberText(all []member, key string) string {
+	if m := first(all, func(m member) bool { return folded(m.key.Value) == key }); m != nil {
+		return m.value.Value
+	}
+	return ""
+}
+
+// survey collects the names and the fields of a file, on which the reading of other values depends.
+func (r *fileReader) survey(n *yaml.Node) {
+	if n.Kind == yaml.MappingNode {
+		all, _ := r.members(n, 0) // value reports the error
+		name := cmp.Or(memberText(all, "name"), memberText(all, "as"))
+		if r.names = append(r.names, name); name != "" && memberText(all, "type") != "" {
+			r.fields = append(r.fields, Field{Name: name, Title: memberText(all, "title"), Type: procedure.FieldType(memberText(all, "type"))})
+		}
+	}
+	for _, inner := range n.Content {
+		r.survey(inner)
+	}
+}
+
+func (r *fileReader) value(n *yaml.Node, t reflect.Type, at slot) (any, error) {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	if err := r.visit(n, at.depth); err != nil {
+		return nil, err
+	}
+	if !strings.HasPrefix(n.ShortTag(), "!!") || n.ShortTag() == "!!binary" {
+		return nil, atLine(n.Line, "以 ! 开头的文字，请加上半角引号")
+	}
+	at.depth++
+	switch kind := t.Kind(); {
+	case kind == reflect.Slice:
+		return r.list(n, t.Elem(), at)
+	case kind != reflect.Struct && kind != reflect.Map || reflect.PointerTo(t).Implements(textUnmarshaler):
+		return r.scalar(n, t, at)
+	case n.Kind != yaml.MappingNode:
+		return nil, r.refuse(n, "%s 的内容应写成“名称: 内容”%s", at.key, keysOf(t))
+	}
+	return r.object(n, t, at)
+}
+
+var joinedNames = regexp.MustCompile(`^[a-z][a-z0-9_.]*(\s*[，、；]\s*[a-z][a-z0-9_.]*)+$`)
+
+func (r *fileReader) list(n *yaml.Node, of reflect.Type, at slot) (any, error) {
+	if n.Kind != yaml.SequenceNode {
+		return nil, r.refuse(n, "%s 是列表：请写在 [ ] 里，或者每项一行、以“- ”开头", at.key)
+	}
+	all := []any{}
+	for _, item := range n.Content {
+		switch item = resolved(item); {
+		case isNull(item):
+			return nil, atLine(item.Line, "%s 里有一项是空的，请写上内容或者删除", at.key)
+		case item.Style == 0 && joinedNames.MatchString(item.Value):
+			return nil, atLine(item.Line, "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”")
+		}
+		v, err := r.value(item, of, at)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, v)
+	}
+	return all, nil
+}
+
+func (r *fileReader) object(n *yaml.Node, t reflect.Type, at slot) (any, error) {
+	all, err := r.members(n, at.depth)
+	if err != nil {
+		return nil, err
+	}
+	of := first(r.fields, func(f Field) bool { return f.Name == cmp.Or(memberText(all, "of"), memberText(all, "name")) })
+	out, fields := map[string]any{}, jsonFields(t)
+	for _, m := range all {
+		inner, known := slot{key: m.key.Value, depth: at.depth}, t.Kind() == reflect.Map && m.key.Kind == yaml.ScalarNode
+		var typ reflect.Type
+		if known {
+			typ = t.Elem()
+		} else if f := first(fields, func(f reflect.StructField) bool { return f.Name == folded(m.key.Value) }); f != nil {
+			known, typ = true, f.Type
+			inner.key, inner.tag, inner.owner = f.Name, f.Tag, t
+			inner.money = of != nil && isMoney(string(of.Type)) && len(f.Index) == 1 // the numbers of an embedded ratio are no amounts
+		}
+		bare := n.Style == yaml.FlowStyle && isNull(m.value) && m.value.Value == ""
+		switch {
+		case bare && !known:
+			return nil, r.refuse(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号", m.key.Value)
+		case !known || strings.ContainsFunc(inner.key, func(c rune) bool { return invisible(c) || c == '\n' || c == '\t' }):
+			return nil, r.refuse(m.key, "不认识 %.40q，请核对拼写和缩进%s", m.key.Value, keysOf(t))
+		case bare && (typ.Kind() == reflect.Bool || t.Kind() == reflect.Map):
+			return nil, r.refuse(m.key, "%.40s 后面没有写内容", inner.key)
+		case isNull(m.value):
+			continue
+		}
+		if out[inner.key], err = r.value(m.value, typ, inner); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range fields {
+		if _, given := out[f.Name]; !given && indispensable(f) {
+			return nil, r.refuse(n, "%s 里少了 %s", at.key, f.Name)
+		}
+	}
+	return out, nil
+}
+
+// jsonFields lists the fields of a struct, with their JSON names as Name.
+func jsonFields(t reflect.Type) (all []reflect.StructField) {
+	if t.Kind() != reflect.Struct {
+		return nil
+	}
+	for _, f := range reflect.VisibleFields(t) {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if f.IsExported() && !f.Anonymous && name != "-" {
+			f.Name = cmp.Or(name, f.Name)
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+func omittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("json"), ",omit") }
+
+// indispensable reports whether the API refuses a field's zero value. Check reports what else is missing, and the editor can add it.
+func indispensable(f reflect.StructField) bool {
+	return !omittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), indispensable))
+}
+
+func keysOf(t reflect.Type) string {
+	if t.Kind() != reflect.Struct {
+		return ""
+	}
+	return "。这里可以写：" + joined(jsonFields(t), func(f reflect.StructField) string { return f.Name })
+}

@@ -1,0 +1,35 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// skipsForms reports whether some answer is given without the fields of its stage.
+func (d *Definition) skipsForms() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.SkipsForm })
+	})
+}
+
+// needlessFields warns of a refusal or a request for more time that cannot be given without an amount or a number.
+func (c *checker) needlessFields() {
+	kit := c.d.Procedure()
+	for _, l := range c.d.Lines() {
+		f := first(c.d.Form, func(f Field) bool {
+			return f.At == l.Name && !f.Optional && (f.Type == procedure.FieldMoney || f.Type == procedure.FieldNumber)
+		})
+		if l.Ask == nil || f == nil {
+			continue
+		}
+		stage, _ := kit.Stage(l.Name)
+		for i, a := range l.Ask.Answers {
+			extends := slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
+			if (a.Danger || a.Aside || extends) && stage.Options[i].TakesForm() {
+				c.inLine(*l)
+				c.warn("answer.form", "答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
+			}
+		}
+	}
+}

@@ -1,0 +1,38 @@
+package flow
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
+	t.Parallel()
+	d := Template("simple")
+	d.Form = append(d.Form, Field{Name: "grant", Title: "每月低保金", Type: procedure.FieldMoney, At: "review"})
+	letter := &Copy{Who: d.Above, Why: "不同意每月 {grant}"}
+	d.insert("rejected", Line{Name: "letter", Copy: letter})
+	refusal := d.Stage("review").Answer(procedure.Object)
+	refusal.Then = "letter"
+	takes := func() []bool {
+		options := d.Procedure().Stages[0].Options
+		return []bool{options[0].TakesForm(), options[1].TakesForm()}
+	}
+	warned := func() bool {
+		return slices.ContainsFunc(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }), func(f Flaw) bool { return f.Code == "answer.form" })
+	}
+	require.Equal(t, []any{[]bool{true, true}, 1, true}, []any{takes(), d.NeededFormat(), warned()}, "format 1 keeps its meaning")
+	require.Empty(t, Check(d).Flaws)
+
+	refusal.SkipsForm = true
+	require.Equal(t, []any{[]bool{true, false}, 2, false}, []any{takes(), d.NeededFormat(), warned()})
+	flaws := Check(d).Flaws
+	require.Len(t, flaws, 1)
+	require.Equal(t, []string{"text.unknown", "letter"}, []string{flaws[0].Code, flaws[0].Line})
+	letter.Why = "不同意"
+	require.Empty(t, Check(d).Flaws)
+	require.Contains(t, d.Words()[0].Answers[1], "不用填表")
+}

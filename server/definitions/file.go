@@ -1,0 +1,24 @@
+package definitions
+
+import (
+	"bytes"
+
+	"gongzhi/internal/table"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// readFile reads a definition from the text of a file, or from its bytes in whichever encoding an editor has saved them.
+func readFile(text string, saved []byte) (*flow.Definition, error) {
+	if len(saved) == 0 {
+		return flow.Read([]byte(text))
+	}
+	if text != "" {
+		return nil, rest.Invalid("definition.unreadable", "file 和 bytes 只能给一个。")
+	}
+	if bytes.HasPrefix(saved, []byte("PK\x03\x04")) || bytes.HasPrefix(saved, []byte("\xd0\xcf\x11\xe0")) {
+		return nil, rest.Invalid("definition.unreadable", "这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
+	}
+	text, _ = table.Decode(saved) // Read names the line of what could not be decoded
+	return flow.Read([]byte(text))
+}

@@ -1,0 +1,29 @@
+import { expect, it } from "vitest";
+import { addLine } from "./create";
+import { withDefaults } from "./defaults";
+import { placeOf, putLine } from "./order";
+import { mapAnswers } from "./references";
+import { sample } from "./sample";
+import type { Definition, Stage } from "./types";
+
+const [added, name] = addLine(sample, { index: 0 }, "approve");
+const stageOf = (d: Definition) => placeOf(d, name)?.line.ask as Stage;
+const change = (d: Definition, some: Partial<Stage>) => withDefaults(d, putLine(d, { name, ask: { ...stageOf(d), ...some } }));
+const skips = (d: Definition) => stageOf(d).answers.map((a) => Boolean(a.skips_form));
+
+it("frees a refusal of the fields of its stage, unless the author wants them", () => {
+  expect(skips(withDefaults(sample, added))).toEqual([false, false]);
+  const asking = withDefaults(added, { ...added, form: [...added.form, { name: "sum", title: "金额", type: "money", at: name }] });
+  expect(skips(asking)).toEqual([false, true]);
+  const wanted = withDefaults(
+    asking,
+    mapAnswers(asking, (a) => ({ ...a, skips_form: undefined })),
+  );
+  expect(skips(change(wanted, { title: "核定" }))).toEqual([false, false]);
+});
+
+it("says what a new stage does by its name, until that is written separately", () => {
+  const renamed = change(change(added, { title: "" }), { title: "党员大会审议" });
+  expect(stageOf(renamed).does).toBe("党员大会审议");
+  expect(stageOf(change(change(renamed, { does: "审议方案" }), { title: "党员大会" })).does).toBe("审议方案");
+});

@@ -1,0 +1,31 @@
+// Settings that follow a change until somebody sets them otherwise.
+
+import { mapLines, placeOf } from "./order";
+import { mapAnswers } from "./references";
+import type { Answer, Definition, Line } from "./types";
+
+/** Whether an answer refuses or asks for more time, at a stage that has fields to fill in. */
+function needsNoFields(d: Definition, line: Line, a: Answer | undefined): boolean {
+  const declines = a?.danger || a?.aside || a?.clocks?.some((act) => act.do === "extend");
+  return Boolean(declines) && d.form.some((f) => f.at === line.name);
+}
+
+/** What a stage does is its name, unless it was written separately. */
+function doesOf(was: Line | undefined, { ask }: Line): string | undefined {
+  const old = was?.ask;
+  const follows = old && ask && old.does === ask.does && old.title !== ask.title && old.does === old.title.replace(/ \d+$/, "");
+  return follows ? ask.title.replace(/ \d+$/, "") : ask?.does;
+}
+
+export function withDefaults(before: Definition, after: Definition): Definition {
+  const named = mapLines(after, (l) =>
+    l.ask ? { ...l, ask: { ...l.ask, does: doesOf(placeOf(before, l.name)?.line, l) ?? l.ask.does } } : l,
+  );
+  return mapAnswers(named, (a, line) => {
+    const old = placeOf(before, line.name)?.line.ask?.answers;
+    // An answer whose code has changed is found by its label.
+    const was = old?.find((o) => o.answer === a.answer) ?? old?.find((o) => o.label === a.label);
+    const now = needsNoFields(after, line, a);
+    return now === needsNoFields(before, line, was) ? a : { ...a, skips_form: now || undefined };
+  });
+}

@@ -27,16 +27,20 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
+	checks     *checks
+	rehearsals *rehearsals
 }
 
 // New returns the service.
 func New(d Deps) *Service {
-	return &Service{Deps: d}
+	one := make(turn, 1)
+	return &Service{Deps: d, checks: &checks{turn: one}, rehearsals: newRehearsals(one)}
 }
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "definitions", Routes: s.routes(), Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
+	return module.Module{Name: "definitions", Routes: s.routes(), Close: s.rehearsals.close,
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
 }
 
 // Reader is the part of the store that this package reads.

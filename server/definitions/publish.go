@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -92,12 +94,10 @@ func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Re
 	}
 	ways := found.ways
 	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: changes(d.inForce, d.text)}
-	for _, way := range ways {
-		out.Ways = append(out.Ways, d.text.Told(way))
-	}
 	if len(ways) == 0 {
 		return rest.Answer(out), nil
 	}
+	out.Ways = found.told
 	if in.Body.Way < len(ways) {
 		out.Way = in.Body.Way
 	}
@@ -116,13 +116,18 @@ func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Re
 type findings struct {
 	flaws, warnings []flow.Flaw
 	ways            []flow.Way
+	told            []string // the ways in words
+	rehearsalKey    string   // what their rehearsal depends on: the text, and which posts anybody holds
 }
 
 // findingsOf are those of a definition itself, and what stands against it in its district.
 func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
-	proof := flow.Check(d.text)
-	if len(proof.Flaws) > 0 {
-		return findings{flaws: proof.Flaws}, nil
+	proof, err := s.checks.of(ctx, d.text)
+	if err != nil {
+		return findings{}, err
+	}
+	if len(proof.flaws) > 0 {
+		return findings{flaws: proof.flaws}, nil
 	}
 	roster, err := s.roster(ctx, d.District)
 	if err != nil {
@@ -130,11 +135,16 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	}
 	drafted := d.text.Procedure()
 	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(drafted, seat) }
-	found := findings{ways: proof.Ways, warnings: d.text.Warnings(count), flaws: d.text.Unheld(roster.Held)}
+	found := findings{ways: proof.ways, told: proof.told, warnings: d.text.Warnings(count), flaws: d.text.Unheld(roster.Held)}
 	if len(found.flaws) > 0 {
 		found.ways = nil // nobody is there to play them
 	}
-	found.flaws = append(found.flaws, flow.Unlawful(d.text)...)
+	found.flaws = append(found.flaws, proof.unlawful...)
+	held := map[procedure.Role]bool{}
+	for _, post := range roster.Posts() {
+		held[post.Role] = true
+	}
+	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
 		if p.Kind != d.Kind && p.Offered(d.District) && (p.Name == d.text.Name || p.Prefix == d.text.Prefix) {
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("名称或编号前缀和「%s」（%s）相同，请换一个", p.Name, p.Prefix)})
@@ -154,24 +164,51 @@ func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster,
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
-// provenDraft refuses a draft that has a flaw, or a path that cannot be simulated.
-func (s *Service) provenDraft(ctx context.Context, d defined) error {
+// rehearseDraft refuses a draft that has a flaw, or a path that cannot be simulated. It waits for the rehearsal until a deadline.
+func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
-		return rest.Conflict("definition.unchanged", "没有要发布的修改。")
+		return RehearsalProgress{}, rest.Conflict("definition.unchanged", "没有要发布的修改。")
 	}
 	found, err := s.findingsOf(ctx, d)
 	if err != nil {
-		return err
+		return RehearsalProgress{}, err
 	}
 	if flaws := found.flaws; len(flaws) > 0 {
-		return rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
+		return RehearsalProgress{}, rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
 	}
-	for _, way := range found.ways {
-		if _, err := s.Rehearser.Rehearse(ctx, d.District, d.text, way, s.Clock.Now()); err != nil {
-			return err
-		}
+	if deadline, ok := ctx.Deadline(); ok {
+		within = min(within, time.Until(deadline)-replyTime)
 	}
-	return nil
+	waiting, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	return s.rehearsals.await(waiting, d.Kind, found.rehearsalKey, len(found.ways), func(ctx context.Context, way int) error {
+		_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.ways[way], s.Clock.Now())
+		return err
+	})
+}
+
+const (
+	pollTime  = time.Second            // how long a request for progress waits
+	replyTime = 500 * time.Millisecond // what a request keeps of its time, to answer
+)
+
+// rehearseDefinition starts the rehearsal of a draft and reports its progress. It never writes.
+func (s *Service) rehearseDefinition(ctx context.Context, in *revisionInput) (*rest.Reply[RehearsalProgress], error) {
+	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
+	if err != nil {
+		return nil, err
+	}
+	progress, err := s.rehearseDraft(ctx, d, pollTime)
+	return rest.Answer(progress), err
+}
+
+// provenDraft waits for the rehearsal as long as the request may take, so that a client need not ask for progress.
+func (s *Service) provenDraft(ctx context.Context, d defined) error {
+	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
+	if err == nil && !progress.Finished {
+		return rest.Conflict("definition.rehearsing", "还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
+	}
+	return err
 }
 
 // publishDefinition puts a draft in force. Where the three officers have been appointed it waits for a second person: a definition says

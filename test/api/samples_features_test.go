@@ -80,14 +80,15 @@ func definitionSamples() map[string]sample {
 	drafted := func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), false) }
 	text := fmt.Sprintf(`"definition":%s}`, flow.Template("simple").Text())
 	return map[string]sample{
-		"definitions":       {path: "/definitions", by: "admin"},
-		"createDefinition":  {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
-		"definition":        {path: servertest.SimplePath, by: "admin", prepare: drafted},
-		"draftDefinition":   {path: servertest.SimplePath, by: "admin", prepare: drafted, body: `{"revision":1,` + text},
-		"definitionFile":    {path: servertest.SimplePath + "/file", by: "admin", prepare: drafted},
-		"proveDefinition":   {path: servertest.SimplePath + "/proof", by: "admin", prepare: drafted, body: `{` + text},
-		"discardDefinition": {path: servertest.SimplePath + "/discard", by: "admin", prepare: drafted, body: `{"revision":1}`, status: 204},
-		"publishDefinition": {path: servertest.SimplePath + "/versions", by: "admin", prepare: drafted, body: `{"revision":1}`},
+		"definitions":        {path: "/definitions", by: "admin"},
+		"createDefinition":   {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
+		"definition":         {path: servertest.SimplePath, by: "admin", prepare: drafted},
+		"draftDefinition":    {path: servertest.SimplePath, by: "admin", prepare: drafted, body: `{"revision":1,` + text},
+		"definitionFile":     {path: servertest.SimplePath + "/file", by: "admin", prepare: drafted},
+		"proveDefinition":    {path: servertest.SimplePath + "/proof", by: "admin", prepare: drafted, body: `{` + text},
+		"rehearseDefinition": {path: servertest.SimplePath + "/rehearsal", by: "admin", prepare: drafted, body: `{"revision":1}`},
+		"discardDefinition":  {path: servertest.SimplePath + "/discard", by: "admin", prepare: drafted, body: `{"revision":1}`, status: 204},
+		"publishDefinition":  {path: servertest.SimplePath + "/versions", by: "admin", prepare: drafted, body: `{"revision":1}`},
 		"reviewDefinition": {path: servertest.SimplePath + "/review", by: "operator", body: `{"revision":1,"agree":true}`, prepare: func(w *servertest.World) {
 			drafted(w)
 			w.Exec("UPDATE definitions SET proposer = 'another'")

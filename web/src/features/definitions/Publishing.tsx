@@ -10,6 +10,7 @@ import { useEditor } from "./context";
 import { baselineOf } from "./DryRun";
 import type { View } from "./types";
 import type { Draft } from "./useDraft";
+import { useRehearsal } from "./useRehearsal";
 import { Warnings } from "./Warnings";
 
 interface Props {
@@ -42,11 +43,18 @@ export function PublishButton({ view, draft, proving }: Props) {
   const { show } = useEditor();
   const { message } = App.useApp();
   const [open, setOpen] = useState(false);
+  const rehearsal = useRehearsal(view.kind);
+  const close = () => {
+    rehearsal.stop();
+    setOpen(false);
+  };
   const sending = useMutation({
-    mutationFn: () => draft.command((revision) => publish(view.kind, revision)),
+    mutationFn: () => draft.command((revision) => rehearsal.before(revision, () => publish(view.kind, revision))),
     onSuccess: (after) => {
-      setOpen(false);
-      void message.success(after?.proposer ? "已提请复核。" : `第 ${after?.version} 版已发布。`);
+      if (after) {
+        setOpen(false);
+        void message.success(after.proposer ? "已提请复核。" : `第 ${after.version} 版已发布。`);
+      }
     },
   });
   const flaw = proving.current ? proving.proof?.flaws[0] : undefined;
@@ -76,11 +84,12 @@ export function PublishButton({ view, draft, proving }: Props) {
         // Nobody publishes changes that he has not been shown.
         okButtonProps={{ disabled: !proving.current || Boolean(flaw) }}
         onOk={() => sending.mutate()}
-        onCancel={() => setOpen(false)}
+        onCancel={close}
       >
         <div className="stack">
           <Consequences view={view} proving={proving} />
-          <Warnings warnings={proving.proof?.warnings ?? []} onShow={() => setOpen(false)} />
+          <Warnings warnings={proving.proof?.warnings ?? []} onShow={close} />
+          {rehearsal.status}
           {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，同意以后才生效。</p>}
           {(flaw || sending.error) && (
             <Alert type="warning" showIcon title={flaw?.message ?? errorMessage(sending.error)} />
@@ -95,12 +104,22 @@ export function PublishButton({ view, draft, proving }: Props) {
 export function Review({ view, draft, proving }: Props) {
   const { message } = App.useApp();
   const [reason, setReason] = useState<string>();
+  const rehearsal = useRehearsal(view.kind);
   const deciding = useMutation({
-    mutationFn: (agree: boolean) => draft.command((revision) => review(view.kind, { revision, agree, reason })),
-    onSuccess: (after, agree) => void message.success(agree ? `第 ${after?.version} 版已发布。` : "已退回。"),
+    mutationFn: (agree: boolean) =>
+      draft.command((revision) => {
+        const send = () => review(view.kind, { revision, agree, reason });
+        return agree ? rehearsal.before(revision, send) : send();
+      }),
+    onSuccess: (after, agree) => {
+      if (after) {
+        void message.success(agree ? `第 ${after.version} 版已发布。` : "已退回。");
+      }
+    },
   });
   // To save a draft is to take it back.
   const withdrawing = useMutation({
+    onMutate: rehearsal.stop,
     mutationFn: () => draft.command((revision) => save(view.kind, { revision, definition: draft.definition })),
   });
   const error = withdrawing.error ?? (reason === undefined ? deciding.error : null);
@@ -111,6 +130,7 @@ export function Review({ view, draft, proving }: Props) {
         {view.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}
       </h2>
       {(view.may_confirm || !view.may_edit) && <Consequences view={view} proving={proving} />}
+      {rehearsal.status}
       {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
       {reason !== undefined ? (
         <ReasonForm
@@ -139,7 +159,14 @@ export function Review({ view, draft, proving }: Props) {
               >
                 同意发布
               </Button>
-              <Button onClick={() => setReason("")}>不同意，退回…</Button>
+              <Button
+                onClick={() => {
+                  rehearsal.stop();
+                  setReason("");
+                }}
+              >
+                不同意，退回…
+              </Button>
             </>
           )}
           {view.may_edit && (

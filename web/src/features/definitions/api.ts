@@ -56,6 +56,9 @@ export const save = (
   header?: ReturnType<typeof once>,
 ) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body }));
 
+export const rehearse = (kind: string, revision: number) =>
+  data(api.POST("/api/v1/definitions/{kind}/rehearsal", { params: { path: { kind } }, body: { revision } }));
+
 export const publish = (kind: string, revision: number) =>
   data(api.POST("/api/v1/definitions/{kind}/versions", { params: at(kind), body: { revision } }));
 

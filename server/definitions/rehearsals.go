@@ -1,0 +1,137 @@
+package definitions
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// maxRehearsals is how many may be under way in a process. Each holds the paths of its definition.
+const maxRehearsals = 4
+
+// RehearsalProgress says how far the rehearsal of all paths of a draft has come.
+type RehearsalProgress struct {
+	Done     int  `json:"done" doc:"paths"`
+	Total    int  `json:"total"`
+	Finished bool `json:"finished" doc:"publishing and reviewing need not wait for it"`
+}
+
+// rehearsal is a background job that plays all paths of a draft.
+type rehearsal struct {
+	key    string // all that its result depends on
+	done   atomic.Int64
+	cancel context.CancelFunc
+	ended  chan struct{}
+	err    error // is set before ended is closed
+}
+
+// rehearsals holds the latest rehearsal of each procedure. It lives in memory: another process, or this one after a restart, rehearses anew.
+type rehearsals struct {
+	turn    turn
+	slots   chan struct{}
+	running sync.WaitGroup
+	mu      sync.Mutex
+	latest  map[procedure.Kind]*rehearsal
+}
+
+func newRehearsals(t turn) *rehearsals {
+	return &rehearsals{turn: t, slots: make(chan struct{}, maxRehearsals), latest: map[procedure.Kind]*rehearsal{}}
+}
+
+// await starts a rehearsal unless one with that key exists, and waits until it ends or ctx does. The job outlives ctx. A failure is
+// reported and then forgotten, so that the next request tries again.
+func (rs *rehearsals) await(ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error) (RehearsalProgress, error) {
+	progress := RehearsalProgress{Total: total}
+	r := rs.current(kind, key)
+	if r == nil {
+		select {
+		case rs.slots <- struct{}{}:
+			r = rs.start(kind, key, total, play)
+		case <-ctx.Done():
+			return progress, nil
+		}
+	}
+	select {
+	case <-r.ended:
+	case <-ctx.Done():
+	}
+	select {
+	case <-r.ended:
+		if r.err != nil {
+			rs.forget(kind, r)
+		}
+		return RehearsalProgress{Done: total, Total: total, Finished: r.err == nil}, r.err
+	default:
+		progress.Done = int(r.done.Load())
+		return progress, nil
+	}
+}
+
+// current returns the rehearsal with a key, and stops the procedure's rehearsal if it has another.
+func (rs *rehearsals) current(kind procedure.Kind, key string) *rehearsal {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	return rs.currentLocked(kind, key)
+}
+
+func (rs *rehearsals) currentLocked(kind procedure.Kind, key string) *rehearsal {
+	r := rs.latest[kind]
+	if r == nil || r.key == key {
+		return r
+	}
+	r.cancel()
+	delete(rs.latest, kind)
+	return nil
+}
+
+// start takes over the slot that its caller has acquired.
+func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play func(context.Context, int) error) *rehearsal {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if r := rs.currentLocked(kind, key); r != nil {
+		<-rs.slots
+		return r
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	r := &rehearsal{key: key, cancel: cancel, ended: make(chan struct{})}
+	rs.latest[kind] = r
+	rs.running.Go(func() {
+		defer func() {
+			if p := recover(); p != nil {
+				r.err = fmt.Errorf("rehearsal of %s: panic: %v", kind, p)
+			}
+			cancel()
+			<-rs.slots
+			close(r.ended)
+		}()
+		for way := 0; way < total && r.err == nil; way++ {
+			if r.err = rs.turn.do(ctx, func() error { return play(ctx, way) }); ctx.Err() != nil {
+				r.err = record.StaleDefinition()
+			}
+			r.done.Add(1)
+		}
+	})
+	return r
+}
+
+func (rs *rehearsals) forget(kind procedure.Kind, r *rehearsal) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if rs.latest[kind] == r {
+		delete(rs.latest, kind)
+	}
+}
+
+// close stops all rehearsals and waits for them.
+func (rs *rehearsals) close() {
+	rs.mu.Lock()
+	for _, r := range rs.latest {
+		r.cancel()
+	}
+	rs.mu.Unlock()
+	rs.running.Wait()
+}

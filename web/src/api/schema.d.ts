@@ -1320,6 +1320,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/definitions/{kind}/rehearsal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 预演草稿的每条路
+         * @description 什么也不保存。在后台开始预演，最多等 1 秒，回答进度；再问到 finished 为止。有问题的，422 definition.flawed。发布和复核沿用这次的结果。
+         */
+        post: operations["rehearseDefinition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/definitions/{kind}/retirement": {
         parameters: {
             query?: never;
@@ -1365,7 +1385,7 @@ export interface paths {
         put?: never;
         /**
          * 发布事项
-         * @description 有问题的不发布，422 definition.flawed。本区任命过系统管理、运行监控、审计以后，要第二个人复核：version 不变，proposer 有值。在办的办件仍按原来的版本办理。
+         * @description 有问题的不发布，422 definition.flawed。本区任命过系统管理、运行监控、审计以后，要第二个人复核：version 不变，proposer 有值。在办的办件仍按原来的版本办理。预演 30 秒还没有完的，409 definition.rehearsing：预演继续，稍后再提交；复核也是这样。
          */
         post: operations["publishDefinition"];
         delete?: never;
@@ -10342,6 +10362,17 @@ export interface components {
                 [key: string]: string;
             };
         };
+        RehearsalProgress: {
+            /**
+             * Format: int64
+             * @description paths
+             */
+            done: number;
+            /** @description publishing and reviewing need not wait for it */
+            finished: boolean;
+            /** Format: int64 */
+            total: number;
+        };
         RemedyOffer: {
             allowed: boolean;
             label: string;
@@ -14507,6 +14538,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DefinitionProof"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rehearseDefinition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                kind: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Revision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RehearsalProgress"];
                 };
             };
             /** @description 出错 */

@@ -103,12 +103,12 @@ func (g *graph) exits(l *Line, add func(to string, answer procedure.Answer, done
 	default:
 		for _, a := range l.Ask.Answers {
 			if a.Then != Back {
-				add(next(a.Then), a.Answer, !a.Aside && !a.Danger)
+				add(next(a.Then), a.Answer, !a.SkipsForm)
 				continue
 			}
 			for _, o := range g.d.Lines() {
 				if o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name }) {
-					add(o.Name, a.Answer, true)
+					add(o.Name, a.Answer, !a.SkipsForm)
 				}
 			}
 		}

@@ -110,6 +110,14 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{"fund", "notice after the wait", "不够法定的天数", moveLine("summons", "count")},
 		{"fund", "notice held up", "不够法定的天数", func(d *Definition) { d.insert("summons", ask("more")) }},
 		{"fund", "notice without the day", "须写上「表决日期」", func(d *Definition) { d.Line("summons").Show.Text = "{budget}" }},
+		{"fund", "decision without the meeting", "须写上「由哪个会议表决」", func(d *Definition) {
+			d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
+		}},
+		{"fund", "day skipped", "不能绕过", func(d *Definition) { shortcut("convene", "")(d); d.Stage("convene").Answers[1].SkipsForm = true }},
+		{"fund", "numbers skipped", "不能绕过", func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true }},
+		{"fund", "a test for one meeting only", kept, func(d *Definition) {
+			d.Line("few_ayes").When = append(d.Line("few_ayes").When, Test{Of: "body", Is: []string{"居民会议"}})
+		}},
 		{"fund", "day left unset", "不能绕过", func(d *Definition) { d.Stage("convene").Silence = Onward }},
 		{"fund", "wait skipped", "不能绕过", func(d *Definition) {
 			d.insert("until_vote", Line{Name: "hurry", When: []Test{{Of: "body", Is: []string{"居民会议"}}}, Go: "count"})
@@ -190,6 +198,10 @@ func TestLawfulChangesPass(t *testing.T) {
 			d.Field("ayes").Help, d.Line("resolution").Show.Text = "举手计票", d.Line("resolution").Show.Text+"电话 12345"
 		},
 		"tests in another order": moveLine("few_delegates", "few_residents"),
+		"a meeting that did not take place": func(d *Definition) {
+			shortcut("count", "convene")(d)
+			d.Stage("count").Answers[1].SkipsForm = true
+		},
 		"given up": func(d *Definition) {
 			d.Order = append(d.Order, Line{Name: "other", End: &End{State: procedure.Rejected, Text: "不办了"}})
 			shortcut("inquorate", "other")(d)

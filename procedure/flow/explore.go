@@ -298,10 +298,15 @@ func trails(nodes []*node) (all []trail) {
 			add(to(n), n)
 		}
 	}
+	combined := combines(nodes)
 	for _, n := range nodes {
 		for _, edge := range n.edges {
 			if edge.to.ends && slices.ContainsFunc(edge.marks, func(mark string) bool { return !passed[mark] }) {
-				add(to(n).then(edge.trail), edge.to)
+				t, at := to(n).then(edge.trail), edge.to
+				if combined {
+					t, at = combine(t, at, passed)
+				}
+				add(t, at)
 			}
 		}
 	}

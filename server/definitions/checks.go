@@ -11,7 +11,7 @@ import (
 
 // The paths of a definition are what takes memory and rehearsal time, so both are bounded by the number of their steps.
 const (
-	maxSteps       = 300_000 // of one definition; 120 stages of 10 answers that all lead on have 128,000
+	maxSteps       = 300_000 // of one definition
 	maxCachedSteps = 400_000
 	maxCachedTexts = 32
 )

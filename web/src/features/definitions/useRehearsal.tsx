@@ -1,4 +1,4 @@
-// The server rehearses every path of a draft before it is published. A large one takes minutes.
+// The server rehearses every path of a draft before it is published. A large one can take longer than a request.
 import { Progress } from "antd";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { ApiError } from "../../api/errors";

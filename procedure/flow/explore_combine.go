@@ -1,0 +1,38 @@
+package flow
+
+import "slices"
+
+// A way usually tries one unusual answer, which is easy to read. With many answers there would be a thousand ways, and rehearsing them
+// would take minutes. Each way then tries as many as it can.
+
+// manyMarks is the number of lines and answers in a list from which ways combine them.
+const manyMarks = 300
+
+func combines(nodes []*node) bool {
+	marks := map[string]bool{}
+	for _, n := range nodes {
+		for _, edge := range n.edges {
+			for _, mark := range edge.marks {
+				marks[mark] = true
+			}
+		}
+	}
+	return len(marks) >= manyMarks
+}
+
+// combine extends a trail that has come to n by edges that pass something new, and returns where it then stands.
+func combine(t trail, n *node, passed map[string]bool) (trail, *node) {
+	for last := t; n.onward != nil && len(t.steps) < maxLines; {
+		for _, mark := range last.marks {
+			passed[mark] = true
+		}
+		next := first(n.edges, func(e edge) bool {
+			return e.to.ends && slices.ContainsFunc(e.marks, func(mark string) bool { return !passed[mark] })
+		})
+		if next == nil {
+			next = n.onward
+		}
+		t, last, n = t.then(next.trail), next.trail, next.to
+	}
+	return t, n
+}

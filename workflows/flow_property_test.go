@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules"
 )
 
 // Random definitions go to the checker and to the workflow, which must say the same of them.
@@ -45,7 +46,22 @@ func (a *author) when() []flow.Test {
 	case len(a.stages) > 0 && a.rarely(2):
 		return []flow.Test{{Of: oneOf(a, a.stages...), Is: []string{"agree"}, Not: a.rarely(2)}}
 	}
-	return []flow.Test{oneOf(a, flow.Test{Of: "class", Is: []string{"急"}}, flow.Test{Of: "cost", AtLeast: ptr[int64](20_000_000)})}
+	test := a.test()
+	if a.rarely(4) {
+		test.Or = []flow.Test{a.test()}
+	}
+	if a.rarely(4) {
+		return []flow.Test{test, a.test()}
+	}
+	return []flow.Test{test}
+}
+
+func (a *author) test() flow.Test {
+	test := oneOf(a, flow.Test{Of: "class", Is: []string{"急"}}, flow.Test{Of: "cost", AtLeast: ptr[int64](20_000_000)},
+		flow.Test{Of: "quota", MoreThan: ptr[int64](19_999_999)}, flow.Test{Of: "cost", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "quota"}},
+		flow.Test{Of: "born", Before: &flow.Gap{N: 80, Unit: calendar.Year}})
+	test.Not = a.rarely(3)
+	return test
 }
 
 func (a *author) act() flow.Act {
@@ -132,7 +148,8 @@ func anyDefinition(t *rapid.T) (*flow.Definition, []string) {
 	return &flow.Definition{Format: flow.Format, Name: "试办", Summary: "试办", Prefix: "SB", Title: "试办", Starts: []procedure.Role{procedure.StreetOffice},
 		Above: flow.Who{Role: procedure.GovernmentOffice, At: "district"}, Pauses: procedure.AdmissionOffice,
 		Form: []flow.Field{{Name: "class", Title: "类别", Type: procedure.FieldChoice, Choices: []flow.Choice{{Title: "缓"}, {Title: "急"}}},
-			{Name: "cost", Title: "预算", Type: procedure.FieldMoney}, {Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community}},
+			{Name: "quota", Title: "额度", Type: procedure.FieldMoney}, {Name: "cost", Title: "预算", Type: procedure.FieldMoney, Within: "quota"},
+			{Name: "born", Title: "出生日期", Type: procedure.FieldDate}, {Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community}},
 		Clocks: []flow.Clock{{Name: "total", Title: "全程", Within: []flow.Period{a.period()}, Basis: ownBasis,
 			Late: &flow.Copy{Who: flow.Who{Role: procedure.Supervision, At: "district"}, Why: "督办"}}},
 		Order: slices.Concat([]flow.Line{{Name: "begin", Clock: &flow.Act{Do: flow.Start, Clock: "total"}}}, order,
@@ -171,8 +188,12 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 			return
 		}
 		played++
+		sums := rapid.SampledFrom([]int64{0, 10_000_000, 19_999_999, 20_000_000, 40_000_000})
+		quota := sums.Draw(t, "quota")
 		form := flow.Values{{Name: "class", Is: rapid.SampledFrom([]string{"缓", "急"}).Draw(t, "class")},
-			{Name: "cost", Is: rapid.SampledFrom([]string{"0", "20000000"}).Draw(t, "cost")}, unitsValue("places", "0101", "0201")}
+			{Name: "quota", Is: fmt.Sprint(quota)}, {Name: "cost", Is: fmt.Sprint(min(quota, sums.Draw(t, "cost")))},
+			{Name: flow.FiledOn, Is: "2026-09-07"}, {Name: "born", Is: rapid.SampledFrom([]string{"1946-09-07", "1946-09-08"}).Draw(t, "born")},
+			unitsValue("places", "0101", "0201")}
 		for _, e := range riot(t, Flow, flowFiling(d, street("XW-01"), form), stages) {
 			switch e.Type {
 			case procedure.StageEntered:

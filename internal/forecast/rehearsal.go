@@ -34,6 +34,7 @@ type rehearsal struct {
 // events. c needs Workflow, Calendar, Plan and the filing's district. Everybody answers on the next working day, or
 // halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
+	way = def.Dated(way, calendar.DateOf(now))
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
 	r.host = r.cast(def.Starts[0])
 	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.Role.Title(), Unit: r.host.Unit, Role: r.host.Role}
@@ -68,7 +69,9 @@ func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 func (r *rehearsal) dress(form flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.Clone(form)
 	for i, v := range form {
+		_, undated := calendar.ParseDate(v.Is)
 		switch f := r.def.Field(v.Name); {
+		case undated == nil: // the checker has chosen the day
 		case f.Type == procedure.FieldDate && f.At != stage:
 			form[i] = r.form.Get(v.Name)
 		case f.Type == procedure.FieldDate:

@@ -109,7 +109,9 @@ func (d *Definition) outgrown(l Line, answer procedure.Answer, before, after Val
 	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.Offered(after)) == 0 {
 		return false
 	}
-	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool { return !d.filed(t.Of) })
+	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool {
+		return !d.filed(t.Of) && (!t.since2() || !slices.ContainsFunc(namesIn(t), d.filed))
+	})
 	return before.Hold(tests) && !after.Hold(tests)
 }
 
@@ -161,11 +163,7 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
 		names = slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })
 	}
-	for _, t := range tests {
-		if names = append(names, t.Of); t.Share != nil {
-			names = append(names, t.Share.Of)
-		}
-	}
+	names = append(names, namesIn(tests...)...)
 	if l.Every == nil {
 		for _, inner := range slices.Concat(l.lists()...) {
 			names = append(names, d.dependsOn(inner)...)

@@ -191,37 +191,12 @@ func (c *checker) periods(all []Period) {
 		if len(p.When) == 0 && i < len(all)-1 {
 			c.flaw("period", "不带条件的期限只能放在最后")
 		}
-		if slices.ContainsFunc(all, func(o Period) bool { return o.Unit != p.Unit && o.Unit != calendar.Hour && p.Unit != calendar.Hour }) {
-			c.flaw("period.mixed", "同一个期限不能有时按日、有时按工作日算")
-		}
 		c.tests(p.When)
 	}
 }
 
 // period checks one that has no conditions.
 func (c *checker) period(p Period) { c.periods([]Period{p}) }
-
-func (c *checker) tests(all []Test) {
-	for _, t := range all {
-		f, l := c.d.Field(t.Of), c.d.Line(t.Of)
-		numeric := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney)
-		switch {
-		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
-			c.flaw("when.value", "条件用到的栏目或环节不存在")
-		case count(len(t.Is) > 0, t.AtLeast != nil, t.Share != nil) != 1:
-			c.flaw("when.value", "请写明对%s的条件", c.d.called(t.Of))
-		case len(t.Is) == 0 && !numeric:
-			c.flaw("when.value", "%s不是数字，不能比大小", c.d.called(t.Of))
-		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.earlier(t.Share.Of, *f, f.Type)):
-			c.flaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
-		}
-		for _, is := range t.Is {
-			if !slices.Contains(c.d.possible(t.Of), is) {
-				c.flaw("when.value", "%s不会是 %.40q", c.d.called(t.Of), is)
-			}
-		}
-	}
-}
 
 // possible is all that a test may name of a field or a line.
 func (d *Definition) possible(name string) (all []string) {

@@ -25,7 +25,7 @@ func (c *checker) form() {
 	if d.Public && (concerned == nil || concerned.Type != procedure.FieldUnit) {
 		c.flaw("form.concerned", "居民提交的事项须让居民选一个社区，作为涉及的社区")
 	}
-	c.tests(d.Discreet)
+	c.formTests(d.Discreet)
 	if slices.ContainsFunc(d.Discreet, func(t Test) bool { return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != "" }) {
 		c.flaw("when.value", "不让社区看到的条件，只能用居民提交时填的栏目")
 	}
@@ -89,7 +89,7 @@ func (c *checker) field(f Field) {
 	if f.At != "" && c.d.Stage(f.At) == nil {
 		c.flaw("form.stage", "填写它的环节不存在")
 	}
-	c.tests(f.When)
+	c.formTests(f.When)
 	for i, t := range f.When {
 		twice := slices.ContainsFunc(f.When[:i], func(o Test) bool { return o.Of == t.Of })
 		if twice || !c.earlier(t.Of, f, procedure.FieldChoice) && (t.Not || !c.earlier(t.Of, f, procedure.FieldYes)) ||

@@ -66,7 +66,6 @@ func TestPlantedMistakes(t *testing.T) {
 			d.Field("phone").Only = []string{"a"}
 		}},
 		{"period sign", func(d *Definition) { d.Stage("sign").Within[0].N = 0 }},
-		{"period.mixed local", func(d *Definition) { d.Stage("local").Within[1].Unit = calendar.Day }},
 		// Who
 		{"seat.nobody grid", func(d *Definition) { d.Stage("grid").Who.At = "streets" }},
 		{"seat.nobody street", func(d *Definition) { d.Stage("street").Who.At = "initiator" }},

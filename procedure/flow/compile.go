@@ -58,7 +58,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 		within = k.Within
 	}
 	for _, period := range within { // what is left is told in days where it can be: a task that ends within a day says so itself
-		if out.Within == nil || out.Within.Unit == calendar.Hour {
+		if out.Within == nil || out.Within.Unit == calendar.Hour || period.Unit == calendar.Workday {
 			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
 		}
 	}

@@ -15,6 +15,9 @@ import (
 // maxStates keeps a check below a second or two.
 const maxStates = 40_000
 
+// maxFilled does the same for the forms that stages fill in: a correction leads from every form to every other.
+const maxFilled = 120_000
+
 // Way is one path through a definition, from the filing to an end.
 type Way struct {
 	Form    Values // as filed
@@ -56,6 +59,7 @@ type trail struct {
 	state
 	steps []Step
 	marks []string // the lines and answers that it passes
+	asked []asking // in a definition with clocks
 	takes bool     // time
 	raced bool
 
@@ -63,7 +67,7 @@ type trail struct {
 }
 
 func (t trail) then(next trail) trail {
-	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks),
+	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks), asked: slices.Concat(t.asked, next.asked),
 		takes: t.takes || next.takes, raced: t.raced || next.raced}
 }
 
@@ -74,40 +78,59 @@ func (t trail) way() Way {
 
 type explorer struct {
 	*checker
-	kit         procedure.Procedure
-	conditions  []Test
-	tested      []string           // names whose value matters
-	needed      []string           // names of which it matters whether they have one
-	barred      string             // a line at which every way stops
-	visit       func(Line, Values) // is told of every line that is carried out; nil: nobody is
-	states      int
-	reached     map[string]bool                   // marks
-	clockStates map[[2]string]map[clockState]bool // how a clock has stood at a stage
+	kit        procedure.Procedure
+	conditions []Test
+	tested     []string           // names whose value matters
+	needed     []string           // names of which it matters whether they have one
+	barred     string             // a line at which every way stops
+	visit      func(Line, Values) // is told of every line that is carried out; nil: nobody is
+	states     int
+	reached    map[string]bool  // marks
+	lost       map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
+	groups     []*group
+	examples   map[string]string   // by line
+	after      map[string][]Values // the forms after a stage, by the values that it keeps
+	filled     int
+	steps      int // of the solver
 }
 
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, clockStates: map[[2]string]map[clockState]bool{}}
+	e := &explorer{checker: c, kit: c.d.Procedure(), reached: map[string]bool{}, lost: map[clockAt]bool{},
+		examples: map[string]string{}, after: map[string][]Values{}}
 	for _, l := range c.d.Lines() {
-		e.needed, e.conditions = append(e.needed, l.needs()...), append(e.conditions, c.d.tests(*l)...)
+		e.needed, e.conditions = append(e.needed, c.d.requires(*l)...), append(e.conditions, leaves(c.d.tests(*l))...)
 	}
 	for _, f := range c.d.Form {
 		e.conditions = append(e.conditions, f.When...)
 	}
-	for _, t := range e.conditions {
-		if e.tested = append(e.tested, t.Of); t.Share != nil {
-			e.tested = append(e.tested, t.Share.Of)
+	e.tested, e.groups = namesIn(e.conditions...), c.d.groups(e.conditions)
+	for _, f := range slices.Backward(c.d.Form) { // a bound decides what the tests of a field can find
+		if f.Within != "" && slices.Contains(e.tested, f.Name) {
+			e.tested = append(e.tested, f.Within)
+		}
+		if f.Ahead != nil && slices.Contains(e.tested, f.Name) {
+			e.tested = append(e.tested, FiledOn)
 		}
 	}
 	return e
 }
 
+// matters reports whether some line depends on a name.
+func (e *explorer) matters(name string) bool {
+	return slices.Contains(e.tested, name) || slices.Contains(e.needed, name)
+}
+
 // all are the ways through the order, for every form; the first step of each is its filing.
 func (e *explorer) all() (all []trail) {
+	var filings []trail
 	for _, form := range e.forms(nil, "") {
-		for _, t := range e.through(e.d.Order, state{form: form}, true) {
-			t.steps = append([]Step{{Form: form}}, t.steps...)
-			all = append(all, t)
-		}
+		filings = append(filings, trail{state: state{form: form}, steps: []Step{{Form: form}}})
+	}
+	if e.d.correctable() { // each filing leads to the states of all others
+		return e.search(e.d.Order, filings, true)
+	}
+	for _, filing := range filings {
+		all = append(all, e.search(e.d.Order, []trail{filing}, true)...)
 	}
 	return all
 }
@@ -187,10 +210,19 @@ type edge struct {
 }
 
 // through finds the ways through a list: some to every state in which it can end, which together pass all that can be passed.
-func (e *explorer) through(list []Line, begin state, top bool) []trail {
+func (e *explorer) through(list []Line, begin state) []trail {
 	begin.Walk, begin.timed = Walk{Known: begin.Known}, false
-	nodes := []*node{{state: begin}}
-	known := map[string]*node{e.key(begin): nodes[0]}
+	return e.search(list, []trail{{state: begin}}, false)
+}
+
+// search is through for several beginnings, which share their states.
+func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
+	var nodes []*node
+	known := map[string]*node{}
+	for _, t := range beginnings {
+		nodes = append(nodes, &node{state: t.state, by: t})
+		known[e.key(t.state)] = nodes[len(nodes)-1]
+	}
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		if e.states++; n.end != "" || n.Over(list) {
@@ -220,6 +252,7 @@ func (e *explorer) through(list []Line, begin state, top bool) []trail {
 		e.spin(list, n)
 	}
 	e.deadEnds(list, nodes)
+	e.findLostClocks(nodes)
 	return trails(nodes)
 }
 
@@ -248,7 +281,7 @@ func (e *explorer) deadEnds(list []Line, nodes []*node) {
 		if !n.ends {
 			if len(n.edges) > 0 && !slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
 				e.inLine(list[n.At])
-				e.flaw("order.dead_end", "到了这里，怎样答复都走不到办结")
+				e.flaw("order.dead_end", "到了这里，怎样答复都走不到办结%s", e.example(n.form))
 			}
 			return
 		}
@@ -279,7 +312,7 @@ func trails(nodes []*node) (all []trail) {
 	var to func(*node) trail
 	to = func(n *node) trail {
 		if n.from == nil {
-			return trail{state: n.state}
+			return n.by
 		}
 		return to(n.from).then(n.by)
 	}

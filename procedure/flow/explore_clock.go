@@ -2,16 +2,60 @@ package flow
 
 import "maps"
 
-// lostClocks finds the stages that run under a clock, and are come back to without it.
+// asking is a stage with the clocks as they stand when it is asked.
+type asking struct {
+	stage  string
+	clocks map[string]clockState
+}
+
+// clockAt is how a clock stands at a stage.
+type clockAt struct {
+	stage, clock string
+	is           clockState
+}
+
+// findLostClocks notes the stages that are asked under a running clock, and later in the same case without it. Branches that merely meet
+// at a stage may differ in their clocks.
+func (e *explorer) findLostClocks(nodes []*node) {
+	after := map[clockAt][]*node{}
+	for _, n := range nodes {
+		for _, edge := range n.edges {
+			for _, a := range edge.asked {
+				for clock, is := range a.clocks {
+					at := clockAt{a.stage, clock, is}
+					after[at] = append(after[at], edge.to)
+				}
+			}
+		}
+	}
+	for at, queue := range after {
+		if at.is != runs || after[clockAt{at.stage, at.clock, stopped}] == nil && after[clockAt{at.stage, at.clock, paused}] == nil {
+			continue
+		}
+		for seen := map[*node]bool{}; len(queue) > 0; queue = queue[1:] {
+			if seen[queue[0]] {
+				continue
+			}
+			seen[queue[0]] = true
+			for _, edge := range queue[0].edges {
+				queue = append(queue, edge.to)
+				if a := first(edge.asked, func(a asking) bool { return a.stage == at.stage }); a != nil {
+					e.lost[clockAt{at.stage, at.clock, a.clocks[at.clock]}] = true
+				}
+			}
+		}
+	}
+}
+
+// lostClocks reports what findLostClocks has noted.
 func (e *explorer) lostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {
-			e.inLine(*l)
-			switch seen := e.clockStates[[2]string{l.Name, k.Name}]; {
-			case seen[runs] && seen[stopped]:
+			switch e.inLine(*l); {
+			case e.lost[clockAt{l.Name, k.Name, stopped}]:
 				e.at.Clock = k.Name
 				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case seen[runs] && seen[paused]:
+			case e.lost[clockAt{l.Name, k.Name, paused}]:
 				e.at.Clock = k.Name
 				e.flaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
 			}

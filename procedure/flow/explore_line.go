@@ -3,7 +3,6 @@ package flow
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	"gongzhi/procedure"
 )
@@ -37,7 +36,7 @@ func (e *explorer) line(list []Line, s state) (all []trail) {
 	if e.inLine(l); e.visit != nil {
 		e.visit(l, values)
 	}
-	for _, name := range l.needs() {
+	for _, name := range e.d.requires(l) {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
 			e.unknown(l, name)
 		}
@@ -88,12 +87,8 @@ func (e *explorer) unknown(l Line, name string) {
 // ask goes through the answers of a stage, its returns and its silence.
 func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
-	for _, k := range e.d.Clocks {
-		at := [2]string{l.Name, k.Name}
-		if e.clockStates[at] == nil {
-			e.clockStates[at] = map[clockState]bool{}
-		}
-		e.clockStates[at][t.clocks[k.Name]] = true
+	if len(e.d.Clocks) > 0 {
+		t.asked = []asking{{l.Name, t.clocks}}
 	}
 	switch {
 	case s.On != "":
@@ -105,7 +100,7 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 		t.marks = append(t.marks, fmt.Sprint(l.Name, values.Period(s.Within).Length()))
 	}
 	if len(s.Offered(values)) == 0 {
-		e.flaw("answer.none", "有时一个答复也不能选")
+		e.flaw("answer.none", "有时一个答复也不能选%s", e.example(t.form))
 	}
 	say := func(r Result, marked string, form Values) {
 		next := trail{state: t.state, steps: []Step{{l.Name, r, form}}, marks: []string{marked}, takes: true}
@@ -127,7 +122,7 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
 		}
 		if stage.Corrects && stage.Options[n].TakesForm() {
-			forms = e.forms(t.form, l.Name)
+			forms = e.formsAfter(t.form, l.Name)
 		}
 		for _, form := range forms {
 			say(r, mark(l, n, string(a.Answer)), form)
@@ -155,7 +150,7 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 	left := func(t trail) bool { return t.Out != "" || t.end != "" }
 	if len(l.Side) > 1 {
 		for _, list := range lists {
-			for _, inner := range e.through(list, t.state, false) {
+			for _, inner := range e.through(list, t.state) {
 				if inner.raced = true; left(inner) {
 					all = append(all, t.then(inner).then(trail{state: inner.state, steps: []Step{{Line: l.Name}}}))
 				}
@@ -167,7 +162,7 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 		var next []trail
 		seen := map[string]bool{}
 		for _, sofar := range going {
-			for _, inner := range e.through(list, sofar.state, false) {
+			for _, inner := range e.through(list, sofar.state) {
 				whole := sofar.then(inner)
 				key := fmt.Sprint(whole.takes, e.key(whole.state))
 				news := slices.ContainsFunc(whole.marks, func(mark string) bool { return !passed[mark] })
@@ -193,10 +188,28 @@ func covers(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
+// formsAfter is forms for a stage, computed once and counted.
+func (e *explorer) formsAfter(old Values, stage string) []Values {
+	corrects := e.d.Stage(stage).Corrects
+	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.filed(v.Name) })
+	key := fmt.Sprint(stage, kept)
+	if e.after[key] == nil {
+		e.after[key] = e.forms(kept, stage)
+	}
+	if e.filled += len(e.after[key]); e.filled > maxFilled {
+		e.states += maxStates + 1
+		return nil
+	}
+	return e.after[key]
+}
+
 // forms are all that a form can be after a stage, as far as the order can tell them apart. The empty stage is the filing.
 func (e *explorer) forms(old Values, stage string) []Values {
 	all := []Values{{}}
 	for _, f := range e.d.Form {
+		if slices.ContainsFunc(e.groups, func(g *group) bool { return g.index(f.Name) >= 0 }) {
+			continue
+		}
 		var next []Values
 		for _, form := range all {
 			var values []Value
@@ -221,10 +234,42 @@ func (e *explorer) forms(old Values, stage string) []Values {
 			return nil
 		}
 	}
+	for _, g := range e.groups {
+		var next []Values
+		for _, form := range all {
+			for _, values := range e.fill(g, form, old, stage) {
+				next = append(next, slices.Concat(form, values))
+			}
+		}
+		if all = next; len(all) > maxStates/20 || e.steps > maxSolverSteps {
+			e.states += maxStates + 1
+			return nil
+		}
+	}
+	place := func(v Value) int { return slices.IndexFunc(e.d.Form, func(f Field) bool { return f.Name == v.Name }) }
+	for _, form := range all {
+		slices.SortFunc(form, func(a, b Value) int { return place(a) - place(b) })
+	}
 	return all
 }
 
-// candidates are values of a field, one for each way in which the tests of it can come out.
+// example names the numbers and days with which a flaw was found, unless an earlier form has shown it for the same line.
+func (e *explorer) example(form Values) string {
+	if words, ok := e.examples[e.at.Line]; ok {
+		return words
+	}
+	tested := slices.DeleteFunc(slices.Clone(form), func(v Value) bool {
+		return v.Name == FiledOn || v.number() == missing || !slices.Contains(e.tested, v.Name)
+	})
+	words := joined(tested, func(v Value) string { return e.d.called(v.Name) + "是 " + form.Fill("{"+v.Name+"}") })
+	if filed := form.Get(FiledOn); words != "" && filed.Is != "" {
+		words = filed.Text + "发起，" + words
+	}
+	e.examples[e.at.Line] = when(words != "", "（例如："+words+"）")
+	return e.examples[e.at.Line]
+}
+
+// candidates are values of a field outside the groups, one for each way in which the tests of it can come out.
 func (e *explorer) candidates(f Field, form Values) []Value {
 	var tests []Test
 	for _, t := range e.conditions {
@@ -241,10 +286,8 @@ func (e *explorer) candidates(f Field, form Values) []Value {
 		}
 	case procedure.FieldYes:
 		all = []Value{{Name: f.Name, Is: Yes, Text: "是"}}
-	case procedure.FieldNumber, procedure.FieldMoney:
-		all = numbers(f, tests, form)
 	}
-	if (f.Optional || f.Type == procedure.FieldYes) && slices.Contains(slices.Concat(e.tested, e.needed), f.Name) {
+	if (f.Optional || f.Type == procedure.FieldYes) && e.matters(f.Name) {
 		all = append(all, Value{Name: f.Name})
 	}
 	seen := map[string]bool{}
@@ -257,29 +300,4 @@ func (e *explorer) candidates(f Field, form Values) []Value {
 		seen[outcome] = true
 		return known
 	})
-}
-
-// numbers are a usual one, and those at and just below every limit that the order knows.
-func numbers(f Field, tests []Test, form Values) (all []Value) {
-	most, usual := f.most(), int64(60)
-	if f.Type == procedure.FieldMoney {
-		usual = 600_000
-	}
-	if bound, err := strconv.ParseInt(form.Get(f.Within).Is, 10, 64); err == nil {
-		most = min(most, bound)
-	}
-	ns := []int64{min(usual, most)}
-	for _, t := range tests {
-		if t.AtLeast != nil {
-			ns = append(ns, *t.AtLeast, *t.AtLeast-1)
-		} else if whole, err := strconv.ParseInt(form.Get(t.Share.Of).Is, 10, 64); err == nil {
-			ns = append(ns, t.Share.Least(whole), t.Share.Least(whole)-1)
-		}
-	}
-	for _, n := range ns {
-		if v, err := f.value([]byte(strconv.FormatInt(n, 10))); err == nil && n >= 0 && n <= most {
-			all = append(all, v)
-		}
-	}
-	return all
 }

@@ -62,15 +62,19 @@ type Choice struct {
 	Group string `json:"group,omitempty"`
 }
 
-// Test is a condition on a field, or on the last answer of a stage. It has one of Is, AtLeast and Share. For a missing value only a negated test
-// holds. A ticked checkbox has the value "yes".
+// Test is a condition on a field, or on the last answer of a stage. It has one of Is, AtLeast, MoreThan, Share, Before and After. For a missing
+// value only a negated test holds. A ticked checkbox has the value "yes".
 type Test struct {
-	Of      string   `json:"of"`
-	Is      []string `json:"is,omitempty"`
-	AtLeast *int64   `json:"at_least,omitempty"`
-	Share   *Share   `json:"share,omitempty"`
-	Not     bool     `json:"not,omitempty"`
-	Fixed   bool     `json:"fixed,omitempty" doc:"by law: no copy changes it"`
+	Of       string   `json:"of"`
+	Is       []string `json:"is,omitempty"`
+	AtLeast  *int64   `json:"at_least,omitempty"`
+	MoreThan *int64   `json:"more_than,omitempty"`
+	Share    *Share   `json:"share,omitempty"`
+	Before   *Gap     `json:"before,omitempty" doc:"the date is at least so long before another"`
+	After    *Gap     `json:"after,omitempty" doc:"the date is at least so long after another"`
+	Not      bool     `json:"not,omitempty"`
+	Or       []Test   `json:"or,omitempty" doc:"alternatives: the condition also holds if one of these does"`
+	Fixed    bool     `json:"fixed,omitempty" doc:"by law: no copy changes it"`
 }
 
 // Share is the part of an earlier field that a number must reach: 到会人数过应到人数的半数.

@@ -62,6 +62,7 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return nil, errMalformed
 	}
 	r := &reading{intake: i, who: who, today: calendar.DateOf(now)}
+	r.values = Values{{Name: FiledOn, Is: calendar.DateOf(cmp.Or(who.Filed, now)).String()}}
 	for _, f := range d.Form {
 		v, err := f.value(form[f.Name])
 		if err != nil {
@@ -384,5 +385,6 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	}
 	used := d.used()
 	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
+	facts.Values = append(facts.Values, d.blanks(form)...)
 	return facts
 }

@@ -113,7 +113,9 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 			continue
 		}
 		seen[l] = true
-		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool { return t.Of != g.own.Name && !g.d.filed(t.Of) })
+		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool {
+			return !values.decided(t, func(name string) bool { return name == g.own.Name || g.d.filed(name) })
+		})
 		holds := values.Hold(known)
 		if !holds || len(known) < len(l.When) {
 			queue = append(queue, g.after[l])

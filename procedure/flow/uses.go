@@ -57,7 +57,7 @@ func (l Line) acts() (all []Act) {
 	return all
 }
 
-// needs are the names that must have a value when a line is reached.
+// needs are the names whose values a line uses, apart from its tests.
 func (l Line) needs() (names []string) {
 	at := func(w Who) {
 		if !placed(w.At) {
@@ -89,13 +89,7 @@ func (l Line) needs() (names []string) {
 
 // reads are all names at whose values a line itself looks.
 func (d *Definition) reads(l Line) []string {
-	names := l.needs()
-	for _, t := range d.tests(l) {
-		if names = append(names, t.Of); t.Share != nil {
-			names = append(names, t.Share.Of)
-		}
-	}
-	return names
+	return append(l.needs(), namesIn(d.tests(l)...)...)
 }
 
 // used are all names at whose values the order looks.

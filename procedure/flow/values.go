@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -44,15 +45,24 @@ func (vs Values) With(more ...Value) Values {
 
 // Hold reports whether all tests hold.
 func (vs Values) Hold(tests []Test) bool {
-	return !slices.ContainsFunc(tests, func(t Test) bool { return vs.meets(t) == t.Not })
+	return !slices.ContainsFunc(tests, func(t Test) bool { return !vs.holds(t) })
+}
+
+func (vs Values) holds(t Test) bool {
+	return vs.meets(t) != t.Not || slices.ContainsFunc(t.Or, vs.holds)
 }
 
 func (vs Values) meets(t Test) bool {
 	v := vs.Get(t.Of)
 	n, err := strconv.ParseInt(v.Is, 10, 64)
-	switch {
-	case t.AtLeast != nil:
-		return err == nil && n >= *t.AtLeast
+	least, figure := t.least()
+	switch earlier, later, gap := t.dates(); {
+	case figure:
+		return err == nil && n >= least
+	case gap != nil:
+		from, none := calendar.ParseDate(vs.Get(earlier).Is)
+		to, err := calendar.ParseDate(vs.Get(later).Is)
+		return none == nil && err == nil && !to.Before(gap.from(from))
 	case t.Share != nil:
 		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
 		return err == nil && none == nil && t.Share.OK(n, whole)

@@ -13,6 +13,7 @@ func Readable(format int) bool { return format >= 1 && format <= Format }
 func (d *Definition) NeededFormat() int {
 	since2 := []bool{
 		d.skipsForms(),
+		slices.ContainsFunc(d.allTests(), Test.since2),
 	}
 	if slices.Contains(since2, true) {
 		return 2

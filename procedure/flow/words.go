@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
-	"gongzhi/rules"
 )
 
 // A definition described in plain Chinese. These functions run while it is being edited, so they tolerate missing parts.
@@ -198,7 +197,7 @@ func (d *Definition) onlyIf(tests []Test) string {
 func (d *Definition) all(tests []Test) string {
 	var parts []string
 	for _, t := range tests {
-		parts = append(parts, d.test(t))
+		parts = append(parts, d.either(t, len(tests) == 1))
 	}
 	return strings.Join(parts, "并且")
 }
@@ -212,10 +211,10 @@ func (d *Definition) test(t Test) string {
 		return of + holds
 	}
 	switch {
-	case t.AtLeast != nil && f != nil && f.Type == procedure.FieldMoney:
-		return either("达到 ", "不到 ") + rules.Yuan(*t.AtLeast) + " 元"
-	case t.AtLeast != nil:
-		return either("达到 ", "不到 ") + strconv.FormatInt(*t.AtLeast, 10)
+	case t.AtLeast != nil || t.MoreThan != nil:
+		return of + figureWords(t, f != nil && f.Type == procedure.FieldMoney)
+	case t.Before != nil || t.After != nil:
+		return of + d.dateWords(t)
 	case t.Share != nil && t.Share.Num == t.Share.Den:
 		if t.Share.Strict {
 			return either("超过", "没有超过") + d.fieldWord(t.Share.Of)
@@ -287,8 +286,8 @@ func (d *Definition) Told(w Way) string {
 	var parts []string
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
-			if f := d.Field(v.Name); f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-				return slices.ContainsFunc(d.tests(*l), func(t Test) bool { return t.Of == v.Name })
+			if f := d.Field(v.Name); f != nil && f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+				return slices.ContainsFunc(leaves(d.tests(*l)), func(t Test) bool { return t.Of == v.Name })
 			}) {
 				parts = append(parts, f.Title+"："+form.Fill("{"+v.Name+"}"))
 			}

@@ -1,12 +1,15 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -23,6 +26,12 @@ func holds(d *flow.Definition, tests []flow.Test, form Object, answers map[strin
 			met = slices.Contains(t.Is, answers[t.Of])
 		case t.AtLeast != nil:
 			met = numeric && int64(n) >= *t.AtLeast
+		case t.MoreThan != nil:
+			met = numeric && int64(n) > *t.MoreThan
+		case t.Before != nil:
+			met = gapHasPassed(form[t.Of], form[cmp.Or(t.Before.Of, dayOfFiling)], *t.Before)
+		case t.After != nil:
+			met = gapHasPassed(form[cmp.Or(t.After.Of, dayOfFiling)], form[t.Of], *t.After)
 		case t.Share != nil:
 			whole, known := form[t.Share.Of].(float64)
 			surplus := int64(n)*t.Share.Den - int64(whole)*t.Share.Num
@@ -34,11 +43,34 @@ func holds(d *flow.Definition, tests []flow.Test, form Object, answers map[strin
 				return c.Title == form[t.Of] && (slices.Contains(t.Is, c.Title) || slices.Contains(t.Is, c.Group))
 			})
 		}
-		if met == t.Not {
+		if met == t.Not && !slices.ContainsFunc(t.Or, func(o flow.Test) bool { return holds(d, []flow.Test{o}, form, answers) }) {
 			return false
 		}
 	}
 	return true
+}
+
+// dayOfFiling is the key under which holds finds that day in a form.
+const dayOfFiling = "day of filing"
+
+// gapHasPassed counts the full days or months between two dates. A month is also full on the last day of a shorter one.
+func gapHasPassed(earlier, later any, gap flow.Gap) bool {
+	from, err := time.Parse(time.DateOnly, fmt.Sprint(earlier))
+	to, other := time.Parse(time.DateOnly, fmt.Sprint(later))
+	months := 12*(to.Year()-from.Year()) + int(to.Month()-from.Month())
+	if to.Day() < from.Day() && to.AddDate(0, 0, 1).Day() != 1 {
+		months--
+	}
+	full := map[calendar.Unit]int{calendar.Day: int(to.Sub(from).Hours() / 24), calendar.Month: months, calendar.Year: months / 12}
+	return err == nil && other == nil && full[gap.Unit] >= gap.N
+}
+
+// withAlternatives lists tests, and those that may hold instead of them.
+func withAlternatives(tests []flow.Test) (all []flow.Test) {
+	for _, t := range tests {
+		all = append(append(all, t), t.Or...)
+	}
+	return all
 }
 
 // maxGenerations is how many cases may lie above one.
@@ -159,7 +191,7 @@ func (a *audit) last(line string) (last exit) {
 
 // holdsAt evaluates conditions on the final application, with what the stages had said and filled in by some event.
 func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
-	answers, form, final := map[string]string{}, Object{}, a.Form()
+	answers, form, final := map[string]string{}, Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}, a.Form()
 	for _, e := range a.exits {
 		if e.seq <= seq {
 			answers[e.line] = e.answer
@@ -273,7 +305,7 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	if e.answer == "" {
 		return &fault{"definition.skipped", fmt.Sprintf("its final data require %s, which was never answered", l.Name)}
 	}
-	for _, t := range l.When {
+	for _, t := range withAlternatives(l.When) {
 		if f := a.def.Field(t.Of); f != nil && f.At == "" && a.changed[t.Of] > e.seq {
 			return &fault{"definition.stale", fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, l.Name)}
 		}

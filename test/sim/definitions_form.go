@@ -118,12 +118,14 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form Object) int {
 		for _, a := range cmp.Or(l.Ask, &flow.Stage{}).Answers {
 			tests = slices.Concat(tests, a.When)
 		}
-		for _, t := range tests {
+		for _, t := range withAlternatives(tests) {
 			whole, _ := form[cmp.Or(t.Share, &flow.Share{}).Of].(float64)
 			switch {
 			case t.Of != field.Name:
 			case t.AtLeast != nil:
 				limits = append(limits, int(*t.AtLeast), int(*t.AtLeast)-1, 45*int(*t.AtLeast))
+			case t.MoreThan != nil:
+				limits = append(limits, int(*t.MoreThan), int(*t.MoreThan)+1)
 			case t.Share != nil:
 				n := int(whole) * int(t.Share.Num) / int(t.Share.Den)
 				limits = append(limits, n-1, n, n+1)

@@ -118,7 +118,7 @@ func (a *author) lines() []flow.Line {
 		assessment, field := a.approval(true), a.name("assessed")
 		assessment.When, assessment.Ask.Sign, assessment.Ask.Answers = nil, procedure.Single, assessment.Ask.Answers[:2]
 		assessment.Ask.Who = flow.Who{Role: procedure.StreetCounsel, At: "streets"}
-		a.def.Form = append(a.def.Form, flow.Field{Name: field, Title: field, Type: procedure.FieldMoney, At: assessment.Name})
+		a.def.Form = append(a.def.Form, flow.Field{Name: field, Title: field, Type: procedure.FieldMoney, At: assessment.Name, Within: Pick(a.World, []string{"", "amount"})})
 		if a.Chance(50) {
 			refusal := verdicts("")[1]
 			refusal.Then, refusal.SkipsForm = "", true
@@ -141,8 +141,18 @@ func (a *author) condition(percent int) []flow.Test {
 	if !a.Chance(percent) {
 		return nil
 	}
+	test := a.test()
+	if a.Chance(20) {
+		test.Or = []flow.Test{a.test()}
+	}
+	return []flow.Test{test}
+}
+
+func (a *author) test() flow.Test {
 	amount := flow.Test{Of: "amount", AtLeast: new(Pick(a.World, []int64{200_000, 500_000})), Not: a.Chance(20)}
-	return []flow.Test{Pick(a.World, []flow.Test{amount, amount, amount, {Of: "sort", Is: []string{"工程"}}, {Of: "urgent", Is: []string{flow.Yes}, Not: a.Chance(50)}})}
+	return Pick(a.World, []flow.Test{amount, amount, amount, {Of: "amount", MoreThan: amount.AtLeast, Not: amount.Not},
+		{Of: "sort", Is: []string{"工程"}}, {Of: "urgent", Is: []string{flow.Yes}, Not: a.Chance(50)},
+		{Of: "day", After: &flow.Gap{N: 3, Unit: calendar.Day}, Not: amount.Not}})
 }
 
 func (a *author) period() flow.Period {

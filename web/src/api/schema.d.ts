@@ -7690,6 +7690,14 @@ export interface components {
             line?: string;
             message: string;
         };
+        FlowGap: {
+            /** Format: int64 */
+            n: number;
+            /** @description the other date field; absent: the day of filing */
+            of?: string;
+            /** @enum {string} */
+            unit: "day" | "month" | "year";
+        };
         FlowLane: {
             do: components["schemas"]["FlowLine"][];
         };
@@ -7788,13 +7796,21 @@ export interface components {
             within?: components["schemas"]["FlowPeriod"][];
         };
         FlowTest: {
+            /** @description the date is at least so long after another */
+            after?: components["schemas"]["FlowGap"];
             /** Format: int64 */
             at_least?: number;
+            /** @description the date is at least so long before another */
+            before?: components["schemas"]["FlowGap"];
             /** @description by law: no copy changes it */
             fixed?: boolean;
             is?: string[];
+            /** Format: int64 */
+            more_than?: number;
             not?: boolean;
             of: string;
+            /** @description alternatives: the condition also holds if one of these does */
+            or?: components["schemas"]["FlowTest"][];
             share?: components["schemas"]["FlowShare"];
         };
         FlowWait: {

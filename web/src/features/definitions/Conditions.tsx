@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { MoneyInput } from "../../components/MoneyInput";
+import { alternativesOf, anyOf, comparing, type Relation, relationOf } from "./comparisons";
 import { useEditor } from "./context";
 import { Add, MultiSelectField, NumberField, Part, SelectField, Tool } from "./controls";
 import { newTest } from "./create";
@@ -16,6 +17,7 @@ export function subjectsOf(d: Definition): Option[] {
       value: p.name,
       label: p.line.ask ? `${p.line.ask.title}的答复` : `第 ${p.no} 步发起的事项`,
     })),
+    ...fieldOptions(d.form.filter((f) => f.type === "date")),
   ];
 }
 
@@ -24,13 +26,14 @@ interface Props {
   onChange: (tests: Test[]) => void;
   /** What holds while there is none. */
   always?: string;
+  /** For the conditions of a form, which have no alternatives. */
   subjects?: Option[];
   locked?: boolean;
   /** What follows from them: then there must be one at least. */
   children?: ReactNode;
 }
 
-/** Conditions that must all hold. */
+/** Conditions that must all hold. One with alternatives holds if any of them does. */
 export function Conditions({ value = [], onChange, always, subjects, locked, children }: Props) {
   const { d } = useEditor();
   const all = subjects ?? subjectsOf(d);
@@ -38,26 +41,43 @@ export function Conditions({ value = [], onChange, always, subjects, locked, chi
   return (
     <>
       {value.length === 0 && always && <span className="muted">{always}</span>}
-      {value.map((test, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a condition has nothing but its place
-        <Part key={i}>
-          <span>{i === 0 ? "如果" : "并且"}</span>
-          <Condition
-            value={test}
-            subjects={all}
-            locked={locked || test.fixed}
-            onChange={(t) => onChange(replaced(value, i, t))}
-          />
-          {!locked && !test.fixed && !(children && value.length === 1) && (
-            <Tool does="remove" label="去掉这个条件" onClick={() => onChange(without(value, i))} />
-          )}
-        </Part>
-      ))}
+      {value.map((test, i) => {
+        const alternatives = alternativesOf(test);
+        const fixed = locked || test.fixed;
+        const put = (tests: Test[]) => {
+          const one = anyOf(tests);
+          onChange(one ? replaced(value, i, one) : without(value, i));
+        };
+        const needed = children && value.length === 1 && alternatives.length === 1;
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a condition has nothing but its place
+          <div key={i} className={`def-blanks ${alternatives.length > 1 ? "def-case def-either" : "def-part"}`}>
+            {alternatives.map((one, n) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: nor has an alternative
+              <Part key={n}>
+                <span>{n > 0 ? "或者" : i === 0 ? "如果" : "并且"}</span>
+                <Condition value={one} subjects={all} locked={fixed} onChange={(t) => put(replaced(alternatives, n, t))} />
+                {!fixed && !needed && (
+                  <Tool does="remove" label="去掉这个条件" onClick={() => put(without(alternatives, n))} />
+                )}
+                {!fixed && !subjects && next && n === alternatives.length - 1 && (
+                  <Add onClick={() => put([...alternatives, newTest(d, next.value)])}>或者</Add>
+                )}
+              </Part>
+            ))}
+          </div>
+        );
+      })}
       {children}
       {!locked && next && <Add onClick={() => onChange([...value, newTest(d, next.value)])}>加条件</Add>}
     </>
   );
 }
+
+type Gap = NonNullable<Test["before"]>;
+
+/** The option for the day of filing; no field has this name. */
+const filing = "@filed";
 
 type One = Editing<Test> & { locked?: boolean };
 
@@ -84,6 +104,8 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
       />
       {type === "number" || type === "money" ? (
         <Comparison value={t} onChange={onChange} locked={locked} />
+      ) : type === "date" ? (
+        <DateComparison value={t} onChange={onChange} locked={locked} />
       ) : type === "yes" ? (
         holds({ holds: "勾了", fails: "没有勾" })
       ) : (
@@ -110,23 +132,13 @@ function Comparison({ value: t, onChange, locked }: One) {
   const wholes = fieldOptions(d.form.slice(0, at).filter((f) => f.type === type));
   const { share } = t;
   const plain = { of: t.of, not: t.not };
-  const ways = optionsOf({ reaches: "达到", misses: "不到", exceeds: "超过", stays: "没有超过" });
-  const atLeast = (n = 0) => onChange({ ...plain, at_least: n });
+  const ways = optionsOf<Relation>({ reaches: "达到", misses: "不到", exceeds: "超过", stays: "不超过（含）" });
+  const relation = relationOf(t);
+  const figure = t.more_than ?? t.at_least;
+  const against = (n: number | undefined) => onChange(comparing({ ...plain, at_least: n }, relation));
   return (
     <>
-      <SelectField
-        label="怎样比"
-        value={share?.strict ? (t.not ? "stays" : "exceeds") : t.not ? "misses" : "reaches"}
-        options={share ? ways : ways.slice(0, 2)}
-        locked={locked}
-        onChange={(how) =>
-          onChange({
-            ...t,
-            not: how === "misses" || how === "stays",
-            share: share && { ...share, strict: how === "exceeds" || how === "stays" },
-          })
-        }
-      />
+      <SelectField label="怎样比" value={relation} options={ways} locked={locked} onChange={(how) => onChange(comparing(t, how))} />
       {(share || wholes.length > 0) && (
         <SelectField
           label="和什么比"
@@ -134,7 +146,7 @@ function Comparison({ value: t, onChange, locked }: One) {
           options={[{ value: "", label: "一个数" }, ...wholes]}
           locked={locked}
           onChange={(of) =>
-            of ? onChange({ ...plain, share: { num: 1, den: 2, strict: false, ...share, of } }) : atLeast(1)
+            of ? onChange(comparing({ ...plain, share: { num: 1, den: 2, strict: false, ...share, of } }, relation)) : against(1)
           }
         />
       )}
@@ -156,15 +168,52 @@ function Comparison({ value: t, onChange, locked }: One) {
           />
         </span>
       ) : type === "money" ? (
-        <MoneyInput
-          aria-label="金额"
-          value={t.at_least}
-          disabled={locked || undefined}
-          onChange={(fen) => onChange({ ...plain, at_least: fen })}
-        />
+        <MoneyInput aria-label="金额" value={figure} disabled={locked || undefined} onChange={against} />
       ) : (
-        <NumberField label="数目" value={t.at_least} locked={locked} onChange={(n) => onChange({ ...plain, at_least: n })} />
+        <NumberField label="数目" value={figure} locked={locked} onChange={against} />
       )}
+    </>
+  );
+}
+
+/** A date against the day of filing or another date: 出生日期 早于 发起当天 满 80 年. */
+function DateComparison({ value: t, onChange, locked }: One) {
+  const { d } = useEditor();
+  const others = fieldOptions(d.form.filter((f) => f.type === "date" && f.name !== t.of));
+  const side = t.after ? "after" : "before";
+  const gap: Gap = t[side] ?? { n: 0, unit: "day" };
+  const put = (next: Gap, on = side) => onChange({ of: t.of, not: t.not, [on]: next });
+  return (
+    <>
+      <SelectField
+        label="早于还是晚于"
+        value={side}
+        options={optionsOf({ before: "早于", after: "晚于" })}
+        locked={locked}
+        onChange={(on) => put(gap, on)}
+      />
+      <SelectField
+        label="和哪一天比"
+        value={gap.of || filing}
+        options={[{ value: filing, label: "发起当天" }, ...others]}
+        locked={locked}
+        onChange={(of) => put({ ...gap, of: of === filing ? undefined : of })}
+      />
+      <SelectField
+        label="满或不满"
+        value={t.not ? "fails" : "holds"}
+        options={optionsOf({ holds: "满", fails: "不满" })}
+        locked={locked}
+        onChange={(how) => onChange({ ...t, not: how === "fails" })}
+      />
+      <NumberField label="相隔多久" value={gap.n || undefined} locked={locked} onChange={(n = 0) => put({ ...gap, n })} />
+      <SelectField
+        label="相隔多久的单位"
+        value={gap.unit}
+        options={optionsOf<Gap["unit"]>({ day: "日", month: "个月", year: "年" })}
+        locked={locked}
+        onChange={(unit) => put({ ...gap, unit })}
+      />
     </>
   );
 }

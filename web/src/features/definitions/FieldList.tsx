@@ -56,7 +56,7 @@ export function FieldList() {
         <>
           <ol className="def-items">
             {d.form.map((f, i) => {
-              const stays = f.ahead?.fixed || fixed.some((t) => t.of === f.name || t.share?.of === f.name);
+              const stays = f.ahead?.fixed || fixed.some((t) => [t, t.share, t.before, t.after].some((o) => o?.of === f.name));
               return (
                 <li key={f.name}>
                   <Item

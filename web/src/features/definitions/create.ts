@@ -82,6 +82,9 @@ export function newTest(d: Definition, of: string): Test {
   if (type === "number" || type === "money") {
     return { of, at_least: type === "money" ? 1_000_000 : 1 };
   }
+  if (type === "date") {
+    return { of, before: { n: 1, unit: "year" } };
+  }
   const [first] = conditionOptions(d, of);
   return { of, is: first ? [first.value] : [] };
 }

@@ -1,6 +1,7 @@
 // What refers to what. When something goes, whatever means nothing without it goes too. What would change its meaning unseen (a way, a
 // condition, who may read a secret) stays as it is, and the checker points at it.
 
+import { alternativesOf } from "./comparisons";
 import { conditionOptions, namedOptions } from "./labels";
 import { fieldOf, mapLines, placeOf, placesOf, replaced, withoutLine } from "./order";
 import type { Answer, Choice, Definition, Line, Period, Stage, Test } from "./types";
@@ -13,7 +14,8 @@ export function mapAnswers(d: Definition, change: (answer: Answer, line: Line) =
   return mapStages(d, (s, l) => ({ ...s, answers: s.answers.map((a) => change(a, l)) }));
 }
 
-function mapTests(d: Definition, change: (test: Test) => Test): Definition {
+function mapTests(d: Definition, changeOne: (test: Test) => Test): Definition {
+  const change = (t: Test): Test => changeOne(t.or ? { ...t, or: t.or.map(change) } : t);
   const under = <T extends { when?: Test[] }>(of: T): T => (of.when ? { ...of, when: of.when.map(change) } : of);
   const lines = mapStages(mapLines(d, under), (s) => ({
     ...s,
@@ -158,5 +160,5 @@ export function holdsFixed(d: Definition, name: string): boolean {
 
 /** The conditions that the law has fixed: the fields and the choices that they name must stay. */
 export function fixedTests(d: Definition): Test[] {
-  return placesOf(d).flatMap((p) => (isFixed(d, p.line) ? (p.line.when ?? []) : []));
+  return placesOf(d).flatMap((p) => (isFixed(d, p.line) ? (p.line.when ?? []).flatMap(alternativesOf) : []));
 }

@@ -1,0 +1,262 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// FiledOn names the value that holds the day of filing. The intake adds it to the facts, so the workflow reads no clock for a test.
+// No field can have this name.
+const FiledOn = "@filed"
+
+// Gap is the least distance between two days. A month from 31 January ends on the last day of February.
+type Gap struct {
+	N    int           `json:"n"`
+	Unit calendar.Unit `json:"unit" enum:"day,month,year"`
+	Of   string        `json:"of,omitempty" doc:"the other date field; absent: the day of filing"`
+}
+
+// maxGap is the longest Gap in each unit: 150 years.
+var maxGap = map[calendar.Unit]int{calendar.Day: 54_750, calendar.Month: 1800, calendar.Year: 150}
+
+// months is the length of a gap in months; 0 for one in days.
+func (g Gap) months() int {
+	switch g.Unit {
+	case calendar.Month:
+		return g.N
+	case calendar.Year:
+		return 12 * g.N
+	}
+	return 0
+}
+
+// from returns the first day that is at least the gap after another.
+func (g Gap) from(day calendar.Date) calendar.Date {
+	if n := g.months(); n != 0 {
+		return day.AddMonths(n)
+	}
+	return day.AddDays(g.N)
+}
+
+// dates returns the names of the earlier and the later day of a test on dates. gap is nil for any other test.
+func (t Test) dates() (earlier, later string, gap *Gap) {
+	other := func(g *Gap) string {
+		if g.Of == "" {
+			return FiledOn
+		}
+		return g.Of
+	}
+	switch {
+	case t.Before != nil:
+		return t.Of, other(t.Before), t.Before
+	case t.After != nil:
+		return other(t.After), t.Of, t.After
+	}
+	return "", "", nil
+}
+
+// least returns the smallest number that meets a test against a figure.
+func (t Test) least() (n int64, ok bool) {
+	switch {
+	case t.AtLeast != nil:
+		return *t.AtLeast, true
+	case t.MoreThan != nil:
+		return *t.MoreThan + 1, true
+	}
+	return 0, false
+}
+
+// leaves returns the tests with their alternatives, as one list of tests without alternatives.
+func leaves(tests []Test) (all []Test) {
+	for _, t := range tests {
+		alternatives := t.Or
+		t.Or = nil
+		all = append(append(all, t), leaves(alternatives)...)
+	}
+	return all
+}
+
+// namesIn returns the names that tests read.
+func namesIn(tests ...Test) (names []string) {
+	for _, t := range leaves(tests) {
+		switch earlier, later, gap := t.dates(); {
+		case gap != nil:
+			names = append(names, earlier, later)
+		case t.Share != nil:
+			names = append(names, t.Of, t.Share.Of)
+		default:
+			names = append(names, t.Of)
+		}
+	}
+	return names
+}
+
+// since2 reports whether a test needs format 2.
+func (t Test) since2() bool {
+	return t.MoreThan != nil || t.Before != nil || t.After != nil || len(t.Or) > 0
+}
+
+// allTests returns every test of a definition.
+func (d *Definition) allTests() []Test {
+	all := slices.Clone(d.Discreet)
+	for _, f := range d.Form {
+		all = append(all, f.When...)
+	}
+	for _, k := range d.Clocks {
+		for _, p := range k.Within {
+			all = append(all, p.When...)
+		}
+	}
+	for _, l := range d.Lines() {
+		all = append(all, d.tests(*l)...)
+	}
+	return all
+}
+
+// decided reports whether the result of a test follows from the known names alone.
+func (vs Values) decided(t Test, known func(name string) bool) bool {
+	readable := func(t Test) bool {
+		return !slices.ContainsFunc(namesIn(t), func(name string) bool { return name != FiledOn && !known(name) })
+	}
+	return readable(t) || slices.ContainsFunc(leaves([]Test{t}), func(one Test) bool { return readable(one) && vs.Hold([]Test{one}) })
+}
+
+func (c *checker) tests(all []Test) {
+	for _, t := range all {
+		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
+			c.flaw("when.value", "「或者」里不能再套「或者」，请并排写")
+		}
+	}
+	for _, t := range leaves(all) {
+		f, l := c.d.Field(t.Of), c.d.Line(t.Of)
+		numeric := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney)
+		_, _, gap := t.dates()
+		switch {
+		case f == nil && (l == nil || l.Ask == nil && l.Open == nil):
+			c.flaw("when.value", "条件用到的栏目或环节不存在")
+		case count(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
+			c.flaw("when.value", "请写明对%s的条件", c.d.called(t.Of))
+		case gap != nil && !c.dated(t.Of):
+			c.flaw("when.value", "%s不是日期，不能比早晚", c.d.called(t.Of))
+		case gap != nil && gap.Of != "" && (gap.Of == t.Of || !c.dated(gap.Of)):
+			c.flaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.called(t.Of))
+		case gap != nil && (gap.N < 1 || gap.N > maxGap[gap.Unit]):
+			c.flaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
+		case gap != nil:
+		case len(t.Is) == 0 && !numeric:
+			c.flaw("when.value", "%s不是数字，不能比大小", c.d.called(t.Of))
+		case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > limits[f.Type][1]):
+			c.flaw("when.value", "和%s比的数不在它能填的范围里", c.d.called(t.Of))
+		case t.Share != nil && (t.Share.Num < 1 || t.Share.Num > t.Share.Den || t.Share.Den > 1000 || !c.earlier(t.Share.Of, *f, f.Type)):
+			c.flaw("when.value", "比例须是真分数，并且以表里排在前面的同类栏目为基数")
+		}
+		for _, is := range t.Is {
+			if !slices.Contains(c.d.possible(t.Of), is) {
+				c.flaw("when.value", "%s不会是 %.40q", c.d.called(t.Of), is)
+			}
+		}
+	}
+}
+
+// formTests checks tests that the pages of a form evaluate too. These know neither alternatives nor dates.
+func (c *checker) formTests(all []Test) {
+	if c.tests(all); slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
+		c.flaw("when.value", "这里的条件不能用「或者」和日期；同一个单选可以选几项")
+	}
+}
+
+// either describes a test with its alternatives. Beside other tests they stand in brackets.
+func (d *Definition) either(t Test, alone bool) string {
+	words := d.test(t)
+	for _, o := range t.Or {
+		words += "，或者" + d.test(o)
+	}
+	if len(t.Or) > 0 && !alone {
+		return "（" + words + "）"
+	}
+	return words
+}
+
+// figureWords describes a test against a figure. A sum that is one fen above whole yuan reads as «more than» these.
+func figureWords(t Test, money bool) string {
+	n, _ := t.least()
+	exceeds := t.MoreThan != nil || money && n%100 == 1
+	if exceeds {
+		n--
+	}
+	figure := fmt.Sprint(n)
+	if money {
+		figure = rules.Yuan(n) + " 元"
+	}
+	switch {
+	case exceeds && t.Not:
+		return "不超过 " + figure + "（含）"
+	case exceeds:
+		return "超过 " + figure
+	case t.Not:
+		return "不到 " + figure
+	}
+	return "达到 " + figure
+}
+
+// dateWords describes a test on dates.
+func (d *Definition) dateWords(t Test) string {
+	_, _, gap := t.dates()
+	words := "晚于"
+	if t.Before != nil {
+		words = "早于"
+	}
+	if gap.Of == "" {
+		words += "发起当天"
+	} else {
+		words += d.fieldWord(gap.Of)
+	}
+	if gap.N == 1 && gap.Unit == calendar.Day {
+		return when(t.Not, "不") + words
+	}
+	return words + when(t.Not, "不") + "满 " + calendar.Period{N: gap.N, Unit: gap.Unit}.String()
+}
+
+// blank returns what a text shows for a field that may be left empty; "" for a field that must have a value there.
+func (f Field) blank() string {
+	switch {
+	case f.Type == procedure.FieldYes:
+		return "否"
+	case f.Optional:
+		return "（未填）"
+	}
+	return ""
+}
+
+// blanks returns the words for the empty fields that texts show. They have no value for a test.
+func (d *Definition) blanks(form Values) (all Values) {
+	for _, l := range d.Lines() {
+		for _, text := range l.texts() {
+			for _, name := range variables(text) {
+				if f := d.Field(name); f != nil && f.blank() != "" && form.Get(name).Is == "" {
+					all = all.With(Value{Name: name, Text: f.blank()})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// requires returns the names that must have a value when a line is reached. For a field that a text may show empty, this is the stage
+// that asks for it.
+func (d *Definition) requires(l Line) (names []string) {
+	for _, name := range l.needs() {
+		shown := l.Show != nil || l.End != nil || l.Phase != "" || l.Copy != nil && l.Copy.Who.At != name
+		switch f := d.Field(name); {
+		case f == nil || !shown || f.blank() == "":
+			names = append(names, name)
+		case f.At != "":
+			names = append(names, f.At)
+		}
+	}
+	return names
+}

@@ -1,0 +1,66 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/calendar"
+)
+
+// Dated returns a way for a case that is filed today: the days that tests depend on are moved so that every test has the same result.
+// A way that can happen only in another month keeps its own days.
+func (d *Definition) Dated(w Way, today calendar.Date) Way {
+	filed := w.Form.Get(FiledOn).number()
+	if filed == missing {
+		return w
+	}
+	g := d.groups(leaves(d.allTests()))[0]
+	dated := w
+	dated.Form, dated.Steps = slices.Clone(w.Form), slices.Clone(w.Steps)
+	forms := []Values{dated.Form}
+	for i := range dated.Steps {
+		dated.Steps[i].Form = slices.Clone(dated.Steps[i].Form)
+		forms = append(forms, dated.Steps[i].Form)
+	}
+	s := system{steps: new(int)}
+	var days []Value // one variable for each day that a field has on the way
+	variable := func(v Value) int {
+		return slices.IndexFunc(days, func(o Value) bool { return o.Name == v.Name && o.Is == v.Is })
+	}
+	for _, form := range forms {
+		at := func(name string) int { return variable(form.Get(name)) }
+		var rules []inequality
+		for _, f := range g.fields {
+			if v := form.Get(f.Name); v.Is != "" && variable(v) < 0 {
+				least, most := f.span()
+				if f.Name == FiledOn {
+					least, most = dayNumber(today), dayNumber(today)
+				}
+				days, s.least, s.most = append(days, v), append(s.least, least), append(s.most, most)
+				rules = append(rules, f.limits(at)...)
+			}
+		}
+		for _, t := range g.tests {
+			if earlier, later, gap := t.dates(); at(earlier) >= 0 && at(later) >= 0 {
+				q := atLeastAfter(at(later), at(earlier), *gap)
+				if !form.meets(t) {
+					q = q.not()
+				}
+				rules = append(rules, q)
+			}
+		}
+		s.rules = append(s.rules, rules...)
+	}
+	s, ok := s.solve()
+	if !ok {
+		return w
+	}
+	moved := s.nearest(func(v int, _ []int64) int64 { return days[v].number() - filed + dayNumber(today) })
+	for _, form := range forms {
+		for i, v := range form {
+			if at := variable(v); at >= 0 {
+				form[i] = g.fields[g.index(v.Name)].numbered(moved[at])
+			}
+		}
+	}
+	return dated
+}

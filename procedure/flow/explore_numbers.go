@@ -1,0 +1,353 @@
+package flow
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// group is a set of numbers or days that bounds and tests link. The checker chooses their values together.
+type group struct {
+	fields []Field // in the order of the form; among days, the day of filing is first
+	tests  []Test  // without alternatives, each once
+	filled map[string][]Values
+}
+
+// missing stands for a field without a value.
+const missing = math.MinInt64
+
+// Day numbers. The day of filing ranges over one cycle of leap years; other days reach further than any gap.
+const (
+	usualFiling = 249
+	lastFiling  = 1460
+	century     = 36_525
+)
+
+// groups divides the numbers of a form, and the days that tests depend on, into groups.
+func (d *Definition) groups(tests []Test) (all []*group) {
+	fields := append([]Field{{Name: FiledOn, Type: procedure.FieldDate}}, d.Form...)
+	leader := map[string]string{}
+	find := func(name string) string {
+		for leader[name] != "" {
+			name = leader[name]
+		}
+		return name
+	}
+	link := func(a, b string) {
+		if a, b = find(a), find(b); a != b && b != "" {
+			leader[a] = b
+		}
+	}
+	for _, f := range fields {
+		link(f.Name, f.Within)
+	}
+	for _, t := range tests {
+		for _, name := range namesIn(t) {
+			link(t.Of, name)
+		}
+		if _, _, gap := t.dates(); gap != nil {
+			link(t.Of, FiledOn)
+		}
+	}
+	of := map[string]*group{}
+	for _, f := range fields {
+		name := find(f.Name)
+		if f.Type != procedure.FieldNumber && f.Type != procedure.FieldMoney && name != find(FiledOn) {
+			continue
+		}
+		if of[name] == nil {
+			of[name] = &group{filled: map[string][]Values{}}
+			all = append(all, of[name])
+		}
+		of[name].fields = append(of[name].fields, f)
+	}
+	seen := map[string]bool{}
+	for _, t := range tests {
+		if g := of[find(t.Of)]; g != nil && !seen[t.meaning()] {
+			g.tests, seen[t.meaning()] = append(g.tests, t), true
+		}
+	}
+	return slices.DeleteFunc(all, func(g *group) bool { return g.index(FiledOn) == 0 && len(g.fields) == 1 })
+}
+
+// meaning is equal for tests on numbers or days that say the same, or the opposite.
+func (t Test) meaning() string {
+	if earlier, later, gap := t.dates(); gap != nil {
+		return fmt.Sprintln(earlier, later, gap.from(epoch), gap.months())
+	}
+	if t.Share != nil {
+		return fmt.Sprintln(t.Of, t.Share.Of, t.Share.Ratio)
+	}
+	n, _ := t.least()
+	return fmt.Sprintln(t.Of, n)
+}
+
+func (g *group) index(name string) int {
+	return slices.IndexFunc(g.fields, func(f Field) bool { return f.Name == name })
+}
+
+// fieldSlot is what a stage may do with a field of a group.
+type fieldSlot struct {
+	value    int64 // unless free
+	free     bool
+	optional bool
+	judged   bool // its bounds apply; the intake does not judge again what was given earlier
+	later    bool // a later stage fills it in
+}
+
+// span is the range of a field.
+func (f Field) span() (least, most int64) {
+	switch {
+	case f.Name == FiledOn:
+		return 0, lastFiling
+	case f.Type == procedure.FieldDate:
+		return -6 * century, 6 * century
+	}
+	return 0, f.most()
+}
+
+// limits returns the inequalities that the intake demands of a field. at finds the variable of a name; -1: it has no value.
+func (f Field) limits(at func(name string) int) (all []inequality) {
+	own := at(f.Name)
+	switch bound := at(f.Within); {
+	case bound >= 0 && f.Type == procedure.FieldDate:
+		all = append(all, atLeastAfter(own, bound, Gap{}))
+	case bound >= 0:
+		all = append(all, atLeastShare(bound, own, 1, 1, false))
+	}
+	if f.Ahead != nil { // working days count as days, which they are at least
+		all = append(all, atLeastAfter(own, at(FiledOn), Gap{N: f.Ahead.N, Unit: f.Ahead.Unit}))
+	}
+	return all
+}
+
+// outcomes calls each for every feasible combination of present fields and test results, with the solved system.
+func (g *group) outcomes(slots []fieldSlot, steps *int, each func(outcome string, s system, slots []fieldSlot)) {
+	if v := slices.IndexFunc(slots, func(s fieldSlot) bool { return s.optional }); v >= 0 {
+		slots = slices.Clone(slots)
+		slots[v].optional = false
+		g.outcomes(slots, steps, each)
+		if *steps <= maxSolverSteps {
+			slots[v] = fieldSlot{value: missing, later: slots[v].later}
+			g.outcomes(slots, steps, each)
+		}
+		return
+	}
+	at := func(name string) int {
+		if v := g.index(name); v >= 0 && (slots[v].free || slots[v].value != missing) {
+			return v
+		}
+		return -1
+	}
+	s, present := system{least: make([]int64, len(slots)), most: make([]int64, len(slots)), steps: steps}, ""
+	for v, f := range g.fields {
+		if present += strconv.Itoa(count(at(f.Name) >= 0)); at(f.Name) < 0 {
+			continue
+		}
+		if s.least[v], s.most[v] = f.span(); !slots[v].free {
+			s = s.between(v, slots[v].value, slots[v].value)
+		}
+		if slots[v].judged {
+			s.rules = append(s.rules, f.limits(at)...)
+		}
+	}
+	var decide func(s system, outcome string, tests []Test)
+	decide = func(s system, outcome string, tests []Test) {
+		s, ok := s.solve()
+		switch {
+		case !ok:
+		case len(tests) == 0:
+			each(outcome, s, slots)
+		default:
+			for _, c := range s.cases(tests[0], at) {
+				decide(c.system, outcome+strconv.Itoa(count(c.met)), tests[1:])
+			}
+		}
+	}
+	decide(s, present, g.tests)
+}
+
+// result is a system in which a test is met, or is not.
+type result struct {
+	system
+	met bool
+}
+
+// cases splits a system by the result of a test.
+func (s system) cases(t Test, at func(name string) int) []result {
+	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
+		return []result{{s, false}}
+	}
+	if earlier, later, gap := t.dates(); gap != nil {
+		q := atLeastAfter(at(later), at(earlier), *gap)
+		return []result{{s.with(q), true}, {s.with(q.not()), false}}
+	}
+	v := at(t.Of)
+	if n, ok := t.least(); ok {
+		return []result{{s.between(v, n, math.MaxInt64), true}, {s.between(v, 0, max(n, 0)-1), false}}
+	}
+	base := at(t.Share.Of)
+	q, some := atLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.between(base, 1, math.MaxInt64)
+	return []result{{some.with(q), true}, {some.with(q.not()), false}, {s.between(base, 0, 0), false}} // no share of nothing is reached
+}
+
+// usual is the value that a rehearsal shows for a field where no test needs another.
+func (g *group) usual(v int, earlier []int64) int64 {
+	switch f := g.fields[v]; {
+	case f.Type == procedure.FieldNumber:
+		return 60
+	case f.Type == procedure.FieldMoney:
+		return 600_000
+	case f.Name == FiledOn:
+		return usualFiling
+	case f.Within != "" && earlier[g.index(f.Within)] != missing:
+		return earlier[g.index(f.Within)] + 30
+	}
+	for _, t := range g.tests {
+		if from, to, gap := t.dates(); from == g.fields[v].Name && to == FiledOn {
+			return atLeastAfter(0, v, *gap).down(earlier[0])
+		}
+	}
+	return earlier[0] + 30
+}
+
+// arbitrary reports whether a value comes from a limit of the program, and not from one that the definition sets.
+func (f Field) arbitrary(n int64) bool {
+	if f.Type == procedure.FieldDate {
+		return n != missing && (n < -2*century || n > 2*century)
+	}
+	return f.Most == 0 && n > f.most()/10
+}
+
+// choices returns values for the fields that are filled in now: one set for each outcome of the tests, those on later fields included.
+// Where values restrict what later stages can fill in, it adds those at and next to the limits of each outcome. Sets that leave the
+// same outcomes open count once.
+func (g *group) choices(slots []fieldSlot, steps *int) (all [][]int64) {
+	var usual, limits [][]int64
+	var outcomes []string
+	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
+	g.outcomes(slots, steps, func(outcome string, s system, chosen []fieldSlot) {
+		now := func(values []int64) []int64 {
+			values = slices.Clone(values)
+			for v, c := range chosen {
+				if c.later || !c.free && c.value == missing {
+					values[v] = missing
+				}
+			}
+			return values
+		}
+		witness := now(s.nearest(g.usual))
+		usual, outcomes = append(usual, witness), append(outcomes, outcome)
+		for v, f := range g.fields {
+			if !later || !chosen[v].free || chosen[v].later {
+				continue
+			}
+			for _, n := range []int64{s.least[v], s.most[v]} {
+				if at, ok := s.between(v, n, n).solve(); ok && !f.arbitrary(n) {
+					for _, beside := range []int64{0, -1, 1} {
+						values := now(at.nearest(g.usual))
+						values[v] += beside
+						limits = append(limits, values)
+					}
+				}
+			}
+		}
+	})
+	tried, seen := map[string]bool{}, map[string]bool{"": true} // values without any outcome break a bound
+	for i, values := range slices.Concat(usual, limits) {
+		if tried[fmt.Sprint(values)] {
+			continue
+		}
+		tried[fmt.Sprint(values)] = true
+		var open string
+		if later {
+			open = g.leftOpen(slots, values, steps)
+		} else {
+			open = outcomes[i]
+		}
+		if !seen[open] {
+			all, seen[open] = append(all, values), true
+		}
+	}
+	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusual(a) - g.unusual(b) })
+	return all
+}
+
+// leftOpen lists the outcomes that stay feasible with some values.
+func (g *group) leftOpen(slots []fieldSlot, values []int64, steps *int) string {
+	slots = slices.Clone(slots)
+	for v, s := range slots {
+		if !s.later {
+			slots[v] = fieldSlot{value: values[v], judged: s.judged}
+		}
+	}
+	var open []string
+	g.outcomes(slots, steps, func(outcome string, _ system, _ []fieldSlot) { open = append(open, outcome) })
+	slices.Sort(open)
+	return strings.Join(slices.Compact(open), " ")
+}
+
+// unusual counts the values that differ from the usual ones. An empty field and a zero count more.
+func (g *group) unusual(values []int64) (n int) {
+	for v, value := range values {
+		n += count(value == missing, value == missing || value == 0, value != g.usual(v, values))
+	}
+	return n
+}
+
+// number reads the value of a number or a day.
+func (v Value) number() int64 {
+	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
+		return n
+	}
+	if day, err := calendar.ParseDate(v.Is); err == nil {
+		return dayNumber(day)
+	}
+	return missing
+}
+
+// numbered returns the value of a number or a day.
+func (f Field) numbered(n int64) Value {
+	if f.Type == procedure.FieldDate {
+		return Value{Name: f.Name, Is: dayOf(n).String(), Text: dayOf(n).Long()}
+	}
+	v, _ := f.value(strconv.AppendInt(nil, n, 10)) // it is a number
+	return v
+}
+
+// fill returns all that the fields of a group can be after a stage. form has the choices and ticks after it.
+func (e *explorer) fill(g *group, form, old Values, stage string) []Values {
+	slots := make([]fieldSlot, len(g.fields))
+	for v, f := range g.fields {
+		switch slots[v].value = missing; {
+		case e.d.later(f.At, stage):
+			if slices.Contains(e.tested, f.Name) {
+				skippable := slices.ContainsFunc(g.fields, func(o Field) bool { return o.Within == f.Name && o.At != f.At })
+				slots[v] = fieldSlot{free: true, judged: true, later: true, optional: f.Optional || len(f.When) > 0 || skippable}
+			}
+		case !form.Hold(f.When):
+		case f.At == stage || f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects:
+			slots[v] = fieldSlot{free: true, judged: true, optional: f.Optional && e.matters(f.Name)}
+		default:
+			slots[v].value = old.Get(f.Name).number()
+		}
+	}
+	key := fmt.Sprint(slots)
+	if g.filled[key] == nil {
+		for _, numbers := range g.choices(slots, &e.steps) {
+			var values Values
+			for v, n := range numbers {
+				if n != missing {
+					values = append(values, g.fields[v].numbered(n))
+				}
+			}
+			g.filled[key] = append(g.filled[key], values)
+		}
+	}
+	return g.filled[key]
+}

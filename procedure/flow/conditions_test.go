@@ -165,6 +165,15 @@ func TestATextMayShowAnEmptyField(t *testing.T) {
 	require.Equal(t, []string{"text.unknown posted"}, codes(Check(d).Flaws), "nobody has been asked yet")
 }
 
+func TestAFigureThatTheLawPublishesStaysRequired(t *testing.T) {
+	t.Parallel()
+	d := Template("fund")
+	d.Field("scheme").Optional = true
+	require.Empty(t, Unlawful(d))
+	d.Field("budget").Optional = true
+	require.Contains(t, fmt.Sprint(Unlawful(d)), "「预算金额」须是必填的")
+}
+
 func TestAPeriodMayBeInDaysOrWorkingDaysByCase(t *testing.T) {
 	t.Parallel()
 	d := allowance()

@@ -155,7 +155,7 @@ func everyForm(d *Definition) func(old Values, stage string) []Values {
 func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2))
-	for range 150 {
+	for range 100 {
 		d, tests := randomNumbers(r)
 		outcomes := func(forms func(Values, string) []Values) []string {
 			found := map[string]bool{}

@@ -194,12 +194,16 @@ func (c *comparison) keepsLine(l Line) {
 	if index(t.Order, l.Name) >= 0 && index(c.d.Order, mine.Name) < 0 {
 		c.flaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
 	}
-	// The checker proves that a notice's fields have values, so keeping them also rules out a path on which one of them is dropped.
+	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which one of them is dropped.
 	for _, name := range l.needs() {
 		f, ours := t.Field(name), c.names[name]
 		figure := f != nil && (f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate)
-		if l.Show != nil && (figure || slices.Contains(c.fields, name)) && ours != "" && !slices.Contains(mine.needs(), ours) {
+		switch {
+		case l.Show == nil || !figure && !slices.Contains(c.fields, name) || ours == "":
+		case !slices.Contains(mine.needs(), ours):
 			c.flaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.called(ours))
+		case c.d.Field(ours) != nil && c.d.Field(ours).blank() != "" && f.blank() == "":
+			c.flaw("fixed", "这是法律规定要公布的，%s须是必填的", c.d.called(ours))
 		}
 	}
 }

@@ -23,7 +23,9 @@ type PlanRequest struct {
 	// OfEach: every one of Communities is asked in a round of its own, and Target is one of them.
 	OfEach bool
 	// Person is the one who was asked by name, instead of the post.
-	Person     *procedure.Holder
+	Person *procedure.Holder
+	// Chosen are the people whom an answer has named, instead of the post.
+	Chosen     []procedure.Holder `json:",omitempty"`
 	EscalateTo procedure.Seat
 	RemindDays int
 	Now        time.Time // case time
@@ -121,6 +123,9 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 	}
 	if r.Person != nil {
 		holders = []procedure.Holder{*r.Person}
+	}
+	if len(r.Chosen) > 0 {
+		holders = r.Chosen
 	}
 	p.Holders = holders
 	for i, h := range holders {

@@ -107,7 +107,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	post := unit.Name + "·" + procedure.Role(now.Role).Title()
 	if now.Custom != "" {
 		post = unit.Name + "·" + now.RoleName
-		if old.ID == "" && now.Role != string(procedure.Member) {
+		if old.ID == "" && now.Role != string(procedure.Member) && !procedure.Role(now.Role).Own() {
 			post += "（职责：" + procedure.Role(now.Role).Title() + "）"
 		}
 	}

@@ -29,13 +29,18 @@ type customPostRow struct {
 	Title   string
 	Duties  string
 	Version int64
+	Role    string
 }
 
 func (customPostRow) TableName() string { return "custom_posts" }
 
 func (r customPostRow) customPost() (record.CustomPost, error) {
 	duties, err := db.Decode[[]procedure.Role](r.Duties)
-	return record.CustomPost{ID: r.ID, Owner: r.Owner, Title: r.Title, Duties: duties, Version: r.Version}, err
+	c := record.CustomPost{ID: r.ID, Owner: r.Owner, Title: r.Title, Duties: duties, Version: r.Version, Role: procedure.Role(r.Role)}
+	if c.Role != "" {
+		c.Level = c.Role.Level()
+	}
+	return c, err
 }
 
 // CustomPosts returns the custom posts of all districts, in the order of their titles.
@@ -95,7 +100,7 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	if err != nil {
 		return err
 	}
-	if err := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version}).Error; err != nil {
+	if err := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version, string(c.Role)}).Error; err != nil {
 		return fmt.Errorf("save the custom post: %w", err)
 	}
 	return nil
@@ -130,7 +135,8 @@ func (s *Store) ChangeCustomPost(ctx context.Context, c record.CustomPost, today
 	})
 }
 
-// DeleteCustomPost removes a custom post and ends all appointments to it. It refuses while a holder has open tasks in it.
+// DeleteCustomPost removes a custom post and ends all appointments to it. It refuses while a holder has open tasks in it, or
+// a case may still look for it.
 func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := lockAdmins(tx); err != nil {
@@ -140,7 +146,10 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 		if err != nil {
 			return err
 		}
-		if err := requireNoTasks(tx, old, old.Duties, true, today.String()); err != nil {
+		if err := requireNoTasks(tx, old, old.Roles(), true, today.String()); err != nil {
+			return err
+		}
+		if err := requireUnused(tx, old); err != nil {
 			return err
 		}
 		if err := rewriteAppointments(tx, record.CustomPost{ID: id, Title: old.Title}, today.String()); err != nil {
@@ -258,6 +267,7 @@ func dutyTitles(duties []procedure.Role) string {
 func auditCustomPost(tx *gorm.DB, what string, old, now record.CustomPost) (err error) {
 	d := record.AuditEntry{Kind: record.AuditPost, What: what, Thing: cmp.Or(now.ID, old.ID), Name: cmp.Or(now.Title, old.Title)}
 	d.Changes = differing(d.Changes, "名称", old.Title, now.Title)
+	d.Changes = differing(d.Changes, "层级", old.Level.Title(), now.Level.Title())
 	d.Changes = differing(d.Changes, "职责", dutyTitles(old.Duties), dutyTitles(now.Duties))
 	if d.Area, err = areaOf(tx, cmp.Or(now.Owner, old.Owner)); err != nil || len(d.Changes) == 0 {
 		return err

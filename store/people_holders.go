@@ -28,11 +28,16 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if named.Custom != "" { // a task goes to the duty, whatever its holders are called
 		named.RoleName = q.Seat.Role.Title()
 	}
+	if q.Seat.Role.Own() {
+		if named.RoleName, err = r.ownTitle(ctx, q.Seat.Role, units[0]); err != nil {
+			return nil, err
+		}
+	}
 	holders := make([]procedure.Holder, len(units))
 	for i, u := range units {
 		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
 	}
-	return holders, nil
+	return r.byName(ctx, q, holders)
 }
 
 // oncePerSuccessor leaves out a merged unit whose successor is asked already, for itself or for another unit that was merged into it.
@@ -63,6 +68,8 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]unitRow
 		return r.streets(ctx, q.Communities)
 	case procedure.AtDistrict:
 		return r.unitsWithPost(ctx, q)
+	case procedure.AtNamed:
+		return r.successors(ctx, q.Seat.Units.Codes())
 	}
 	return nil, db.Invalid(CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
 }

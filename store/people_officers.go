@@ -18,7 +18,12 @@ import (
 
 // Officers returns the posts of some roles that people with open accounts hold on a civil day; without a day all that anybody ever held.
 func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error) {
-	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id").Where("posts.role IN ?", roles)
+	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id")
+	if slices.Contains(roles, procedure.AnyOwnRole) {
+		q = q.Where("(posts.role IN ? OR posts.role LIKE ?)", roles, string(procedure.AnyOwnRole)+"%")
+	} else {
+		q = q.Where("posts.role IN ?", roles)
+	}
 	if day != "" {
 		q = valid(q.Where("users.disabled = ?", false), day)
 	}

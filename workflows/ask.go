@@ -17,17 +17,18 @@ import (
 type Option func(*asking)
 
 type asking struct {
-	target       string            // the unit of a seat at AtTarget
-	ofEach       bool              // each community of the case is the target of such a round
-	person       *procedure.Holder // the one there who is asked by name
-	names        *procedure.Holder // takes whom the answer names
-	by           *procedure.Actor  // takes who gave the answer
-	subject      string            // «2026年10月»
-	series       *string           // within which rounds are counted; nil: for each unit
-	on           calendar.Date     // a due day fixed by the matter itself
-	kept         []*task           // answers that stand when a step is asked again after 撤回
-	undone       *task             // the answer that was taken back: its giver is asked again
-	moot         func() bool       // the question has lost its object
+	target       string             // the unit of a seat at AtTarget
+	ofEach       bool               // each community of the case is the target of such a round
+	person       *procedure.Holder  // the one there who is asked by name
+	names        *procedure.Holder  // takes whom the answer names
+	people       []procedure.Holder // who are asked by name, each with a task
+	by           *procedure.Actor   // takes who gave the answer
+	subject      string             // «2026年10月»
+	series       *string            // within which rounds are counted; nil: for each unit
+	on           calendar.Date      // a due day fixed by the matter itself
+	kept         []*task            // answers that stand when a step is asked again after 撤回
+	undone       *task              // the answer that was taken back: its giver is asked again
+	moot         func() bool        // the question has lost its object
 	precondition precondition
 }
 
@@ -51,6 +52,11 @@ func To(who *procedure.Holder) Option {
 			a.person = &person
 		}
 	}
+}
+
+// toEach assigns the stage to people whom an earlier answer chose.
+func toEach(people []procedure.Holder) Option {
+	return func(a *asking) { a.target, a.people = people[0].Unit, people }
 }
 
 // Naming stores in who the assignee that the answer names.
@@ -125,7 +131,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	}
 	r.conclude()
 	if to := r.named(); to != nil && a.names != nil {
-		*a.names = *to
+		*a.names = to[0]
 	}
 	if a.by != nil {
 		*a.by = r.decider()
@@ -155,7 +161,7 @@ func (c Case) mark(step string) {
 
 // enter resolves who must act and by when, and opens the tasks.
 func (c Case) enter(r *round, a asking) bool {
-	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
+	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
 	req.Stage, req.Round, req.OfEach = r.stage.Name, r.n, a.ofEach
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,

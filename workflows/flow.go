@@ -153,8 +153,10 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	if s.Who.At != flow.Unit {
 		subject = unit.Text + subject
 	}
-	opts := append([]Option{Until(c.moot), About(subject), Naming(&result.Named), counted(unit.Is)}, again...)
-	if named := values.Get(s.Who.At).Holders; stage.Seat.Where == procedure.AtTarget {
+	opts := append([]Option{Until(c.moot), About(subject), counted(unit.Is)}, again...)
+	if named := values.Get(s.Who.At).Holders; c.flow.ChoosesPeople(s.Who) {
+		opts = append(opts, toEach(named))
+	} else if stage.Seat.Where == procedure.AtTarget {
 		if opts = append(opts, To(&named[0])); named[0].Role != "" {
 			stage.Seat.Role = named[0].Role
 		}
@@ -173,6 +175,9 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 	c.lane.chain = append(slices.Clone(s.Back), line.Name)
 	r := c.after(led, stage, opts...)
 	if r != nil {
+		if named := r.named(); named != nil {
+			result.Named, result.Also = named[0], named[1:]
+		}
 		if result.Answer = r.answer; r.back != nil {
 			result.ReturnTo, result.Mode = r.back.returnTo, r.back.mode
 		}

@@ -115,6 +115,12 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 		s.Who = flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}
 	case a.rarely(4):
 		s.Who, s.Sign = flow.Who{Role: procedure.StreetOffice, At: "district"}, oneOf(a, procedure.Any, procedure.All, procedure.InTurn)
+		if a.rarely(2) {
+			s.Who.Units = []flow.NamedUnit{{Code: "XW-02", Name: "望潮街道"}, {Code: "XW-01", Name: "梧桐里街道"}}
+		}
+		if a.rarely(3) {
+			s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: oneOf[int64](a, 1, 2)}
+		}
 	case a.rarely(12) && a.lines > 1:
 		s.Who = flow.Who{At: "handler"}
 	case a.rarely(3):

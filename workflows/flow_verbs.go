@@ -118,6 +118,12 @@ func (c flowCase) notice(name string, n flow.Notice, values flow.Values) {
 }
 
 func (c flowCase) copy(to flow.Copy, values flow.Values) {
+	if c.flow.ChoosesPeople(to.Who) {
+		for _, person := range values.Get(to.Who.At).Holders {
+			c.copyTo(c.ctx, person, values.Fill(to.Why), procedure.SystemEngine, "")
+		}
+		return
+	}
 	seat, target := c.flow.Seat(to.Who), ""
 	if seat.Where == procedure.AtTarget {
 		named := values.Get(to.Who.At).Holders[0]

@@ -165,7 +165,7 @@ func (c Case) takeBack(t *task, cmd procedure.Command) {
 
 // reopen asks the holder of a decided task again; a signer after him waits again.
 func (c Case) reopen(t *task, why string, by procedure.Actor, command string) {
-	t.state, t.answer, t.returnTo, t.mode, t.to = opened, procedure.NoAnswer, "", "", nil
+	t.state, t.answer, t.returnTo, t.mode, t.to, t.also = opened, procedure.NoAnswer, "", "", nil, nil
 	c.emit(c.ctx, procedure.TaskReopened, by, command, procedure.Tasked{Task: t.id, Text: why})
 	for _, o := range t.round.tasks {
 		if o.parent == t && o.added == after && o.state == opened {
@@ -205,12 +205,15 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 	t.state, t.answer, t.actor, t.returnTo, t.mode = done, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
 		t.to = addressed(*cmd.Target)
+		for _, h := range cmd.AlsoTo {
+			t.also = append(t.also, *addressed(h))
+		}
 	}
 	var amends *procedure.Amends
 	if cmd.Amended != nil {
 		amends = c.amend(cmd, t.round.stage)
 	}
-	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to,
+	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also,
 		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
 		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.answeredLate(t, cmd)})
 	if t.added == after && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {

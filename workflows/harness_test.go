@@ -147,6 +147,8 @@ func (c *harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.
 		units = slices.DeleteFunc(slices.Clone(q.Communities), func(u string) bool { return u == c.merged })
 	case procedure.AtTarget:
 		units = []string{q.Target}
+	case procedure.AtNamed:
+		units = q.Seat.Units.Codes()
 	}
 	var out []procedure.Holder
 	for _, u := range units {

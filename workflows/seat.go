@@ -50,6 +50,7 @@ func (c Case) seats(r *round, p activities.Plan, a asking) {
 	if len(p.Holders) == 0 { // no such post anywhere: somebody must be found, the case must not pass in silence
 		c.seat(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, "")
 	}
+	c.awaitVoters(r, "")
 }
 
 // seat opens the task of a post, or of the post above it where its holders are recused. A task that nobody can act on is an incident at
@@ -71,6 +72,8 @@ func (c Case) unman(t *task, recused *procedure.Recused, command string) {
 	switch h := t.holder; {
 	case recused != nil:
 		p.Text = recused.Text() + "，上级也没有人能接办"
+	case h.Missing() && (t.round.counted() || t.round.stage.Seat.Everyone):
+		p.Text = fmt.Sprintf("担任%s的人不够，任命以后待办自动送达", h.Role.Title())
 	case h.Missing():
 		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
 	case h.User != "":
@@ -150,4 +153,5 @@ func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 		}
 		c.seat(r, s, cmd.ID)
 	}
+	c.awaitVoters(r, cmd.ID)
 }

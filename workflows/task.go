@@ -51,8 +51,9 @@ type task struct {
 	actor    procedure.Actor
 	returnTo string
 	mode     procedure.ReturnMode
-	to       *procedure.Holder // whom the answer names
-	shut     string            // why it was closed without an answer
+	to       *procedure.Holder  // whom the answer names
+	also     []procedure.Holder // where it names several people
+	shut     string             // why it was closed without an answer
 }
 
 // label is what was answered, as its button says it.
@@ -136,6 +137,9 @@ func (r *round) settled() bool {
 	if len(r.waiting) == 0 && !slices.ContainsFunc(r.tasks, (*task).live) {
 		return true
 	}
+	if r.counted() && r.certain() {
+		return true
+	}
 	for _, t := range r.tasks {
 		if t.state != done {
 			continue
@@ -156,7 +160,7 @@ func (r *round) settled() bool {
 // vetoes reports whether an answer ends its step. A signer added after a decision can refuse only where the stage knows a
 // refusal; elsewhere his objection brings the decision back to the one who made it.
 func (t *task) vetoes() bool {
-	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect {
+	if t.answer != procedure.Object || t.added == before || t.round.stage.Sign == procedure.Collect || t.round.counted() {
 		return false
 	}
 	_, known := t.round.stage.Option(procedure.Object)
@@ -190,14 +194,16 @@ func (r *round) conclude() {
 			r.answer = t.answer
 		}
 	}
-	r.text = r.summary(count)
+	if r.text = r.summary(count); r.counted() {
+		r.concludeCount()
+	}
 }
 
 // named is to whom the answer of the step gives the matter.
-func (r *round) named() *procedure.Holder {
+func (r *round) named() []procedure.Holder {
 	for _, t := range r.tasks {
 		if t.state == done && t.answer == r.answer && t.to != nil {
-			return t.to
+			return append([]procedure.Holder{*t.to}, t.also...)
 		}
 	}
 	return nil
@@ -239,6 +245,9 @@ func (r *round) why() string {
 	}
 	if r.moot != nil && r.moot() {
 		return "事项已结束"
+	}
+	if r.counted() && r.certain() {
+		return r.stage.Title + "的结果已经确定"
 	}
 	for _, t := range r.tasks {
 		if t.state == done && t.added == "" {

@@ -103,6 +103,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 			return a, err
 		}
 	}
+	if c.AlsoTo, err = s.alsoChosen(ctx, m, t, c, a.action, b.AlsoTo); err != nil {
+		return a, err
+	}
 	if no := m.snapshot.Fits(c); no != nil {
 		return a, no
 	}
@@ -321,10 +324,10 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	}
 	h := procedure.Holder{Unit: unit.Code, UnitName: unit.Name}
 	if t.Role != "" {
-		if !slices.Contains(procedure.Roles(), t.Role) {
-			return nil, rest.Invalid("target.role", "没有「%s」这种岗位。", t.Role)
+		if h.RoleName, err = s.postTitle(ctx, unit, t.Role); err != nil {
+			return nil, err
 		}
-		h.Role, h.RoleName = t.Role, t.Role.Title()
+		h.Role = t.Role
 		return &h, requireOtherHolder(access.From(ctx), o, h)
 	}
 	user, _, err := s.Reader.UserByLogin(ctx, t.User)

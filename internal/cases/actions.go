@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -146,6 +147,9 @@ func (m Loaded) next(option procedure.Option, t record.Task) string {
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
 	case t.Added != "" || t.Owner != nil:
 		return "下一步：交回原办理人决定。"
+	case t.Sign == procedure.ByQuorum:
+		stage, _ := m.proc.Stage(t.Stage)
+		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() + "才通过，结果一确定就往下办。"
 	case option.After != "":
 		return "下一步：" + option.After + "。"
 	case option.Effect == procedure.Stop && len(option.Then) == 0:

@@ -46,6 +46,7 @@ type TaskAction struct {
 	Preparation *PreparationRef      `json:"preparation,omitempty" doc:"the assistant's answer that this one submits; the record names both"`
 	Disputed    []string             `json:"disputed,omitempty" maxItems:"100" doc:"fields of the application that must be corrected, where needs.disputed is set"`
 	Target      *Target              `json:"target,omitempty"`
+	AlsoTo      []Target             `json:"also_to,omitempty" maxItems:"20" doc:"the people beside target, where needs.to.people allows several"`
 	ReturnTo    string               `json:"return_to,omitempty" maxLength:"64"`
 	Mode        procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
 	Removed     string               `json:"removed,omitempty" maxLength:"80"`

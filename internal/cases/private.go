@@ -84,7 +84,7 @@ func (m Loaded) inPostOf(t record.Task) bool {
 	by, acts := m.who.ActorFor(post, m.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
 	named := !known || by.Role == m.post(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
-		post.Role == procedure.PurchaseAgent
+		post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != ""
 	return acts && named && t.Added == ""
 }
 

@@ -154,7 +154,7 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		var seats []procedure.Assignment
 		switch seating := s.seating(m, t.Stage, staffing); {
 		case t.Holder.Missing() && (t.Unfinished() || t.WhyClosed == procedure.WhySeated):
-			seats, err = m.newPosts(ctx, seating, t)
+			seats, err = s.newPosts(ctx, m, seating, t)
 		case t.Unfinished():
 			seats, err = m.changedHolder(ctx, seating, t, substitutes)
 		}
@@ -188,14 +188,21 @@ func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
 	return posts, open
 }
 
-// newPosts are the units that have got the post of a stage which opened when none had it.
-func (m Loaded) newPosts(ctx context.Context, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+// newPosts are the units or people that have got the post of a stage which opened when none had it, or too few.
+func (s *Service) newPosts(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	seated, open := m.round(t)
-	if !open || stage.Seat.Where != procedure.AtDistrict {
+	if !open || !stage.Seat.Growing() {
 		return nil, nil
 	}
-	holders, err := seating.Staffing.Holders(ctx, procedure.HolderQuery{District: seating.District, Seat: stage.Seat, Day: seating.Day})
+	query := procedure.HolderQuery{District: seating.District, InitiatorUnit: m.Case.Unit, Seat: stage.Seat, Day: seating.Day}
+	var err error
+	if stage.Seat.Everyone {
+		if query.Communities, err = s.concerned(ctx, m); err != nil {
+			return nil, err
+		}
+	}
+	holders, err := seating.Staffing.Holders(ctx, query)
 	if err != nil {
 		return nil, err
 	}

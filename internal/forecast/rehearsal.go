@@ -35,9 +35,10 @@ type rehearsal struct {
 // halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
 	way = def.Dated(way, calendar.DateOf(now))
+	c.Plan = withStandIns(c.Plan)
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
 	r.host = r.cast(def.Starts[0])
-	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.Role.Title(), Unit: r.host.Unit, Role: r.host.Role}
+	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.PostTitle(), Unit: r.host.Unit, Role: r.host.Role}
 	if def.Public {
 		r.host = r.cast(procedure.CommunityDirector)
 		by = procedure.ResidentOf(r.host.Unit)
@@ -50,6 +51,17 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	}
 	broken := r.stage(r.run)
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
+}
+
+// withStandIns takes the people whom a rehearsal chooses to be present, although they have no account.
+func withStandIns(plan func(context.Context, activities.PlanRequest) (activities.Plan, error)) func(context.Context, activities.PlanRequest) (activities.Plan, error) {
+	return func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
+		p, err := plan(ctx, r)
+		if len(r.Chosen) > 0 {
+			p.Unmanned = nil
+		}
+		return p, err
+	}
 }
 
 // cast is the first unit of the district that has a post.
@@ -173,9 +185,13 @@ func (r *rehearsal) moment(t *task) time.Time {
 
 func (r *rehearsal) say(ctx workflow.Context, t *task, step flow.Step) {
 	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
-		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: t.Task, Name: t.Holder.Role.Title(), Unit: t.Holder.Unit, Role: t.Holder.Role}}
+		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: cmp.Or(t.Holder.User, t.Task), Name: cmp.Or(t.Holder.UserName, t.Holder.PostTitle()),
+			Unit: t.Holder.Unit, Role: t.Holder.Role}}
 	if role := step.Named.Role; role != "" {
 		c.Target, c.Level = new(r.cast(role)), role.Level()
+		if n := r.def.Stage(step.Line).Answer(step.Answer).Names; n.People > 0 {
+			c.Target.User, c.Target.UserName = "rehearsal "+n.As, cmp.Or(n.Title, c.Target.PostTitle())
+		}
 	}
 	if step.Form != nil {
 		c.Amended = r.dress(step.Form, step.Line, r.time(ctx))

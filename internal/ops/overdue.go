@@ -99,7 +99,7 @@ func courtOf(h procedure.Holder) string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()
 	}
-	return h.UnitName + "（" + cmp.Or(strings.TrimPrefix(h.Role.Title(), h.UnitName), h.Role.Title()) + "）"
+	return h.UnitName + "（" + cmp.Or(strings.TrimPrefix(h.PostTitle(), h.UnitName), h.PostTitle()) + "）"
 }
 
 // say makes a sentence with one strong phrase between two plain ones.

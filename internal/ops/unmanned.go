@@ -92,12 +92,12 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	if len(stages) > 1 {
 		what += fmt.Sprintf("等 %d 个环节", len(stages))
 	}
-	who, why := first.Holder.UnitName+"的「"+first.Holder.Role.Title()+"」岗位", "空缺"
+	who, why := first.Holder.UnitName+"的「"+first.Holder.PostTitle()+"」岗位", "空缺"
 	switch {
 	case first.AllRecused:
 		who, why = first.Holder.Post(), "应当回避，上级也没有人能接办"
 	case first.Holder.Missing():
-		who, why = "「"+first.Holder.Role.Title()+"」岗位", "还没有任何单位设立，请系统管理员任命"
+		who, why = "「"+first.Holder.PostTitle()+"」岗位", "还没有任何单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
 	case first.Holder.User != "":
@@ -110,7 +110,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 		}
 		f.Court, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
-		who = f.Court + "的「" + first.Holder.Role.Title() + "」岗位"
+		who = f.Court + "的「" + first.Holder.PostTitle() + "」岗位"
 	}
 	after := why
 	if len(tasks) > 1 {

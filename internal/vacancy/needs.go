@@ -131,7 +131,7 @@ func (r *Roster) Filing(p procedure.Procedure, catalog []procedure.Procedure, un
 			return u.Level == s.Seat.Role.Level() && slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })
 		})
 		switch {
-		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
+		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
 			list.add(s.Seat.Role, s.Title, r.lookups(p, s.Seat))
 		case len(in) > 0:
 			list.add(s.Seat.Role, s.Title, in)
@@ -171,7 +171,7 @@ func (r *Roster) describe(list demands) []PostNeed {
 	for i, d := range list {
 		in := r.where(func(u record.Unit) bool { return d.in[u.Code] })
 		vacant := r.vacant(d.role, in)
-		n := PostNeed{Role: d.role, RoleName: d.role.Title(), For: d.reasons, Filled: len(in) > 0 && len(vacant) == 0,
+		n := PostNeed{Role: d.role, RoleName: r.title(d.role), For: d.reasons, Filled: len(in) > 0 && len(vacant) == 0,
 			Later: d.role == procedure.ElectionCommittee, Vacant: []VacantUnits{}}
 		for j, u := range vacant {
 			if j == 0 || vacant[j-1].Parent != u.Parent {

@@ -33,11 +33,12 @@ type Posts interface {
 
 // Load reads the roster of a district on a day. units are all units, by code.
 func Load(ctx context.Context, from Posts, units map[string]record.Unit, district, day string) (*Roster, error) {
-	held, err := from.Officers(ctx, day, procedure.Roles()...)
+	roles := append(procedure.Roles(), procedure.AnyOwnRole)
+	held, err := from.Officers(ctx, day, roles...)
 	if err != nil {
 		return nil, err
 	}
-	ever, err := from.Officers(ctx, "", procedure.Roles()...)
+	ever, err := from.Officers(ctx, "", roles...)
 	return New(units, district, held, ever), err
 }
 
@@ -91,6 +92,8 @@ func (r *Roster) files(p procedure.Procedure, u record.Unit) bool {
 func (r *Roster) lookups(p procedure.Procedure, s procedure.Seat) []record.Unit {
 	level := s.Role.Level()
 	switch {
+	case s.Where == procedure.AtNamed:
+		return r.named(s)
 	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post is asked
 		return r.where(func(u record.Unit) bool { return r.had[seat{u.Code, s.Role}] })
 	case s.Where == procedure.AtInitiator:

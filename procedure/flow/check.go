@@ -119,7 +119,7 @@ func (c *checker) basis(b procedure.Basis) {
 }
 
 func (c *checker) role(r procedure.Role) bool {
-	known := slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.Separated(), r)
+	known := r.Own() || slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.Separated(), r)
 	if !known {
 		c.flaw("seat.role", "请选择一个办理业务的岗位")
 	}
@@ -157,7 +157,7 @@ func (c *checker) whole() {
 	}
 	c.form()
 	c.at = Flaw{Message: "超期报给谁"}
-	c.placedWho(d.Above)
+	c.superior(d.Above)
 	for _, k := range d.Clocks {
 		c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
 		c.clock(k)
@@ -241,7 +241,7 @@ func (c *checker) placedWho(w Who) {
 
 // who finds stages that nobody can hold.
 func (c *checker) who(w Who, in place) {
-	if c.d.naming(w.At) != nil {
+	if c.named(w); c.d.naming(w.At) != nil {
 		return
 	}
 	if !c.role(w.Role) {
@@ -266,7 +266,7 @@ func (c *checker) who(w Who, in place) {
 		there = f.Type == procedure.FieldUnit && f.Level == level
 	}
 	if !there {
-		c.flaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.who(w), w.Role.Title(), level.Title())
+		c.flaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.who(w), c.d.postTitle(w.Role), level.Title())
 	}
 }
 
@@ -282,7 +282,7 @@ func (d *Definition) Unheld(held func(procedure.Role) bool) []Flaw {
 		}
 		if role := d.Seat(l.Ask.Who).Role; !held(role) {
 			c.inLine(*l)
-			c.flaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", role.Title())
+			c.flaw("seat.vacant", "本区还没有人担任%s，请先任职，或者换一个岗位", d.postTitle(role))
 		}
 	}
 	return c.flaws

@@ -193,7 +193,7 @@ func (c *checker) stage(list []Line, i int, in place) {
 	c.basis(s.Basis)
 	c.who(s.Who, in)
 	if s.Above != nil {
-		c.placedWho(*s.Above)
+		c.superior(*s.Above)
 	}
 	switch {
 	case count(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
@@ -224,6 +224,7 @@ func (c *checker) stage(list []Line, i int, in place) {
 		c.answer(list, i, n, in)
 	}
 	c.signing(s)
+	c.quorum(s)
 	c.silence(s, in)
 }
 
@@ -265,6 +266,7 @@ func (c *checker) answer(list []Line, i, n int, in place) {
 
 func (c *checker) naming(n Naming) {
 	c.role(n.Role)
+	c.chosen(n)
 	if !namePattern.MatchString(n.As) || reserved(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
 		c.flaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
 	}
@@ -278,7 +280,7 @@ func (c *checker) signing(s *Stage) {
 	switch s.Sign {
 	case procedure.Single, procedure.Any:
 		return
-	case procedure.All, procedure.InTurn, procedure.Collect:
+	case procedure.All, procedure.InTurn, procedure.Collect, procedure.ByQuorum:
 	default:
 		c.flaw("sign", "请选择几家怎样办理")
 	}

@@ -24,7 +24,7 @@ func (d *Definition) insert(before string, lines ...Line) {
 }
 
 func ask(name string) Line {
-	return Line{Name: name, Ask: &Stage{Title: name, Does: "办", Who: Who{procedure.Hotline, "district"}, Undated: "没有期限", Basis: own,
+	return Line{Name: name, Ask: &Stage{Title: name, Does: "办", Who: Who{Role: procedure.Hotline, At: "district"}, Undated: "没有期限", Basis: own,
 		Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}}}}
 }
 

@@ -48,7 +48,7 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 
 func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
-	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign,
+	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2}
 	if out.Excludes = d.excludes(out.Seat); s.Sign == procedure.Single && d.several(s.Who) {
 		out.Sign = procedure.Any
@@ -97,7 +97,7 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.word(), Effect: procedure.Forward, Opinion: a.Opinion, Attachment: a.Attachment,
 		Danger: a.Danger, Told: a.Told, Resident: a.Resident, SkipsForm: a.SkipsForm}
 	if a.Names != nil {
-		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels}, strings.TrimSuffix(a.Label, "…")+"…"
+		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People}, strings.TrimSuffix(a.Label, "…")+"…"
 	}
 	if i++; a.Then != "" {
 		i = index(list, a.Then)
@@ -137,7 +137,7 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 // Seat converts a Who into a procedure.Seat. For a holder named by an answer it uses the post of the first such answer.
 func (d *Definition) Seat(w Who) procedure.Seat {
 	if placed(w.At) {
-		return procedure.Seat{Role: w.Role, Where: procedure.Where(w.At)}
+		return w.placedSeat()
 	}
 	if n := d.naming(w.At); n != nil {
 		w.Role = n.Role
@@ -163,11 +163,14 @@ func (d *Definition) naming(as string) *Naming {
 	return nil
 }
 
-// several reports whether more than one unit may hold a seat.
+// several reports whether more than one unit or person may be asked in a seat.
 func (d *Definition) several(w Who) bool {
+	if w.Everyone || d.ChoosesPeople(w) {
+		return true
+	}
 	switch procedure.Where(w.At) {
 	case procedure.AtDistrict:
-		return true
+		return len(w.Units) != 1
 	case procedure.AtStreets, procedure.AtCommunities:
 		f := d.Field(d.Concerned)
 		return f != nil && f.Type == procedure.FieldUnits

@@ -191,7 +191,8 @@ func isList(at slot) bool {
 var codeWords = map[any][]string{
 	calendar.Hour: {"小时", "个小时"}, calendar.Day: {"日", "天", "自然日"}, calendar.Workday: {"工作日", "个工作日"}, calendar.Month: {"月", "个月"}, calendar.Year: {"年"},
 	procedure.All: {"会签"}, procedure.Any: {"或签"}, procedure.InTurn: {"依次"}, procedure.Collect: {"征求意见"},
-	Start: {"起算"}, Stop: {"结束"}, Pause: {"暂停"}, Resume: {"恢复"}, Extend: {"延长"},
+	procedure.ByQuorum: {"按票数会签"},
+	Start:              {"起算"}, Stop: {"结束"}, Pause: {"暂停"}, Resume: {"恢复"}, Extend: {"延长"},
 	procedure.AtInitiator: {"发起单位"}, procedure.AtDistrict: {"全区"}, procedure.AtStreets: {"所在街道"}, procedure.AtCommunities: {"所在社区"},
 }
 

@@ -32,6 +32,9 @@ type Definition struct {
 	Retained  string         `json:"retained,omitempty" doc:"why its private fields are never erased; empty: they are, after the retention period"`
 	Clocks    []Clock        `json:"clocks,omitempty"`
 	Order     []Line         `json:"order"`
+
+	// PostTitles are today's titles of the district's own posts, for the texts of a check. They are not stored.
+	PostTitles map[procedure.Role]string `json:"-"`
 }
 
 // Field is one field of the form.
@@ -95,6 +98,11 @@ type Period struct {
 type Who struct {
 	Role procedure.Role `json:"role,omitempty" doc:"absent where an answer has named the holder"`
 	At   string         `json:"at" doc:"initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each"`
+	// Units narrow the district to some units. One that is merged later leads to its successor.
+	Units []NamedUnit `json:"units,omitempty"`
+	// Person is asked by name while he holds the post in the one named unit. Afterwards the post is asked.
+	Person   *NamedPerson `json:"person,omitempty"`
+	Everyone bool         `json:"everyone,omitempty" doc:"each holder of the post is asked; absent: one for each unit"`
 }
 
 // Clock is a period that runs over several stages (全程时限).
@@ -130,12 +138,13 @@ type Line struct {
 
 // Stage is one 环节.
 type Stage struct {
-	Title   string          `json:"title"`
-	Does    string          `json:"does" doc:"completes «现在等 某某 …»"`
-	Segment string          `json:"segment,omitempty" doc:"its part of the stage bar; absent: its title"`
-	Who     Who             `json:"who"`
-	Sign    procedure.Sign  `json:"sign,omitempty" enum:"all,any,in_turn,collect" doc:"absent: the first answer decides"`
-	Basis   procedure.Basis `json:"basis"`
+	Title   string            `json:"title"`
+	Does    string            `json:"does" doc:"completes «现在等 某某 …»"`
+	Segment string            `json:"segment,omitempty" doc:"its part of the stage bar; absent: its title"`
+	Who     Who               `json:"who"`
+	Sign    procedure.Sign    `json:"sign,omitempty" enum:"all,any,in_turn,collect,quorum" doc:"absent: the first answer decides"`
+	Quorum  *procedure.Quorum `json:"quorum,omitempty" doc:"how many must agree, with sign: quorum"`
+	Basis   procedure.Basis   `json:"basis"`
 	// Exactly one of these four sets its deadline.
 	Within  []Period `json:"within,omitempty"`
 	On      string   `json:"on,omitempty" doc:"a clock on which it runs"`
@@ -176,6 +185,8 @@ type Naming struct {
 	As     string            `json:"as"`
 	Role   procedure.Role    `json:"role"`
 	Levels []procedure.Level `json:"levels,omitempty" enum:"city,district,department,street,community"`
+	People int               `json:"people,omitempty" doc:"holders of the post are chosen by name, at most so many; absent: one unit"`
+	Title  string            `json:"title,omitempty" doc:"what these people are called: 培养联系人"`
 }
 
 // Lane is one of several lists that run in parallel.

@@ -103,7 +103,7 @@ func TestWarnings(t *testing.T) {
 		d.Clocks = []Clock{{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"}}
 	}
 	heldBy := func(r procedure.Role) func(*Definition) {
-		return func(d *Definition) { d.Stage("review").Who = Who{r, "communities"} }
+		return func(d *Definition) { d.Stage("review").Who = Who{Role: r, At: "communities"} }
 	}
 	for name, c := range map[string]struct {
 		change func(*Definition)

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"context"
+	"encoding/json"
 
 	"gongzhi/procedure"
 )
@@ -25,4 +26,19 @@ func (d *Definition) excludes(seat procedure.Seat) []procedure.PartyKind {
 		return nil
 	}
 	return []procedure.PartyKind{accused}
+}
+
+// Concerned returns the communities that a form names as those concerned; none if that is the unit which files.
+func (i intake) Concerned(raw []byte) []string {
+	var form map[string]json.RawMessage
+	var one string
+	var several []string
+	if json.Unmarshal(raw, &form) != nil {
+		return nil
+	}
+	if json.Unmarshal(form[i.Definition.Concerned], &one) == nil {
+		return []string{one}
+	}
+	_ = json.Unmarshal(form[i.Definition.Concerned], &several) // no such field: none
+	return several
 }

@@ -18,7 +18,7 @@ func approval(name string) Line {
 
 func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 	t.Parallel()
-	copied := Line{Name: "copied", Copy: &Copy{Who: Who{procedure.StreetHead, "streets"}, Why: "请知悉"}}
+	copied := Line{Name: "copied", Copy: &Copy{Who: Who{Role: procedure.StreetHead, At: "streets"}, Why: "请知悉"}}
 	filed := ask("filed")
 	filed.Ask.Answers[0].Label = "已登记"
 	// 报领导 is the first answer, and 同意 passes the head by.

@@ -14,6 +14,7 @@ func (d *Definition) NeededFormat() int {
 	since2 := []bool{
 		d.skipsForms(),
 		slices.ContainsFunc(d.allTests(), Test.since2),
+		d.whoNeedsFormat2(),
 	}
 	if slices.Contains(since2, true) {
 		return 2

@@ -23,6 +23,7 @@ type Walk struct {
 type Result struct {
 	Answer   procedure.Answer // of a stage, or how a linked case has ended
 	Named    procedure.Holder
+	Also     []procedure.Holder // where several people are named
 	ReturnTo string
 	Mode     procedure.ReturnMode
 	Go       string // the line that it names, or for which a list within it was left
@@ -76,7 +77,7 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 	}
 	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.word()})
 	if a.Names != nil {
-		w.Known = w.Known.With(Value{Name: a.Names.As, Is: r.Named.Unit, Text: r.Named.Title(), Holders: []procedure.Holder{r.Named}})
+		w.Known = w.Known.With(a.Names.value(r))
 	}
 	if a.Aside {
 		w.Aside = line.Name

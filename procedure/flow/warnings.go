@@ -52,9 +52,9 @@ func (c *checker) ownApproval(l Line, p procedure.Procedure) {
 	switch role := s.Seat.Role; {
 	case !p.Opens(role):
 	case p.ExcludesApplicant(s, role):
-		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", role.Title())
+		c.warn("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	case approves:
-		c.warn("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", role.Title())
+		c.warn("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办。不是这个意思的，请换一个岗位", c.d.postTitle(role))
 	}
 }
 
@@ -65,6 +65,6 @@ func (c *checker) rarePost(w Who, staff Staffing) {
 	}
 	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all {
-		c.warn("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, w.Role.Title())
+		c.warn("seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -50,7 +50,7 @@ func (d *Definition) called(name string) string {
 	case f != nil:
 		return "「" + f.Title + "」"
 	case l == nil && d.naming(name) != nil:
-		return "被派的单位"
+		return d.naming(name).assignee()
 	case l == nil:
 		return "「？」"
 	case l.Ask != nil:
@@ -68,7 +68,7 @@ func (d *Definition) called(name string) string {
 func (d *Definition) verb(l Line) string {
 	switch {
 	case l.Ask != nil:
-		return l.Ask.Title + "（" + d.who(l.Ask.Who) + signWords[l.Ask.Sign] + "，" + d.time(l.Ask) + "）"
+		return l.Ask.Title + "（" + d.who(l.Ask.Who) + l.Ask.signWords() + "，" + d.time(l.Ask) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 路同时办理", len(l.Side))
 	case l.Each != nil:
@@ -113,17 +113,6 @@ func (d *Definition) fieldWord(name string) string {
 		return "「？」"
 	}
 	return d.called(name)
-}
-
-func (d *Definition) who(w Who) string {
-	if d.naming(w.At) != nil {
-		return "被派的单位"
-	}
-	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
-	if where == "" {
-		where = d.fieldWord(w.At)
-	}
-	return where + "的" + w.Role.Title()
 }
 
 func (d *Definition) time(s *Stage) string {
@@ -177,7 +166,7 @@ func (d *Definition) text(text string) string {
 		case s != nil:
 			name = s.Title + "的答复"
 		case d.naming(name) != nil:
-			name = "被派的单位"
+			name = d.naming(name).assignee()
 		case name == Unit:
 			name = "这个单位"
 		case name == Round:

@@ -95,7 +95,7 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 		return err
 	}
 	for _, duty := range rows {
-		if duty.Custom != "" && duty.Role != procedure.Member {
+		if duty.Custom != "" && duty.Role != procedure.Member && !duty.Role.Own() {
 			details += "；职责：" + duty.Role.Title()
 		}
 	}
@@ -147,7 +147,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 	if len(added) == 0 && !takes {
 		return nil
 	}
-	posts, err := s.Reader.Officers(ctx, "", append(procedure.Duties(), procedure.Member)...)
+	posts, err := s.Reader.Officers(ctx, "", append(procedure.Duties(), procedure.Member, procedure.AnyOwnRole)...)
 	if err != nil {
 		return err
 	}

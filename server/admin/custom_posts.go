@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"path"
 	"slices"
@@ -43,6 +44,7 @@ type CustomPostView struct {
 type CustomPostInput struct {
 	Title   string           `json:"title" maxLength:"80"`
 	Duties  []procedure.Role `json:"duties" maxItems:"40" required:"false"`
+	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"with a level, definitions can use the post; once set, it stays"`
 	Version int64            `json:"version,omitempty" doc:"of a change: the version that was read"`
 }
 
@@ -93,7 +95,7 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 	if err != nil {
 		return nil, err
 	}
-	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.Duties(), procedure.Member)...)
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.Duties(), procedure.Member, procedure.AnyOwnRole)...)
 	for i, c := range custom {
 		people := map[string]bool{}
 		for _, p := range held {
@@ -121,17 +123,21 @@ func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (r
 		return c, invalid
 	}
 	others, err := s.customPosts(ctx)
+	var taken []procedure.Role
 	for _, o := range others {
-		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
+		if taken = append(taken, o.Role); o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
 			return c, rest.Conflict("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
 		}
+	}
+	if c.Level != "" && c.Role == "" {
+		c.Role = procedure.OwnRole(c.Level, c.Title, taken)
 	}
 	return c, err
 }
 
 func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.checkedCustomPost(ctx, record.CustomPost{
-		ID: rest.NewID(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Version: 1,
+		ID: rest.NewID(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Level: in.Body.Level, Version: 1,
 	})
 	if err != nil {
 		return nil, err
@@ -145,6 +151,9 @@ func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInpu
 		return nil, err
 	}
 	old := c
+	if c.Level = cmp.Or(in.Body.Level, old.Level); old.Level != "" && c.Level != old.Level {
+		return nil, rest.Conflict("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
+	}
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
 	if c, err = s.checkedCustomPost(ctx, c); err != nil {
 		return nil, err

@@ -51,6 +51,7 @@ type DefinitionList struct {
 	Items     []DefinitionRow `json:"items"`
 	Templates []TemplateRow   `json:"templates"`
 	Posts     []PostLevel     `json:"posts" doc:"that a stage can have"`
+	Units     []NamedUnitRow  `json:"units" doc:"that a stage can name"`
 	MayEdit   bool            `json:"may_edit"`
 }
 
@@ -187,6 +188,7 @@ func (s *Service) listDefinitions(ctx context.Context, _ *rest.None) (*rest.Repl
 			list.Posts = append(list.Posts, PostLevel{r, r.Title(), r.Level()})
 		}
 	}
+	err = cmp.Or(err, s.addDistrict(ctx, &list))
 	return rest.Answer(list), err
 }
 

@@ -47,4 +47,5 @@ func (s *Service) Module() module.Module {
 type Reader interface {
 	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
+	CustomPosts(ctx context.Context) ([]record.CustomPost, error)
 }

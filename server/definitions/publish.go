@@ -88,6 +88,9 @@ func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Re
 	if d.text, err = d.written(&in.Body.Definition); err != nil {
 		return nil, err
 	}
+	if d.text, err = s.titled(ctx, d); err != nil {
+		return nil, err
+	}
 	found, err := s.findingsOf(ctx, d)
 	if err != nil {
 		return nil, err
@@ -133,9 +136,10 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	if err != nil {
 		return findings{}, err
 	}
-	drafted := d.text.Procedure()
-	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(drafted, seat) }
-	found := findings{ways: proof.ways, told: proof.told, warnings: d.text.Warnings(count), flaws: d.text.Unheld(roster.Held)}
+	found := findings{ways: proof.ways, told: proof.told}
+	if found.flaws, found.warnings, err = s.staffFindings(ctx, d, roster); err != nil {
+		return findings{}, err
+	}
 	if len(found.flaws) > 0 {
 		found.ways = nil // nobody is there to play them
 	}

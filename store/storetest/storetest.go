@@ -123,6 +123,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Fold/Cards":                testFoldCards,
 		"Fold/Completion":           testFoldCompletion,
 		"Family":                    testFamily,
+		"People/NamedSeats":         testNamedSeats,
 		"People/CustomPosts":        testCustomPosts,
 		"People/Preparations":       testPreparations,
 		"People/Staffing":           testStaffing,

@@ -181,6 +181,7 @@ func (a *author) approval(top bool) flow.Line {
 	s := l.Ask
 	if l.When = a.condition(45); a.Chance(15) {
 		s.Who, s.Sign = flow.Who{Role: procedure.DepartmentHead, At: "district"}, Pick(a.World, []procedure.Sign{procedure.Any, procedure.All, procedure.InTurn})
+		a.narrow(s)
 	}
 	if !top {
 		return l

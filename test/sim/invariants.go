@@ -44,6 +44,7 @@ func (c *Case) checkCommon() {
 			var left procedure.Left
 			c.Decode(e.Data, &left)
 			c.checkSignatures(left)
+			c.checkVotes(left)
 		case procedure.NoticePosted:
 			var n procedure.Posted
 			c.Decode(e.Data, &n)

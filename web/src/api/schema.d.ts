@@ -6572,6 +6572,11 @@ export interface components {
         };
         CustomPostInput: {
             duties?: string[];
+            /**
+             * @description with a level, definitions can use the post; once set, it stays
+             * @enum {string}
+             */
+            level?: "community" | "street" | "department";
             title: string;
             /**
              * Format: int64
@@ -6765,6 +6770,8 @@ export interface components {
             /** @description that a stage can have */
             posts: components["schemas"]["PostLevel"][];
             templates: components["schemas"]["TemplateRow"][];
+            /** @description that a stage can name */
+            units: components["schemas"]["NamedUnitRow"][];
         };
         DefinitionProof: {
             /** @description against the version in force, or else its template */
@@ -7722,10 +7729,25 @@ export interface components {
             /** @description all must hold, or the line is passed over */
             when?: components["schemas"]["FlowTest"][];
         };
+        FlowNamedPerson: {
+            login: string;
+            name: string;
+        };
+        FlowNamedUnit: {
+            code: string;
+            name: string;
+        };
         FlowNaming: {
             as: string;
             levels?: ("city" | "district" | "department" | "street" | "community")[];
+            /**
+             * Format: int64
+             * @description holders of the post are chosen by name, at most so many; absent: one unit
+             */
+            people?: number;
             role: string;
+            /** @description what these people are called: 培养联系人 */
+            title?: string;
         };
         FlowNotice: {
             basis?: components["schemas"]["ProcedureBasis"];
@@ -7780,13 +7802,15 @@ export interface components {
             due?: string;
             /** @description a clock on which it runs */
             on?: string;
+            /** @description how many must agree, with sign: quorum */
+            quorum?: components["schemas"]["ProcedureQuorum"];
             /** @description its part of the stage bar; absent: its title */
             segment?: string;
             /**
              * @description absent: the first answer decides
              * @enum {string}
              */
-            sign?: "all" | "any" | "in_turn" | "collect";
+            sign?: "all" | "any" | "in_turn" | "collect" | "quorum";
             /** @description the line, or next, at which it goes on when nobody answers in time; absent: the duty remains */
             silence?: string;
             title: string;
@@ -7822,8 +7846,12 @@ export interface components {
         FlowWho: {
             /** @description initiator, district, streets, communities; or a field of one unit, what an answer names, or unit within each */
             at: string;
+            /** @description each holder of the post is asked; absent: one for each unit */
+            everyone?: boolean;
+            person?: components["schemas"]["FlowNamedPerson"];
             /** @description absent where an answer has named the holder */
             role?: string;
+            units?: components["schemas"]["FlowNamedUnit"][];
         };
         FlowWording: {
             /** @description of a stage, with where each leads */
@@ -8619,6 +8647,12 @@ export interface components {
             figures: components["schemas"]["Figures"];
             /** @description 2026-09 */
             month: string;
+        };
+        NamedUnitRow: {
+            code: string;
+            level: string;
+            name: string;
+            roles: string[];
         };
         Need: {
             /** Format: int64 */
@@ -11248,6 +11282,8 @@ export interface components {
             action: "answer" | "transfer" | "delegate" | "add_before" | "add_after" | "remove_signer" | "take_back" | "urge" | "read" | "escalate" | "extend" | "send_back";
             /** @description of urge: also everybody else who has not answered in the stage of this task, and can be urged now */
             all?: boolean;
+            /** @description the people beside target, where needs.to.people allows several */
+            also_to?: components["schemas"]["Target"][];
             answer?: string;
             /** Format: int64 */
             days?: number;

@@ -12,6 +12,8 @@ export interface ActInput {
   opinion?: string;
   files?: string[];
   target?: { unit: string; role?: string; user?: string };
+  /** The people beside `target`, where an answer chooses several. */
+  also_to?: { unit: string; user?: string }[];
   return_to?: string;
   mode?: "rerun" | "straight";
   ground?: string;

@@ -37,10 +37,11 @@ function toldApart(people: Person[]): Person[] {
  */
 export function usePeople(only?: ActionOffer["needs"]["to"], near?: string) {
   const [text, setText] = useState("");
+  const post = only && { role: only.role, levels: only.levels };
   const { data: found, isFetching } = useQuery({
-    queryKey: keys.people({ text, near, ...only }),
+    queryKey: keys.people({ text, near, ...post }),
     queryFn: () =>
-      data(api.GET("/api/v1/people", { params: { query: { ...(text && { text }), ...(near && { near }), ...only } } })),
+      data(api.GET("/api/v1/people", { params: { query: { ...(text && { text }), ...(near && { near }), ...post } } })),
     placeholderData: (old) => old,
     staleTime: 60_000,
   });

@@ -40,6 +40,7 @@ export const signs: Record<string, string> = {
   all: "会签",
   any: "或签",
   in_turn: "依次",
+  quorum: "按票数会签",
   collect: "征求意见",
 };
 

@@ -106,6 +106,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
           form: corrects ? correction.sent : undefined,
+          also_to: chosen.needs.to?.people ? input.also_to : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },

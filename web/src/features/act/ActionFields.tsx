@@ -4,10 +4,11 @@ import { useToday } from "../../app/now";
 import { NumberInput } from "../../components/NumberInput";
 import type { ActInput } from "../../components/useAct";
 import { addDays, shortDay } from "../../lib/dates";
+import { PeopleSelect } from "./PeopleSelect";
 import { type TargetHints, TargetSelect } from "./TargetSelect";
 
 /** What of an order is asked for here. */
-type Chosen = Pick<ActInput, "target" | "return_to" | "mode" | "ground" | "removed" | "notice" | "days">;
+type Chosen = Pick<ActInput, "target" | "also_to" | "return_to" | "mode" | "ground" | "removed" | "notice" | "days">;
 
 interface Props<T extends Chosen> extends TargetHints {
   needs: ActionOffer["needs"];
@@ -19,7 +20,10 @@ interface Props<T extends Chosen> extends TargetHints {
 export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hints }: Props<T>) {
   return (
     <>
-      {needs.target && (
+      {needs.to?.people && (
+        <PeopleSelect value={value} onChange={(chosen) => onChange({ ...value, ...chosen })} to={needs.to} near={hints.near} />
+      )}
+      {needs.target && !needs.to?.people && (
         <TargetSelect value={value.target} onChange={(target) => onChange({ ...value, target })} only={needs.to} {...hints} />
       )}
       {needs.return_to && needs.return_to.length > 0 && (

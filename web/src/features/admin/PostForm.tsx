@@ -9,7 +9,7 @@ import { UnitSelect } from "../../components/UnitSelect";
 import { useUnits } from "../../components/useUnits";
 import { dayFormats } from "../../lib/dates";
 import { AccountSelect } from "./AccountSelect";
-import { dutyNames, usePostTypes } from "./postTypes";
+import { type CustomPost, dutyNames, levelNames, usePostTypes } from "./postTypes";
 
 interface Values {
   user?: string;
@@ -33,6 +33,9 @@ export function PostForm({ user, initial, onDone }: Props) {
   const today = useToday();
   const types = usePostTypes();
   const { built_in: builtIn = [], custom = [] } = types.data ?? {};
+  // A list of vacancies names a custom post by its role, which another district's post may have too.
+  const keyOf = (c: CustomPost) => (c.role && c.role === initial?.role && custom.find((o) => o.role === c.role) === c ? c.role : c.id);
+  const customOf = (key: string) => custom.find((c) => keyOf(c) === key);
   const { message } = App.useApp();
   const create = useMutation({
     mutationFn: (v: Values) =>
@@ -41,7 +44,7 @@ export function PostForm({ user, initial, onDone }: Props) {
         body: {
           user: user ?? v.user ?? "",
           unit: v.unit,
-          ...(custom.some((c) => c.id === v.role) ? { custom: v.role } : { role: v.role }),
+          ...(customOf(v.role) ? { custom: customOf(v.role)?.id } : { role: v.role }),
           from: v.from.format("YYYY-MM-DD"),
           ...(v.to ? { to: v.to.format("YYYY-MM-DD") } : {}),
         },
@@ -58,11 +61,11 @@ export function PostForm({ user, initial, onDone }: Props) {
   const role = Form.useWatch("role", form);
   const code = Form.useWatch("unit", form);
   const unit = useUnits().data?.find((u) => u.code === code);
-  const own = custom.find((c) => c.id === role);
+  const own = customOf(role);
   const duties = builtIn.filter((b) => (own ? own.duties.includes(b.role) : b.role === role));
   const misplaced = unit && duties.find((b) => b.level && b.level !== unit.level);
   const groups = [
-    { label: "自设岗位", options: custom.map((c) => ({ value: c.id, label: c.title })) },
+    { label: "自设岗位", options: custom.map((c) => ({ value: keyOf(c), label: c.title })) },
     { label: "内置岗位", options: builtIn.map((b) => ({ value: b.role, label: b.name })) },
   ];
   const hint = own ? `职责：${dutyNames(own.duties, builtIn)}` : duties[0]?.does;
@@ -102,6 +105,14 @@ export function PostForm({ user, initial, onDone }: Props) {
           type="warning"
           showIcon
           title={`${misplaced.name}应任在${misplaced.where}。任在「${unit.name}」的收不到待办。`}
+        />
+      )}
+      {!misplaced && unit && own?.level && own.level !== "department" && own.level !== unit.level && (
+        <Alert
+          className="post-warning"
+          type="warning"
+          showIcon
+          title={`${own.title}是${levelNames[own.level]}的岗位。任在「${unit.name}」的收不到待办。`}
         />
       )}
       <Form.Item name="from" label="任职起" rules={[{ required: true, message: "请选择日期" }]}>

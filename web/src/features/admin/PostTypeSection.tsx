@@ -1,12 +1,12 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Alert, App, Button, Checkbox, Form, Input, Popconfirm } from "antd";
+import { Alert, App, Button, Checkbox, Form, Input, Popconfirm, Select } from "antd";
 import { useState } from "react";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { CreateModal } from "../../components/CreateModal";
 import { EmptyState, Loaded } from "../../components/Loaded";
-import { type BuiltInPost, type CustomPost, dutyNames, usePostTypes } from "./postTypes";
+import { type BuiltInPost, type CustomPost, dutyNames, levelNames, usePostTypes } from "./postTypes";
 import "./setup.css";
 
 /** The district's custom posts, and what each built-in post does. */
@@ -63,7 +63,10 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
     <li className="setup-line">
       <strong>{post.title}</strong>
       <div>
-        <p>{dutyNames(post.duties, builtIn)}</p>
+        <p>
+          {post.level && `${levelNames[post.level]}的岗位，`}
+          {dutyNames(post.duties, builtIn)}
+        </p>
         <p className="muted">
           {post.owner_name}设 ·{" "}
           {post.holders > 0 ? (
@@ -100,6 +103,7 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
 interface Values {
   title: string;
   duties: string[];
+  level?: CustomPost["level"];
 }
 
 const general = ["assistant", "unit.reader", "district.reader"];
@@ -124,7 +128,7 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
       open
       title={post ? `修改「${post.title}」` : "新设岗位"}
       submit="保存"
-      initial={{ title: post?.title, duties: post?.duties ?? [] }}
+      initial={{ title: post?.title, level: post?.level, duties: post?.duties ?? [] }}
       create={save}
       list={["users"]}
       onCreated={() => message.success(post ? "已修改，对在任的人马上生效" : "已新设。请在「账号与岗位」里任职")}
@@ -133,7 +137,15 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
       <Form.Item name="title" label="名称" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
         <Input maxLength={20} autoComplete="off" placeholder="如：社区工作者" />
       </Form.Item>
-      <Form.Item name="duties" label="职责" extra="都不选的，只办点名交给他的事。系统管理、运行监控、审计要单独任命。">
+      <Form.Item name="level" label="层级" extra="选了层级，本区设计的事项就能让这个岗位发起、办理。选定以后不能改。">
+        <Select
+          allowClear
+          disabled={Boolean(post?.level)}
+          placeholder="事项里用不到的可以不选"
+          options={Object.entries(levelNames).map(([value, label]) => ({ value, label }))}
+        />
+      </Form.Item>
+      <Form.Item name="duties" label="职责" extra="都不选的，只办交给这个岗位或者点名交给他的事。系统管理、运行监控、审计要单独任命。">
         <Checkbox.Group className="duties">
           {groups.map(([title, has]) => (
             <fieldset key={title}>

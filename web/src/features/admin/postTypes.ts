@@ -22,3 +22,6 @@ export function usePostTypes() {
 export function dutyNames(duties: string[], builtIn: BuiltInPost[]): string {
   return duties.map((d) => builtIn.find((b) => b.role === d)?.name ?? d).join("、") || "不带职责";
 }
+
+/** The levels that a custom post can have. */
+export const levelNames = { community: "社区", street: "街道", department: "区级部门" };

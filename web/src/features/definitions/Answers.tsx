@@ -3,9 +3,9 @@ import { useState } from "react";
 import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
+import { Add, CheckField, FormRow, MultiSelectField, NumberField, Part, SelectField, TextField, Tool } from "./controls";
 import { newAnswer, refusal, uniqueName, withRefusal } from "./create";
-import { lineOptions, namedOptions, optionsOf } from "./labels";
+import { assigneeOf, lineOptions, namedOptions, optionsOf } from "./labels";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
 import { withTarget } from "./references";
@@ -25,7 +25,7 @@ function marksOf(a: Answer): string[] {
     [a.danger, "红色"],
     [a.skips_form, "不用填表"],
     [a.when?.length, "有条件"],
-    [a.names, "派单"],
+    [a.names, a.names?.people ? "选人" : "派单"],
     [a.clocks?.length, "动时限"],
     [a.aside, "期限照走"],
     [a.told, "告知居民"],
@@ -121,10 +121,10 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
           <CheckField label="不用填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
         )}
       </FormRow>
-      {(stage.sign === "all" || stage.sign === "in_turn") && (
+      {(stage.sign === "all" || stage.sign === "in_turn" || stage.sign === "quorum") && (
         <FormRow lead="会签">
           <CheckField
-            label="一家这样答复，就算不同意"
+            label={stage.sign === "quorum" ? "这样答复，算一票不同意" : "一家这样答复，就算不同意"}
             value={a.answer === refusal}
             onChange={(is) => edit((old) => withRefusal(old, at.name, is ? a.answer : undefined))}
           />
@@ -176,20 +176,38 @@ type Level = NonNullable<Naming["levels"]>[number];
 
 function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
   const { d, posts } = useEditor();
-  const named = namedOptions(d);
+  const named = namedOptions(d, Boolean(value?.people));
+  const [unit] = namedOptions(d, false);
   return (
-    <FormRow lead="派单" hint={value && "后面的环节可以由「被派的单位」办理。"}>
+    <FormRow lead="派单" hint={value && `后面的环节可以由「${assigneeOf(value)}」办理。`}>
       <CheckField
         label="答复时选一个单位，派给它"
-        value={Boolean(value)}
-        onChange={(is) =>
-          onChange(is ? { as: named[0]?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)
-        }
+        value={Boolean(value && !value.people)}
+        onChange={(is) => onChange(is ? { as: unit?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)}
       />
+      <CheckField
+        label="答复时选定一位或几位人员"
+        value={Boolean(value?.people)}
+        onChange={(is) => onChange(is ? { as: uniqueName(d, "n"), role: value?.role ?? d.starts[0] ?? "", people: 1 } : undefined)}
+      />
+      {value?.people !== undefined && (
+        <Part>
+          <span>至多</span>
+          <NumberField label="至多选几位" value={value.people} onChange={(n) => onChange({ ...value, people: n || 1 })} />
+          <span>位，称为</span>
+          <TextField
+            label="选定的人的称呼"
+            placeholder="如：培养联系人"
+            value={value.title}
+            maxLength={20}
+            onChange={(title) => onChange({ ...value, title })}
+          />
+        </Part>
+      )}
       {value && (
         <>
           <SelectField
-            label="派给哪个岗位"
+            label={value.people ? "从哪个岗位里选" : "派给哪个岗位"}
             value={value.role}
             options={postOptions(posts)}
             onChange={(role) => onChange({ ...value, role })}
@@ -204,7 +222,7 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
           <SelectField
             label="后面怎样称呼它"
             value={value.as}
-            options={[...named, { value: "+", label: "另一个被派的单位" }]}
+            options={[...named, { value: "+", label: value.people ? "另外选定的人" : "另一个被派的单位" }]}
             onChange={(as) => onChange({ ...value, as: as === "+" ? uniqueName(d, "n") : as })}
           />
         </>

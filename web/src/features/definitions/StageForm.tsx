@@ -5,6 +5,7 @@ import { withSignMode, workdays } from "./create";
 import { clockOptions, fieldOptions, lineOptions, optionsOf } from "./labels";
 import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
+import { QuorumInput } from "./QuorumInput";
 import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
 
@@ -12,6 +13,7 @@ const signs = optionsOf({
   "": "一家答复就算",
   any: "或签：谁先答复算谁的",
   all: "会签：每家都要同意",
+  quorum: "按票数会签：够数就通过",
   in_turn: "依次：一家接一家",
   collect: "征求意见：各自答复",
 });
@@ -60,7 +62,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           onChange={(silence) => put({ silence })}
         />
       </FormRow>
-      <More title="会签、补正、超期报给谁" used={s.sign || s.corrects || s.binding}>
+      <More title="会签、补正、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>
         <FormRow lead="有几家时">
           <SelectField
             label="几家怎样办理"
@@ -68,7 +70,15 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             options={signs}
             onChange={(sign) => edit((old) => withSignMode(old, at.name, sign || undefined))}
           />
+          {(s.who.everyone || (!s.who.person && ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
+            <CheckField
+              label="岗位上的每个人各办一份"
+              value={s.who.everyone}
+              onChange={(everyone) => put({ who: { ...s.who, everyone: everyone || undefined } })}
+            />
+          )}
         </FormRow>
+        {s.sign === "quorum" && <QuorumInput value={s.quorum ?? {}} onChange={(quorum) => put({ quorum })} />}
         <FormRow lead="答复时">
           <CheckField label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
           <CheckField label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />

@@ -1,12 +1,15 @@
 import { useEditor } from "./context";
 import { SelectField } from "./controls";
 import { namedOptions, optionsOf } from "./labels";
+import { NamedPersonInput, NamedUnitsInput, noUnit } from "./NamedInput";
 import { fieldOf, type Placed } from "./order";
 import type { Editing, Option, Post, Who } from "./types";
 
 export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ value: p.role, label: p.name }));
 
 const places = optionsOf({ initiator: "发起单位", communities: "所在社区", streets: "所在街道", district: "全区" });
+// No field can have these names. Both are stored as the district, narrowed to what is named.
+const byName = optionsOf({ "@units": "指定的单位", "@person": "指定的人" });
 const homes: Record<string, string> = { community: "communities", street: "streets" };
 const usual: Record<string, string> = {
   community: "community.director",
@@ -14,7 +17,7 @@ const usual: Record<string, string> = {
   department: "department.clerk",
 };
 
-/** A post and where to look for it. Whichever is chosen, the other follows, so that somebody is there. Outside of a line only the four places that need no case can be chosen. */
+/** A post and where to look for it. Whichever is chosen, the other follows, so that somebody is there. Outside of a line only the places that need no case can be chosen. */
 export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label: string; at?: Placed }) {
   const { d, posts } = useEditor();
   const each = fieldOf(d, at?.within.find((p) => p.line.each)?.line.each?.of);
@@ -29,25 +32,35 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
     unit: each?.level,
   };
   const levelAt = (where: string) => levels[where] ?? fieldOf(d, where)?.level;
+  const kept = (where: string) => (value.everyone && places.some((o) => o.value === where) ? { everyone: true } : {});
+  const place = value.person ? "@person" : value.units?.length ? "@units" : value.at;
   const goTo = (where: string) => {
+    if (byName.some((o) => o.value === where)) {
+      const person = where === "@person" ? { login: "", name: "" } : undefined;
+      onChange({ at: "district", role: value.role ?? usual.department, units: [noUnit], person });
+      return;
+    }
     const level = levelAt(where);
     const role = level && level !== levelOf(value.role) ? usual[level] : value.role;
-    onChange(isNamed(where) ? { at: where } : { at: where, role });
+    onChange(isNamed(where) ? { at: where } : { at: where, role: role ?? usual.department, ...kept(where) });
   };
   return (
     <>
       <SelectField
         label={`${label}：哪里的`}
-        value={value.at}
+        value={place}
         options={[
           ...(each ? [{ value: "unit", label: "这个单位" }] : []),
           ...places,
+          ...byName,
           ...fields.map((f) => ({ value: f.name, label: `「${f.title}」所选单位` })),
           ...named,
         ]}
         onChange={goTo}
       />
-      {!isNamed(value.at) && (
+      {place === "@units" && <NamedUnitsInput label={label} value={value} onChange={onChange} />}
+      {place === "@person" && <NamedPersonInput label={label} value={value} onChange={onChange} />}
+      {place !== "@person" && !isNamed(value.at) && (
         <>
           <span>的</span>
           <SelectField
@@ -56,7 +69,8 @@ export function WhoInput({ value, onChange, label, at }: Editing<Who> & { label:
             options={postOptions(posts)}
             onChange={(role) => {
               const stays = levelAt(value.at) === levelOf(role) || levelOf(role) === levelOf(value.role);
-              onChange({ role, at: stays ? value.at : (homes[levelOf(role)] ?? "district") });
+              const where = stays || place === "@units" ? value.at : (homes[levelOf(role)] ?? "district");
+              onChange({ ...value, role, at: where });
             }}
           />
         </>

@@ -104,9 +104,10 @@ export function withSignMode(d: Definition, name: string, sign: Stage["sign"]): 
   if (!line?.ask) {
     return d;
   }
-  const next = putLine(d, { ...line, ask: { ...line.ask, sign } });
+  const quorum = sign === "quorum" ? (line.ask.quorum ?? { share: { num: 1, den: 2, strict: true } }) : undefined;
+  const next = putLine(d, { ...line, ask: { ...line.ask, sign, quorum } });
   const { answers } = line.ask;
-  const lacks = (sign === "all" || sign === "in_turn") && !answers.some((a) => a.answer === refusal);
+  const lacks = (sign === "all" || sign === "in_turn" || sign === "quorum") && !answers.some((a) => a.answer === refusal);
   return lacks ? withRefusal(next, name, answers.find((a) => a.danger)?.answer) : next;
 }
 

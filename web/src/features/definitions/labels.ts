@@ -1,6 +1,6 @@
 // What people call the things of a definition. The sentences of the order come from the server; these name what can be chosen.
 import { fieldOf, type Placed, placeOf, placesOf } from "./order";
-import type { Act, Definition, Field, Line, Option, Row } from "./types";
+import type { Act, Definition, Field, Line, Naming, Option, Row } from "./types";
 
 export const optionsOf = <T extends string>(words: Record<T, string>): Option<T>[] =>
   (Object.keys(words) as T[]).map((value) => ({ value, label: words[value] }));
@@ -69,17 +69,21 @@ export const clockOptions = (d: Definition): Option[] =>
   (d.clocks ?? []).map((k) => ({ value: k.name, label: k.title }));
 
 /** Whom answers give the matter to (派单), each once. Where there are several, the first stage that names one tells them apart. */
-export function namedOptions(d: Definition): Option[] {
-  const by = new Map<string, string>();
+export function namedOptions(d: Definition, people?: boolean): Option[] {
+  const by = new Map<string, { called: string; stage: string }>();
   for (const { line } of placesOf(d)) {
     for (const { names, label } of line.ask?.answers ?? []) {
-      if (names && !by.has(names.as)) {
-        by.set(names.as, `${line.ask?.title}：${label.replace(/…$/, "")}`);
+      if (names && !by.has(names.as) && (people === undefined || people === Boolean(names.people))) {
+        by.set(names.as, { called: assigneeOf(names), stage: `${line.ask?.title}：${label.replace(/…$/, "")}` });
       }
     }
   }
-  return [...by].map(([value, stage]) => ({ value, label: by.size > 1 ? `被派的单位（${stage}）` : "被派的单位" }));
+  const shared = (called: string) => [...by.values()].filter((o) => o.called === called).length > 1;
+  return [...by].map(([value, { called, stage }]) => ({ value, label: shared(called) ? `${called}（${stage}）` : called }));
 }
+
+/** What people call those whom an answer names. */
+export const assigneeOf = (names: Naming) => (names.people ? names.title || "选定的人" : "被派的单位");
 
 /** All that a condition may say of a field or of a line. */
 export function conditionOptions(d: Definition, name: string): Option[] {

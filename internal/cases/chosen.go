@@ -1,0 +1,68 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// alsoChosen resolves the people whom an answer names beside its target. Each must meet what the target must.
+func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
+	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
+		return nil, rest.Invalid("target.many", "这项操作不能选几位。")
+	}
+	var people []procedure.Holder
+	var err error
+	for _, target := range more {
+		if c.Target, err = s.Target(ctx, o, &target); err != nil {
+			return nil, err
+		}
+		if c.Level, err = s.levelOf(ctx, c.Target.Unit); err != nil {
+			return nil, err
+		}
+		if no := o.Needs.To.Admits(c.Target, c.Level); no != nil {
+			return nil, no
+		}
+		if err := s.fitTarget(ctx, m, t, c); err != nil {
+			return nil, err
+		}
+		people = append(people, *c.Target)
+	}
+	return people, nil
+}
+
+// postTitle returns the title of a post that can be given a task in a unit. One of the district's own must be held there.
+func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedure.Role) (string, error) {
+	if slices.Contains(procedure.Roles(), role) {
+		return role.Title(), nil
+	}
+	if !role.Own() {
+		return "", rest.Invalid("target.role", "没有「%s」这种岗位。", role)
+	}
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(), role)
+	if err != nil {
+		return "", err
+	}
+	if i := slices.IndexFunc(held, func(p record.Post) bool { return p.Unit == unit.Code }); i >= 0 {
+		return held[i].Title(), nil
+	}
+	return "", rest.Invalid("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
+}
+
+// concerned returns the communities that a case concerns: those that its form names, or else the unit that has filed it.
+func (s *Service) concerned(ctx context.Context, m Loaded) ([]string, error) {
+	intake, err := s.IntakeOf(ctx, m.proc)
+	if err != nil {
+		return nil, err
+	}
+	if namer, names := intake.(interface{ Concerned(form []byte) []string }); names {
+		form, err := s.Reader.CaseForm(ctx, m.Case.Number)
+		if codes := namer.Concerned(form); err != nil || len(codes) > 0 {
+			return codes, err
+		}
+	}
+	return []string{m.Case.Unit}, nil
+}

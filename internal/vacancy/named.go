@@ -1,0 +1,61 @@
+package vacancy
+
+import (
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Successor returns the unit that does the work of a unit today: itself, or the one into which it was merged.
+func (r *Roster) Successor(code string) record.Unit {
+	u := r.all[code]
+	for u.MergedInto != "" {
+		u = r.all[u.MergedInto]
+	}
+	return u
+}
+
+// named returns the units in use that a seat names.
+func (r *Roster) named(s procedure.Seat) []record.Unit {
+	return r.where(func(u record.Unit) bool {
+		return slices.ContainsFunc(s.Units.Codes(), func(code string) bool { return r.Successor(code).Code == u.Code })
+	})
+}
+
+// Holders returns the logins of those who hold a post in a unit.
+func (r *Roster) Holders(unit string, role procedure.Role) (logins []string) {
+	for _, p := range r.posts {
+		if p.Unit == unit && p.Role == role && !slices.Contains(logins, p.User) {
+			logins = append(logins, p.User)
+		}
+	}
+	return logins
+}
+
+// Votes returns how many a case of a procedure asks in a seat, at most and at least.
+func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int) {
+	in := r.lookups(p, s)
+	if !s.Everyone {
+		return len(in), len(in)
+	}
+	var all []string
+	var each []int
+	for _, u := range in {
+		logins := r.Holders(u.Code, s.Role)
+		all, each = append(all, logins...), append(each, len(logins))
+	}
+	if slices.Sort(all); len(in) == 0 || s.Where == procedure.AtDistrict || s.Where == procedure.AtNamed {
+		n := len(slices.Compact(all))
+		return n, n
+	}
+	return slices.Max(each), slices.Min(each)
+}
+
+// title returns today's title of a post.
+func (r *Roster) title(role procedure.Role) string {
+	if i := slices.IndexFunc(r.posts, func(p record.Post) bool { return p.Role == role }); i >= 0 && role.Own() {
+		return r.posts[i].Title()
+	}
+	return role.Title()
+}

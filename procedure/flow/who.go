@@ -1,0 +1,187 @@
+package flow
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// NamedUnit is a unit that a definition names. The name tells a reader, and another district, which unit was meant.
+type NamedUnit struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// NamedPerson is an account that a definition names.
+type NamedPerson struct {
+	Login string `json:"login"`
+	Name  string `json:"name"`
+}
+
+// Limits of who acts. They are product defaults [D].
+const (
+	maxNamedUnits = 30
+	maxChosen     = 9
+	maxQuorum     = 200
+)
+
+// placedSeat converts a Who at one of the built-in places.
+func (w Who) placedSeat() procedure.Seat {
+	seat := procedure.Seat{Role: w.Role, Where: procedure.Where(w.At), Everyone: w.Everyone}
+	if len(w.Units) == 0 {
+		return seat
+	}
+	codes := make([]string, len(w.Units))
+	for i, u := range w.Units {
+		codes[i] = u.Code
+	}
+	if seat.Where, seat.Units = procedure.AtNamed, procedure.ListUnits(codes...); w.Person != nil {
+		seat.User = w.Person.Login
+	}
+	return seat
+}
+
+// ChoosesPeople reports whether a Who refers to people whom an earlier answer has chosen by name.
+func (d *Definition) ChoosesPeople(w Who) bool {
+	n := d.naming(w.At)
+	return n != nil && n.People > 0
+}
+
+// mostAsked returns how many seats a Who has at most; 0: only the district or the case can tell.
+func (d *Definition) mostAsked(w Who) int {
+	switch n := d.naming(w.At); {
+	case n != nil:
+		return max(n.People, 1)
+	case w.Everyone:
+		return 0
+	case len(w.Units) > 0:
+		return len(w.Units)
+	case d.several(w):
+		return 0
+	}
+	return 1
+}
+
+// located is a Who with its place in the definition.
+type located struct {
+	Who
+	at Flaw
+}
+
+// whos returns every Who of the definition.
+func (d *Definition) whos() []located {
+	all := []located{{d.Above, Flaw{Message: "超期报给谁"}}}
+	for _, k := range d.Clocks {
+		if k.Late != nil {
+			all = append(all, located{k.Late.Who, Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}})
+		}
+	}
+	for _, l := range d.Lines() {
+		add := func(w Who) { all = append(all, located{w, Flaw{Line: l.Name, Message: d.called(l.Name)}}) }
+		if l.Copy != nil {
+			add(l.Copy.Who)
+		}
+		if l.Ask != nil {
+			add(l.Ask.Who)
+		}
+		if l.Ask != nil && l.Ask.Above != nil {
+			add(*l.Ask.Above)
+		}
+	}
+	return all
+}
+
+// posts returns every post that the definition names, each as a Who with only a role.
+func (d *Definition) posts() (all []located) {
+	add := func(at Flaw, roles ...procedure.Role) {
+		for _, r := range roles {
+			all = append(all, located{Who{Role: r}, at})
+		}
+	}
+	add(Flaw{Message: "谁可以发起"}, d.Starts...)
+	add(Flaw{Message: "谁可以暂停计时"}, d.Pauses)
+	for _, w := range d.whos() {
+		add(w.at, w.Role)
+	}
+	for _, l := range d.Lines() {
+		at := Flaw{Line: l.Name, Message: d.called(l.Name)}
+		if l.Enter != nil {
+			add(at, l.Enter.Posts...)
+		}
+		for _, a := range cmp.Or(l.Ask, &Stage{}).Answers {
+			if a.Names != nil {
+				add(at, a.Names.Role)
+			}
+		}
+	}
+	return all
+}
+
+// UsesPost reports whether the definition names a post anywhere.
+func (d *Definition) UsesPost(role procedure.Role) bool {
+	return slices.ContainsFunc(d.posts(), func(w located) bool { return w.Role == role })
+}
+
+// whoNeedsFormat2 reports whether the definition says who acts in a way that format 1 cannot express.
+func (d *Definition) whoNeedsFormat2() bool {
+	chooses := func(a Answer) bool { return a.Names != nil && (a.Names.People != 0 || a.Names.Title != "") }
+	return slices.ContainsFunc(d.posts(), func(w located) bool { return w.Role.Own() }) ||
+		slices.ContainsFunc(d.whos(), func(w located) bool { return len(w.Units) > 0 || w.Person != nil || w.Everyone }) ||
+		slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+			return l.Ask != nil && (l.Ask.Sign == procedure.ByQuorum || l.Ask.Quorum != nil || slices.ContainsFunc(l.Ask.Answers, chooses))
+		})
+}
+
+func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
+
+// assignee is what people call those whom an answer names.
+func (n *Naming) assignee() string {
+	if n.People > 0 {
+		return cmp.Or(n.Title, "选定的人")
+	}
+	return "被派的单位"
+}
+
+func (d *Definition) namingWords(n Naming) string {
+	post := joined(n.Levels, procedure.Level.Title) + d.postTitle(n.Role)
+	if n.People > 0 {
+		return fmt.Sprintf("从%s里选至多 %d 位作为%s", post, n.People, n.assignee())
+	}
+	return "派给" + post
+}
+
+func (d *Definition) who(w Who) string {
+	if n := d.naming(w.At); n != nil {
+		return n.assignee()
+	}
+	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
+	switch {
+	case len(w.Units) > 0:
+		where = joined(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
+	case where == "":
+		where = d.fieldWord(w.At)
+	}
+	words := where + "的" + when(w.Everyone, "每一位") + d.postTitle(w.Role)
+	if p := w.Person; p != nil {
+		words += " " + p.Name + "〔" + p.Login + "〕"
+	}
+	return words
+}
+
+func (s *Stage) signWords() string {
+	if s.Sign == procedure.ByQuorum && s.Quorum != nil {
+		return "会签，" + s.Quorum.String()
+	}
+	return signWords[s.Sign]
+}
+
+// value is what later lines know of those whom an answer has named.
+func (n *Naming) value(r Result) Value {
+	v := Value{Name: n.As, Is: r.Named.Unit, Holders: append([]procedure.Holder{r.Named}, r.Also...)}
+	if v.Text = procedure.Titles(v.Holders); n.People > 0 { // other people of the same unit are another value
+		v.Is += joined(v.Holders, func(h procedure.Holder) string { return " " + h.User })
+	}
+	return v
+}

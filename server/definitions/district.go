@@ -1,0 +1,113 @@
+package definitions
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/internal/vacancy"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// NamedUnitRow is a unit that a definition can name, with the posts that are held in it.
+type NamedUnitRow struct {
+	Code  string           `json:"code"`
+	Name  string           `json:"name"`
+	Level procedure.Level  `json:"level"`
+	Roles []procedure.Role `json:"roles"`
+}
+
+// ownPosts returns the custom posts that the definitions of a district can use.
+func (s *Service) ownPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Reader.CustomPosts(ctx)
+	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
+}
+
+// addDistrict adds to the editor's choices the district's own posts and its units.
+func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
+	district := access.From(ctx).District
+	own, err := s.ownPosts(ctx, district)
+	if err != nil {
+		return err
+	}
+	for _, c := range own {
+		list.Posts = append(list.Posts, PostLevel{c.Role, c.Title, c.Level})
+	}
+	roster, err := s.roster(ctx, district)
+	if err != nil {
+		return err
+	}
+	held := map[string][]procedure.Role{}
+	for _, p := range roster.Posts() {
+		if !slices.Contains(held[p.Unit], p.Role) {
+			held[p.Unit] = append(held[p.Unit], p.Role)
+		}
+	}
+	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
+		for _, u := range roster.Units(level) {
+			list.Units = append(list.Units, NamedUnitRow{u.Code, u.Name, u.Level, held[u.Code]})
+		}
+	}
+	return nil
+}
+
+// titled returns a copy of a definition that knows today's titles of the district's own posts.
+func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, error) {
+	own, err := s.ownPosts(ctx, d.District)
+	text := *d.text
+	text.PostTitles = map[procedure.Role]string{}
+	for _, c := range own {
+		text.PostTitles[c.Role] = c.Title
+	}
+	return &text, err
+}
+
+// staffFindings returns what stands against the units, posts and people that a valid definition names.
+func (s *Service) staffFindings(ctx context.Context, d defined, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	text, err := s.titled(ctx, d)
+	if err != nil {
+		return nil, nil, err
+	}
+	in := districtView{roster, d.District, units, text.Procedure()}
+	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
+		flaws = text.Unheld(roster.Held)
+	}
+	count := func(seat procedure.Seat) (all, vacant int) { return roster.Count(in.drafted, seat) }
+	return flaws, append(text.Warnings(count), warnings...), nil
+}
+
+// districtView implements flow.District.
+type districtView struct {
+	*vacancy.Roster
+	code    string
+	units   map[string]record.Unit
+	drafted procedure.Procedure
+}
+
+// Unit implements flow.District.
+func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
+	u, now := v.units[code], v.Successor(code)
+	known := []string{u.Name}
+	if u.OwnName != "" {
+		known = append(known, u.OwnName)
+	}
+	for _, former := range u.Former {
+		known = append(known, former.Name)
+	}
+	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
+}
+
+// Votes implements flow.District.
+func (v districtView) Votes(seat procedure.Seat) (most, least int) {
+	return v.Roster.Votes(v.drafted, seat)
+}

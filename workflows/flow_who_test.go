@@ -1,0 +1,137 @@
+package workflows
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules"
+)
+
+var bureaus = []string{"XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW"}
+
+// voted is 一般申请, decided by the members of four named bureaus.
+func voted(q procedure.Quorum) *flow.Definition {
+	d := flow.Template("simple")
+	s := d.Stage("review")
+	s.Who, s.Sign, s.Quorum = flow.Who{Role: procedure.AdmissionMember, At: "district"}, procedure.ByQuorum, &q
+	for _, code := range bureaus {
+		s.Who.Units = append(s.Who.Units, flow.NamedUnit{Code: code, Name: unitNames[code]})
+	}
+	return d
+}
+
+// onTaskOf is a command on the open task that a unit holds in the stage "review".
+func onTaskOf(unit string, cmd procedure.Command) scene {
+	return scene{acts: func(c *harness) []procedure.Command {
+		cmd.Task = c.task("review", unit).Task
+		return []procedure.Command{cmd}
+	}}
+}
+
+func votesAs(by procedure.Actor, unit string, a procedure.Answer) scene {
+	return onTaskOf(unit, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: a})
+}
+
+// playWho plays scenes a minute apart. The case must last until the last of them.
+func playWho(t *testing.T, d *flow.Definition, state procedure.CaseState, until string, scenes ...scene) *harness {
+	t.Helper()
+	require.Empty(t, flow.Check(d).Flaws)
+	scenes = slices.Clone(scenes)
+	for i := range scenes {
+		scenes[i].at = at(monday).Add(time.Duration(i+1) * time.Minute).Format("2006-01-02 15:04")
+	}
+	return perform(t, script{start: monday, filing: flowFiling(d, director("0101"), nil), state: state, street: "XW-01", scenes: scenes, until: until})
+}
+
+func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
+	t.Parallel()
+	yes := func(i int) scene { return votesAs(member(bureaus[i]), bureaus[i], procedure.Agree) }
+	no := func(i int) scene { return votesAs(member(bureaus[i]), bureaus[i], procedure.Object) }
+	refused := func(s scene) scene { s.refused = "answer.same_person"; return s }
+	adds := func(i int, how procedure.Action) scene {
+		return onTaskOf(bureaus[i], procedure.Command{Action: how, Actor: member(bureaus[i]), Target: ptr(holder(procedure.DepartmentClerk, clerk.Unit))})
+	}
+	again, deputy := member(bureaus[0]), member(bureaus[1])
+	again.Unit, deputy.For = bureaus[1], again.User
+	two, half := procedure.Quorum{Count: 2}, procedure.Quorum{Share: &rules.MoreThanHalf}
+	for name, c := range map[string]struct {
+		quorum procedure.Quorum
+		scenes []scene
+		state  procedure.CaseState
+		count  string
+	}{
+		"a refusal is no veto":  {two, []scene{no(0), yes(1), yes(2)}, procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 1"},
+		"half is not over half": {half, []scene{yes(0), yes(1), no(2), no(3)}, procedure.Rejected, "共 4 票，须 3 票同意：同意 2，不同意 2"},
+		"it cannot be reached":  {half, []scene{no(0), no(1)}, procedure.Rejected, "共 4 票，须 3 票同意：同意 0，不同意 2"},
+		"an added signer has no vote": {two, []scene{adds(0, procedure.ActAddBefore), votesAs(clerk, clerk.Unit, procedure.Agree), yes(0), no(1), no(2), no(3)},
+			procedure.Rejected, "共 4 票，须 2 票同意：同意 1，不同意 3"},
+		"a vote waits for its signer": {two, []scene{adds(0, procedure.ActAddAfter), yes(0), yes(1), votesAs(clerk, clerk.Unit, procedure.Object), no(0), no(2), no(3)},
+			procedure.Rejected, "共 4 票，须 2 票同意：同意 1，不同意 3"},
+		"one person has one vote": {two, []scene{yes(0), refused(votesAs(again, bureaus[1], procedure.Agree)), refused(votesAs(deputy, bureaus[1], procedure.Agree)), yes(1)},
+			procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 0"},
+		"a transferred seat counts once": {two, []scene{adds(0, procedure.ActTransfer), votesAs(clerk, bureaus[0], procedure.Agree), yes(1)},
+			procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			left := all[procedure.Left](playWho(t, voted(c.quorum), c.state, "", c.scenes...), procedure.StageLeft)
+			require.Equal(t, c.count, left[0].Text)
+		})
+	}
+
+	t.Run("silence is no consent", func(t *testing.T) {
+		t.Parallel()
+		d := voted(two)
+		d.Stage("review").Silence = d.Stage("review").Answer(procedure.Object).Then
+		left := all[procedure.Left](playWho(t, d, procedure.Rejected, "2026-10-30 08:00", yes(0)), procedure.StageLeft)
+		require.Equal(t, procedure.Silent, left[0].Answer)
+	})
+
+	t.Run("too few wait for an appointment", func(t *testing.T) {
+		t.Parallel()
+		d := voted(procedure.Quorum{Count: 3})
+		d.Stage("review").Who = flow.Who{Role: procedure.StreetOffice, At: "district"}
+		agrees := func(unit string) scene { return votesAs(street(unit), unit, procedure.Agree) }
+		appointed := onTaskOf("XW", procedure.Command{Action: procedure.ActReseat, Actor: procedure.SystemEngine,
+			Seats: []procedure.Assignment{{Holder: holder(procedure.StreetOffice, "XW-03")}}})
+		c := playWho(t, d, procedure.Completed, "", agrees("XW-01"), agrees("XW-02"), appointed, agrees("XW-03"))
+		require.Len(t, all[procedure.Tasked](c, procedure.TaskUnmanned), 1)
+	})
+}
+
+func TestFlow_ChosenPeopleAct(t *testing.T) {
+	t.Parallel()
+	d := flow.Template("simple")
+	mentors := *d.Stage("review")
+	mentors.Title, mentors.Who, mentors.Sign = "联系人意见", flow.Who{At: "mentors"}, procedure.All
+	mentors.Answers = slices.Clone(mentors.Answers)
+	d.Stage("review").Answers[0].Names = &flow.Naming{As: "mentors", Role: procedure.GridWorker, People: 2, Title: "培养联系人"}
+	d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "opinion", Ask: &mentors}, flow.Line{Name: "tell", Copy: &flow.Copy{Who: mentors.Who, Why: "已通过"}})
+	one := func(user, unit string) procedure.Holder {
+		return procedure.Holder{Unit: unit, Role: procedure.GridWorker, User: user, UserName: user}
+	}
+	first, second := one("甲", "0101"), one("乙", "0102")
+	chooses := func(refused string, target procedure.Holder, more ...procedure.Holder) scene {
+		s := onTaskOf("XW-01", procedure.Command{Action: procedure.ActAnswer, Actor: street("XW-01"), Answer: procedure.Agree, Target: &target, AlsoTo: more})
+		s.refused = refused
+		return s
+	}
+	signs := func(h procedure.Holder) scene {
+		return says("", "opinion", procedure.Agree, person(h.User, h.Unit, h.Role))
+	}
+	stranger := signs(one("丙", "0101"))
+	stranger.refused = "task.not_holder"
+	c := playWho(t, d, procedure.Completed, "", chooses("target.person", holder(procedure.GridWorker, "0101")), chooses("target.twice", first, first),
+		chooses("target.many", first, second, one("丙", "0101")), chooses("", first, second), stranger, signs(first), signs(second))
+	copies := all[procedure.Copied](c, procedure.CaseCopied)
+	require.Equal(t, []string{"甲", "乙"}, []string{copies[0].To.User, copies[1].To.User})
+
+	for _, way := range flow.Check(d).Ways {
+		require.Equal(t, planned(d, way), said(rehearse(t, d, way)))
+	}
+}

@@ -24,6 +24,7 @@ func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[reco
 	if err != nil {
 		return nil, err
 	}
+	eraseMetadata(kind, file.Content)
 	a, err := s.Cases.KeepFile(ctx, file.Name, kind, file.Content)
 	return rest.Answer(a), err
 }

@@ -47,5 +47,6 @@ func (s *Service) Module() module.Module {
 type Reader interface {
 	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 }

@@ -107,6 +107,9 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 			out.add(t)
 		}
 	}
+	if err := s.addNotices(ctx, &out, desk); err != nil {
+		return nil, err
+	}
 	switch {
 	case !out.Open:
 		out.Sentence = procedure.FullStop(desk.Case.Result)

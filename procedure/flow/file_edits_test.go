@@ -56,7 +56,7 @@ var readEdits = []edit{
 	{old: `"2026-01-01"`, new: "2026-01-01"}, {old: `"12"`, new: "12"},
 	{old: `"{matter}"`, new: "｛matter｝"}, {old: "{matter}", new: "{matter｝"}, {old: "{matter}", new: "｛申请事项｝"},
 	{old: "summary: ", new: "summary: >\n  "}, {old: "prefix", new: "Prefix"}, {old: "SQ", new: "SQ # 前缀：两个字母"},
-	{old: "没有同意}}\n", new: "没有同意}}\n---\n"},
+	{old: "没有同意}}\n", new: "没有同意}}\n---\n"}, {old: "format", new: "```yaml\nformat"},
 }
 
 var refusedEdits = []edit{
@@ -89,6 +89,7 @@ var refusedEdits = []edit{
 	{"[community.director, party.secretary]", "【community.director】", 5, "方括号"},
 	{"street.office, at: streets}", "street.office, at: streets", 19, "括号不成对"},
 	{`"{matter}"`, `"{matter}”`, 6, "引号不成对"},
+	{"{matter}", "{matter的申请", 6, "括号不成对"},
 	{`"{matter}"`, "{matter}", 6, "引号"},
 	{`"{matter}"`, "{matter}的申请", 6, "引号"},
 	{"审核申请", "审核: 申请", 18, "半角冒号"},

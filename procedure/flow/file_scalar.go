@@ -49,6 +49,7 @@ var (
 	numberPattern = regexp.MustCompile(`^([-+]?(?:\d{1,3}(?:,\d{3})+|\d[\d_]{0,24})(?:\.\d{0,9})?(?:e[-+]?\d{1,2})?)\s*(万?元?)$`)
 	numberSign    = regexp.MustCompile(`^#\d`)
 	embeddedKey   = regexp.MustCompile(`[，、；\s]([a-z_]+)\s*[:：]`)
+	openVariable  = regexp.MustCompile(`[{｛]([a-z][a-z0-9_]*)[^{}｛｝]*(?:[{｛]|$)`)
 	wideVariable  = regexp.MustCompile(`｛[^{}｛｝]*[}｝]|\{[^{}｛｝]*｝`)
 )
 
@@ -117,6 +118,9 @@ func (r *fileReader) text(n *yaml.Node, at slot) (string, error) {
 		if err := r.unquoted(n, at); err != nil {
 			return "", err
 		}
+	}
+	if open := openVariable.FindStringSubmatch(text); open != nil && slices.Contains(r.names, open[1]) {
+		return "", atLine(n.Line, "括号不成对：{%s 后面少了 }", open[1])
 	}
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
 		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))

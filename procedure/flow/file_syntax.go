@@ -62,6 +62,9 @@ func invisible(r rune) bool {
 func sourceLines(file []byte) ([]string, error) {
 	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(string(file), "\ufeff")), "\n")
 	for i, line := range lines {
+		if strings.HasPrefix(line, "```") { // the fence around a text that was copied from a document
+			lines[i] = ""
+		}
 		if strings.ContainsRune(line, utf8.RuneError) {
 			return nil, atLine(i+1, "有乱码，请改正后用 UTF-8 编码保存")
 		}

@@ -1,9 +1,11 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -39,17 +41,13 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 	case indicators.Timely: // whoever answers nothing must not look punctual
 		ended := where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
 			and(overseen(s, "p.unit", q.Unit))
-		late := where("t.open AND cases.kind = ? AND t.due > ? AND t.due <= ?", kind, from, min(until, db.Micros(q.Now))).
-			and(overseen(s, "t.holder_unit", q.Unit))
-		return condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
-			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql + `
-			UNION ALL SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''
-			FROM tasks t JOIN cases ON cases.number = t.case_number WHERE ` + late.sql, append(ended.args, late.args...)}, nil
+		return union(condition{`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE ` + ended.sql, ended.args}, unfinishedLate(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
-		body := "t.body"
+		body, earlier := "t.body", "a.body"
 		if r.db.Postgres() {
-			body = "CAST(t.body AS json)"
+			body, earlier = "CAST(t.body AS json)", "CAST(a.body AS json)"
 		}
 		c := where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
 			kind, src.Stage, dayNumber(first), dayNumber(last)).and(workedOn(s, q.Unit))
@@ -57,11 +55,12 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 		if len(src.Except) > 0 {
 			except = where("answer NOT IN ?", src.Except)
 		}
-		return condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? THEN 1 ELSE 0 END AS counts, '' AS note FROM (
+		answered := condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? THEN 1 ELSE 0 END AS counts, '' AS note FROM (
 			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, ` + body + ` ->> 'answer' AS answer,
 				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
-			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except), nil
+			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except)
+		return union(answered, overdueBefore(s, src, q, earlier+" ->> 'answer'")), nil
 	case indicators.Rows, indicators.States:
 		rows := rowsBefore(record.AllEntries, q.District, src.Register, until, overseen(s, "unit", q.Unit))
 		return condition{`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
@@ -135,7 +134,9 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	}
 	items, ids := make([]indicators.Item, len(found)), make([]string, len(found))
 	for i, one := range found {
-		ids[i] = one.ID
+		if ids[i] = one.ID; one.Note == handedOnLate && !way.OfRegister() {
+			ids[i] = strings.TrimSuffix(one.ID, "/"+one.Unit)
+		}
 		items[i] = indicators.Item{
 			ID: one.ID, Counts: one.Counts == 1, Case: one.Number, Unit: one.Unit, Day: calendar.DateOf(db.Moment(one.At)).String(), Note: one.Note,
 		}
@@ -169,10 +170,11 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	}
 	for i, id := range ids {
 		t := tasks[id]
-		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+t.Label
-		if way == indicators.Timely {
-			items[i].Note = t.Title + "：" + punctuality(t)
+		note := t.Label
+		if way == indicators.Timely || taskIsOpen(t) {
+			note = cmp.Or(items[i].Note, punctuality(t))
 		}
+		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+note
 	}
 	return items, err
 }
@@ -181,6 +183,8 @@ func punctuality(t record.Task) string {
 	switch {
 	case taskIsOpen(t):
 		return "超期未办"
+	case t.State == record.TaskClosed && t.WhyClosed != procedure.WhySilent:
+		return "超期未办，后来不用再办"
 	case t.State == record.TaskClosed:
 		return procedure.WhySilent
 	case t.Late:

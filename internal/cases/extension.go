@@ -66,6 +66,13 @@ func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []r
 			continue
 		}
 		all[t.ID] = map[procedure.Answer]Blocker{}
+		unheard, err := s.withoutContact(ctx, p, t)
+		if err != nil {
+			return nil, err
+		}
+		for _, answer := range unheard {
+			all[t.ID][answer] = Blocker{Why: errNoContact}
+		}
 		if ofModule != nil {
 			found, err := ofModule(ctx, p, t)
 			if err != nil {

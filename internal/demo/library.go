@@ -272,7 +272,7 @@ func (a *agenda) library() {
 		{"停车、占道", "消防通道上天天停着车。", "2 号楼和 3 号楼之间"},
 	} {
 		p := a.story()
-		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place}, nil, new(Reported)),
+		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, nil, new(Reported)),
 			p.says("grid", "up", "网格上处理不了。", "wg0101.gu"))
 		switch i {
 		case 0:

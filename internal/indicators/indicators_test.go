@@ -56,7 +56,12 @@ func TestScore(t *testing.T) {
 	for _, tally := range []Tally{{0, 0}, {0, 5}, {5, 5}} {
 		sum.Add(one, one.Score(tally, Period{Months: 12}, 1))
 	}
-	require.Equal(t, Sum{Tenths: 100, Of: 20, Weight: 30, Without: 1}, sum, "nothing to count is not nought")
+	require.Equal(t, Sum{Tenths: 100, Of: 20, Weight: 30, Without: 1}, sum, "a share of nothing is no data")
+	for _, way := range []Way{Cases, Rows} {
+		var none Sum
+		none.Add(of(way, 4, true), of(way, 4, true).Score(Tally{}, Period{Months: 12}, 1))
+		require.Equal(t, Sum{Of: 10, Weight: 10}, none, "a count of none is 0")
+	}
 }
 
 func TestReadPeriod(t *testing.T) {

@@ -66,7 +66,8 @@ type Listing struct {
 // Score (得分) is the result of an indicator.
 type Score struct {
 	Part    int  `json:"part"`
-	Whole   int  `json:"whole" doc:"0: there is nothing to count. That is no data, and not no points"`
+	Whole   int  `json:"whole" doc:"how many things were looked at"`
+	Counted bool `json:"counted" doc:"false: no data, which is a share of nothing or a procedure that the district lacks. A count of none is 0"`
 	Share   bool `json:"share" doc:"the target is a share in percent, and not a number"`
 	Percent int  `json:"percent" doc:"the part of the whole, rounded down"`
 	Target  int  `json:"target" doc:"for this unit and period"`
@@ -83,7 +84,7 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	if i.Source.Way == Cases {
 		s.Target = (s.Target*p.Months + 11) / 12 // up: half a meeting cannot be held
 	}
-	if t.Whole == 0 {
+	if s.Counted = t.Whole > 0 || !s.Share; t.Whole == 0 {
 		return s
 	}
 	s.Percent = t.Part * 100 / t.Whole
@@ -106,7 +107,7 @@ type Sum struct {
 // Add adds one indicator's score.
 func (s *Sum) Add(i Indicator, score Score) {
 	s.Weight += i.Weight
-	if score.Whole == 0 {
+	if !score.Counted {
 		s.Without++
 		return
 	}

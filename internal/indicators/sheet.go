@@ -39,8 +39,8 @@ type Way string
 // The ways. Each looks at some things (the whole), of which some count (the part).
 const (
 	Cases   Way = "cases"   // of the cases that ended in the period, the number of those completed
-	Timely  Way = "timely"  // of the tasks with a deadline that ended in the period, or fell due in it and are still open, the share in time
-	Answers Way = "answers" // of the answers at a stage, in the last round of each case, the share of some
+	Timely  Way = "timely"  // of the tasks with a deadline that ended in the period, or were overdue in it and are still open, the share in time
+	Answers Way = "answers" // of the answers at a stage, in the last round of each case, and the overdue cases that owe one, the share of some
 	Rows    Way = "rows"    // of the rows of a register at the end of the period, the number, or that of those in a state
 	States  Way = "states"  // of the same, the share of those in a state
 )

@@ -119,6 +119,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 				}
 			}
 			line.Score = one.Score(tally, q.Period, v.Communities)
+			line.Score.Counted = line.Score.Counted && !line.Absent
 			scored.Sum.Add(one, line.Score)
 			v.Sum.Add(one, line.Score)
 			scored.Indicators = append(scored.Indicators, line)

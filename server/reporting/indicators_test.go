@@ -40,10 +40,10 @@ func TestIndicators(t *testing.T) {
 	w.Pairs(2, "已解除", `{"name":"示例小学"}`)
 	own := scores(w, "director", "")
 	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{own.Unit, own.From, own.To, own.Default, own.MayChange})
-	require.Equal(t, indicators.Score{Part: 1, Whole: 2, Percent: 50, Target: 3, Tenths: 26}, own.Systems[0].Indicators[0].Score)
-	require.Equal(t, indicators.Sum{Tenths: 26, Of: 8, Weight: 100, Without: 15}, own.Sum)
+	require.Equal(t, indicators.Score{Part: 1, Whole: 2, Counted: true, Percent: 50, Target: 3, Tenths: 26}, own.Systems[0].Indicators[0].Score)
+	require.Equal(t, indicators.Sum{Tenths: 26, Of: 16, Weight: 100, Without: 13}, own.Sum)
 	require.Equal(t, 6, scores(w, "street", "").Systems[0].Indicators[0].Score.Target, "of two communities")
-	require.Zero(t, scores(w, "street", "?from=2026-07&to=2026-08").Sum.Of)
+	require.Zero(t, scores(w, "street", "?from=2026-07&to=2026-08").Sum.Tenths)
 	require.Equal(t, "XW", scores(w, "office", "").Unit)
 	require.Equal(t, "HC", scores(w, "city", "").Unit)
 	require.True(t, scores(w, "admin", "").MayChange)
@@ -87,7 +87,7 @@ func TestIndicatorsOfAProcedureThatIsNotThere(t *testing.T) {
 	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
 	require.NoError(t, err)
 	one := scores(w, "director", "").Systems[0].Indicators[1]
-	require.Equal(t, []any{true, 0}, []any{one.Absent, one.Score.Whole})
+	require.Equal(t, []any{true, 0, false}, []any{one.Absent, one.Score.Whole, one.Score.Counted})
 	require.Empty(t, behind(w, "director", one.Title, ""))
 	w.Kind.Kind = "xw-conference"
 	one = scores(w, "director", "").Systems[0].Indicators[1]

@@ -103,19 +103,26 @@ func testIndicatorTimely(t *testing.T, b Bundle) {
 	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Why: procedure.WhySilent})
 	open(6, osmanthus, endOf(time.September, 7))
 	s.answer(open(7, StreetB, endOf(time.September, 9)), "办理", StreetB, false)
-	// Not looked at: what is not due yet, what has no deadline, what was dropped, and what fell due in another month.
+	// Not looked at: what is not due yet, what has no deadline, and what was dropped in time.
 	open(8, osmanthus, endOf(time.September, 25))
 	s.answer(open(9, osmanthus, nil), "办理", osmanthus, false)
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: open(10, osmanthus, endOf(time.September, 11)), Why: "办件已撤销"})
+	// No way out of being late: the next month, handing the task on, or withdrawing the case.
 	open(11, osmanthus, endOf(time.August, 31))
+	handed, dropped := open(12, osmanthus, endOf(time.September, 12)), open(13, osmanthus, endOf(time.September, 13))
+	s.at(time.September, 14, 9).Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: handed, How: procedure.ActTransfer, Holder: StreetB, Late: true})
+	s.at(time.September, 15, 9).answer(handed, "办理", StreetB, false)
+	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: dropped, Why: "办件已撤销"})
 	AppendAll(t, b, s)
 
 	src := indicators.Source{Way: indicators.Timely, Kind: Kind}
 	require.Equal(t, []string{
+		"09-15 0101 办理：超期未办，后来不用再办 false", "09-14 0101 办理：超期后转出 false",
 		"09-07 0101 办理：超期未办 false", "09-05 0101 办理：逾期未反馈 false", "09-04 0101 办理：超期办理 false", "09-01 0101 办理：按期办理 true",
+		"08-31 0101 办理：超期未办 false",
 	}, behind(t, b, Everything, src, inMonth("XW-01", time.September)))
 	require.Equal(t, []string{"08-31 0101 办理：超期未办 false"}, behind(t, b, Everything, src, inMonth("XW", time.August)))
-	require.Equal(t, []string{"09-07 XW-02 办理：按期办理 true"}, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	require.Equal(t, []string{"09-15 XW-02 办理：按期办理 true", "09-07 XW-02 办理：按期办理 true"}, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
 	src.Kind = otherKind
 	require.Empty(t, behind(t, b, Everything, src, inMonth("XW", time.September)))
 }
@@ -152,6 +159,24 @@ func testIndicatorAnswers(t *testing.T, b Bundle) {
 	src.Answers, src.Except = []procedure.Answer{"explained"}, []procedure.Answer{"satisfied"}
 	require.Equal(t, []string{"09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
 		behind(t, b, Everything, src, inMonth("0101", time.September)), "no earlier round stands in for an answer that is left out")
+
+	// An overdue case that owes the answer is in the whole, once. One that is within its time, or has its answer, is not added.
+	overdue, waiting, settled := file(6), file(7), file(8)
+	overdue.at(time.September, 9, 9).spellTask("办理", osmanthus, endOf(time.September, 10))
+	overdue.at(time.September, 9, 10).spellTask("办理", osmanthus, endOf(time.September, 11))
+	waiting.at(time.September, 9, 9).spellTask("办理", osmanthus, endOf(time.October, 25))
+	settled.Says("callback", 1, StreetA, "", "satisfied")
+	settled.at(time.September, 9, 9).spellTask("归档", osmanthus, endOf(time.September, 10))
+	for _, s := range []*Script{overdue, waiting, settled} {
+		AppendAll(t, b, s)
+	}
+	const owed = "09-10 0101 办理：超期未办 false"
+	require.Equal(t, []string{owed, "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"}, behind(t, b, Everything, src, inMonth("0101", time.September)))
+	october := inMonth("0101", time.October)
+	require.Empty(t, behind(t, b, Everything, src, october), "it has not begun")
+	october.Now = october.Now.AddDate(0, 1, 0)
+	require.Equal(t, []string{owed}, behind(t, b, Everything, src, october))
+	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
 }
 
 // Rows count as they stood at the end of the period: what happens later changes no score.

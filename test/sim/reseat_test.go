@@ -46,7 +46,7 @@ func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
 		require.True(t, w.publish(v))
 		community, desk := w.Communities[0].Code, w.unitsFor(procedure.Hotline)[0]
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, desk, procedure.Hotline)
-		w.fileAsResident(v.Kind, Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community, "place": "3 号楼"}).Must()
+		w.fileAsResident(v.Kind, Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community, "place": "3 号楼", "phone": "13800000000"}).Must()
 		w.Observe()
 		c := w.Cases[0]
 		say(worker, c.OpenTasks()[0].ID, "solved").Must()

@@ -8198,6 +8198,8 @@ export interface components {
             stages: components["schemas"]["IndicatorStage"][];
         };
         IndicatorScore: {
+            /** @description false: no data, which is a share of nothing or a procedure that the district lacks. A count of none is 0 */
+            counted: boolean;
             /** Format: int64 */
             part: number;
             /**
@@ -8219,7 +8221,7 @@ export interface components {
             tenths: number;
             /**
              * Format: int64
-             * @description 0: there is nothing to count. That is no data, and not no points
+             * @description how many things were looked at
              */
             whole: number;
         };

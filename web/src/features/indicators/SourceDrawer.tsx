@@ -31,7 +31,7 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
       <div className="stack">
         <p className="num">
           {scores.name}，{i.from}：
-          {whole > 0 ? `${fraction(i)}，目标 ${target(i)}，得 ${points(tenths)} 分。` : "没有数据。"}
+          {i.score.counted ? `${fraction(i)}，目标 ${target(i)}，得 ${points(tenths)} 分。` : "没有数据。"}
         </p>
         <Radio.Group
           aria-label="列出哪些"

@@ -1,0 +1,61 @@
+package store
+
+import (
+	"slices"
+
+	"gongzhi/internal/indicators"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Work that was left undone belongs to the whole of a share. Otherwise a unit would score best by finishing nothing that went badly.
+
+// union joins queries with the same columns.
+func union(all ...condition) condition {
+	joined := all[0]
+	for _, c := range all[1:] {
+		joined = condition{joined.sql + " UNION ALL " + c.sql, slices.Concat(joined.args, c.args)}
+	}
+	return joined
+}
+
+// stillOverdue selects the open tasks t of a procedure that were overdue in a period, also if they fell due before it.
+func stillOverdue(kind procedure.Kind, q indicators.Question) condition {
+	if q.Now.Before(q.Period.First.Start()) {
+		return where("1 = 0")
+	}
+	return where("t.open AND NOT t.paused AND cases.kind = ? AND t.due > 0 AND t.due <= ?", string(kind), min(db.Micros(q.Period.Last().End()), db.Micros(q.Now)))
+}
+
+// unfinishedLate is the query for overdue tasks that their holders never answered: open ones, those dropped after their deadline, and
+// those handed on after it, whose spell is named by the task and the unit.
+func unfinishedLate(s record.Scope, kind procedure.Kind, q indicators.Question) condition {
+	first, last := q.Period.First, q.Period.Last()
+	from, until := db.Micros(first.Start()), db.Micros(last.End())
+	open := stillOverdue(kind, q).and(overseen(s, "t.holder_unit", q.Unit))
+	dropped := where(`cases.kind = ? AND cases.changed_at >= ? AND t.state = ? AND t.due > 0 AND t.due <= t.closed_at AND t.closed_at >= ? AND t.closed_at < ?
+		AND NOT EXISTS (SELECT 1 FROM spells p WHERE p.case_number = t.case_number AND p.id = t.id AND p.closed <> ?)`,
+		string(kind), from, string(record.TaskClosed), from, until, db.Never).and(overseen(s, "t.holder_unit", q.Unit))
+	handed := where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", string(kind), dayNumber(first), dayNumber(last)).
+		and(overseen(s, "p.unit", q.Unit))
+	const ofCases = " FROM tasks t JOIN cases ON cases.number = t.case_number WHERE "
+	return union(
+		condition{"SELECT t.id, t.case_number, t.holder_unit, t.due - 1, 0, ''" + ofCases + open.sql, open.args},
+		condition{"SELECT t.id, t.case_number, t.holder_unit, t.closed_at, 0, ''" + ofCases + dropped.sql, dropped.args},
+		condition{`SELECT p.id, p.case_number, p.unit, p.closed * 86400000000, 0, '` + handedOnLate + `'
+			FROM spells p JOIN tasks t ON t.case_number = p.case_number AND p.id = t.id || '/' || p.unit WHERE ` + handed.sql, handed.args})
+}
+
+const handedOnLate = "超期后转出"
+
+// overdueBefore is the query for the overdue cases that still owe the answer of a stage, each by one of its overdue tasks. answer is the
+// SQL for the answer of the task a. A case that was answered in the period is judged by that answer, and one that was settled earlier owes none.
+func overdueBefore(s record.Scope, src indicators.Source, q indicators.Question, answer string) condition {
+	c := stillOverdue(src.Kind, q).and(either([]condition{overseen(s, "t.holder_unit", q.Unit), workedOn(s, q.Unit)})).
+		and(where(`NOT EXISTS (SELECT 1 FROM spells p JOIN tasks a ON a.id = p.id
+			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR `+answer+` IN ?))`,
+			src.Stage, dayNumber(q.Period.Last()), dayNumber(q.Period.First), slices.Concat(src.Answers, src.Except)))
+	return condition{`SELECT min(t.id), cases.number, cases.unit, min(t.due) - 1, 0, ''
+		FROM tasks t JOIN cases ON cases.number = t.case_number WHERE ` + c.sql + " GROUP BY cases.number, cases.unit", c.args}
+}

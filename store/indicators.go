@@ -53,10 +53,10 @@ func (r *Reader) source(s record.Scope, src indicators.Source, q indicators.Ques
 			kind, src.Stage, dayNumber(first), dayNumber(last)).and(workedOn(s, q.Unit))
 		except := where("1 = 1")
 		if len(src.Except) > 0 {
-			except = where("answer NOT IN ?", src.Except)
+			except = where("(note <> '' OR answer NOT IN ?)", src.Except)
 		}
-		answered := condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? THEN 1 ELSE 0 END AS counts, '' AS note FROM (
-			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, ` + body + ` ->> 'answer' AS answer,
+		answered := condition{`SELECT id, number, unit, at, CASE WHEN answer IN ? AND note = '' THEN 1 ELSE 0 END AS counts, note FROM (
+			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, ` + body + ` ->> 'answer' AS answer, ` + reopenedNote(body) + ` AS note,
 				rank() OVER (PARTITION BY cases.number ORDER BY CAST(` + body + ` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
 			WHERE ` + body + ` ->> 'added' IS NULL AND ` + c.sql + `) answered WHERE back = 1`, append([]any{src.Answers}, c.args...)}.and(except)
@@ -170,7 +170,7 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	}
 	for i, id := range ids {
 		t := tasks[id]
-		note := t.Label
+		note := cmp.Or(items[i].Note, t.Label)
 		if way == indicators.Timely || taskIsOpen(t) {
 			note = cmp.Or(items[i].Note, punctuality(t))
 		}

@@ -49,6 +49,13 @@ func unfinishedLate(s record.Scope, kind procedure.Kind, q indicators.Question) 
 
 const handedOnLate = "超期后转出"
 
+// reopenedNote is the SQL for the note of a call back, the task that a resident may answer, whose case he has reopened since; otherwise it is
+// empty. Such an answer does not count, whatever it was.
+func reopenedNote(task string) string {
+	return `CASE WHEN ` + task + ` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
+		THEN '办结后居民要求重办' ELSE '' END`
+}
+
 // overdueBefore is the query for the overdue cases that still owe the answer of a stage, each by one of its overdue tasks. answer is the
 // SQL for the answer of the task a. A case that was answered in the period is judged by that answer, and one that was settled earlier owes none.
 func overdueBefore(s record.Scope, src indicators.Source, q indicators.Question, answer string) condition {

@@ -177,6 +177,23 @@ func testIndicatorAnswers(t *testing.T, b Bundle) {
 	october.Now = october.Now.AddDate(0, 1, 0)
 	require.Equal(t, []string{owed}, behind(t, b, Everything, src, october))
 	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+
+	// A call back does not count once the resident has reopened the case.
+	for day, answer := range map[int]procedure.Answer{12: "explained", 13: "satisfied"} {
+		s := file(day)
+		task := procedure.Opened{Task: s.Number + ".2", Stage: "ask", Title: "回访", Round: 1, Holder: StreetA, Options: []procedure.Option{{Resident: "满意"}}}
+		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", task)
+		s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{Task: task.Task, Stage: "ask", Round: 1, Holder: StreetA, Answer: answer, Label: string(answer)})
+		AppendAll(t, b, s)
+		src.Stage = "ask"
+		reopened := fmt.Sprintf("09-%d 0101 回访：办结后居民要求重办 false", day)
+		require.NotContains(t, behind(t, b, Everything, src, inMonth("0101", time.September)), reopened)
+		again := Filing("again/" + s.Number)
+		again.Command.Filing.Follows, again.Command.Filing.Most = s.Number, 1
+		_, _, err := b.Store.StartCase(t.Context(), again)
+		require.NoError(t, err)
+		require.Contains(t, behind(t, b, Everything, src, inMonth("0101", time.September)), reopened)
+	}
 }
 
 // Rows count as they stood at the end of the period: what happens later changes no score.

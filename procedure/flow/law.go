@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"reflect"
+	"encoding/json"
 	"slices"
 	"strings"
 	"sync"
@@ -136,7 +136,7 @@ func (c *comparison) keepsField(f Field) {
 	want.Name, want.Title, want.Help, want.Choices, want.Ahead = mine.Name, mine.Title, mine.Help, mine.Choices, mine.Ahead
 	want.At, want.Within, want.When = c.names[f.At], c.names[f.Within], mine.When
 	want.Only = mine.Only // the checker refuses a private field that a line reads
-	if !reflect.DeepEqual(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
+	if !storedAlike(want, *mine) || !sameTests(c.names.tests(f.When), mine.When) {
 		c.flaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
 	}
 	if f.Type == procedure.FieldChoice {
@@ -230,9 +230,13 @@ func atLeast(p, least Period) bool {
 func sameTests(a, b []Test) bool {
 	return slices.EqualFunc(a, b, func(t, o Test) bool {
 		t.Fixed = o.Fixed
-		if len(t.Is) == 0 && len(o.Is) == 0 {
-			t.Is = o.Is
-		}
-		return reflect.DeepEqual(t, o)
+		return storedAlike(t, o)
 	})
+}
+
+// storedAlike compares two values as they are stored, where an empty list and none are the same.
+func storedAlike[T Test | Field](a, b T) bool {
+	x, _ := json.Marshal(a) // they have nothing but texts, numbers and lists
+	y, _ := json.Marshal(b)
+	return slices.Equal(x, y)
 }

@@ -181,7 +181,7 @@ func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Dura
 		return RehearsalProgress{}, rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
 	}
 	if deadline, ok := ctx.Deadline(); ok {
-		within = min(within, time.Until(deadline)-replyTime)
+		within = min(within, time.Until(deadline)-replyTime) //gongzhi:wallclock the deadline of a request is in real time
 	}
 	waiting, cancel := context.WithTimeout(ctx, within)
 	defer cancel()

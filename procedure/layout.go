@@ -11,27 +11,6 @@ import (
 // Application is a wildcard in Stage.Writes for all fields of the filing: those that no stage asks for, except the procedure's Fixed ones.
 const Application = "*"
 
-// formField is a field of a form as its schema describes it.
-type formField struct {
-	Title      string
-	Default    json.RawMessage
-	Format     string
-	Properties map[string]formField
-	Items      *formField
-	OneOf      []struct{ Const, Title any }
-}
-
-// formSchema is what the shared rules read of a form's JSON Schema.
-type formSchema struct {
-	Required   []string
-	Properties map[string]formField
-}
-
-func (p Procedure) schema() (s formSchema) {
-	_ = json.Unmarshal(p.Schema, &s) // one that cannot be read has no fields
-	return s
-}
-
 // fieldAccess says what a stage may do with each field of the form. Each field is in one of the lists.
 type fieldAccess struct {
 	writable []string
@@ -118,5 +97,5 @@ func (p Procedure) Fields() (titles map[string]string, required []string) {
 	for name, field := range schema.Properties {
 		titles[name] = field.Title
 	}
-	return titles, slices.DeleteFunc(schema.Required, func(field string) bool { return p.askedAt(field) >= 0 })
+	return titles, slices.DeleteFunc(slices.Clone(schema.Required), func(field string) bool { return p.askedAt(field) >= 0 })
 }

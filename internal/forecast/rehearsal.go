@@ -35,7 +35,7 @@ type rehearsal struct {
 // halfway through a shorter period.
 func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
 	way = def.Dated(way, calendar.DateOf(now))
-	c.Plan = withStandIns(c.Plan)
+	c.Plan = withStandIns(def, c.Plan)
 	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
 	r.host = r.cast(def.Starts[0])
 	by := procedure.Actor{User: "rehearsal", Name: r.host.UnitName + r.host.PostTitle(), Unit: r.host.Unit, Role: r.host.Role}
@@ -51,17 +51,6 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	}
 	broken := r.stage(r.run)
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
-}
-
-// withStandIns takes the people whom a rehearsal chooses to be present, although they have no account.
-func withStandIns(plan func(context.Context, activities.PlanRequest) (activities.Plan, error)) func(context.Context, activities.PlanRequest) (activities.Plan, error) {
-	return func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
-		p, err := plan(ctx, r)
-		if len(r.Chosen) > 0 {
-			p.Unmanned = nil
-		}
-		return p, err
-	}
 }
 
 // cast is the first unit of the district that has a post.

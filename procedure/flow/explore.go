@@ -82,7 +82,6 @@ type explorer struct {
 	conditions []Test
 	tested     []string           // names whose value matters
 	needed     []string           // names of which it matters whether they have one
-	barred     string             // a line at which every way stops
 	visit      func(Line, Values) // is told of every line that is carried out; nil: nobody is
 	states     int
 	reached    map[string]bool  // marks

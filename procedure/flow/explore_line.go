@@ -18,9 +18,6 @@ func mark(l Line, n int, what string) string {
 // line lists all that can come of the line at which a list stands.
 func (e *explorer) line(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
-	if l.Name == e.barred {
-		return nil
-	}
 	after := func(t trail, r Result) {
 		var acts []Act
 		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil

@@ -43,6 +43,8 @@ const (
 	ActPlace Action = "place"
 
 	ActAmend Action = "amend" // 提出变更: opens the task of a named amendment
+
+	ActSeparate Action = "separate" // 撤销并案: the server decides who may
 )
 
 // ReturnMode says how a case proceeds after it was sent back.
@@ -79,6 +81,7 @@ type Command struct {
 
 	AlsoTo []Holder     `json:"also_to,omitempty"` // of an answer that names several people: those beside Target
 	Others []string     `json:"others,omitempty"`  // of ActUrge: more tasks whose holders are reminded
+	Join   string       `json:"join,omitempty"`    // of an answer that joins the case to another: its number
 	Seats  []Assignment `json:"seats,omitempty"`   // of ActReseat: the task's holder as he is now, or the units that have got its missing post
 }
 
@@ -91,6 +94,8 @@ type Amended struct {
 	Base int64 `json:"base,omitempty"`
 	// Filled: the answer has only filled in what its stage asks for, which is no correction.
 	Filled bool `json:"filled,omitempty"`
+	// KeptFrom is that of the revised application: see Filing.KeptFrom.
+	KeptFrom string `json:"kept_from,omitempty"`
 }
 
 // Receipt acknowledges a command to its sender.

@@ -54,6 +54,7 @@ const (
 	RegisterEntered EventType = "register.entered" // 记入台账
 	NoticePlaced    EventType = "notice.placed"    // 登记发布情况; it has no payload, and its note says where and when
 	AmendmentOpened EventType = "amendment.opened" // 提出变更
+	CaseJoined      EventType = "case.joined"      // 并案, and its undoing
 )
 
 // Event is one entry of a case's append-only, hash-chained event log.
@@ -278,6 +279,8 @@ type Amends struct {
 	Version int    `json:"version"` // from 2: the first is the filing
 	Title   string `json:"title"`
 	Filled  bool   `json:"filled,omitempty"` // the stage has filled in fields of its own: nothing was wrong
+	// KeptFrom: the case has turned out to be a complaint about this community. See Filing.KeptFrom.
+	KeptFrom string `json:"kept_from,omitempty"`
 }
 
 // Dropped is the payload of TaskClosed.

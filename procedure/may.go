@@ -96,6 +96,10 @@ func (d Snapshot) onCase(c Command) *Error {
 		if !slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool { return k.ByHand && !k.Stopped }) {
 			return Errorf(Conflict, "clock.running", "没有需要恢复的计时。因补正而暂停的，补正以后自动恢复。")
 		}
+	case ActSeparate:
+		if !d.Joined {
+			return Errorf(Conflict, "join.none", "本件没有并入别的办件。")
+		}
 	case ActContinue:
 		if d.Still == nil {
 			return Errorf(Conflict, "case.not_suspended", "办件没有挂起。")

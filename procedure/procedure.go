@@ -307,6 +307,10 @@ type Option struct {
 	Resident string `json:"resident,omitempty"`
 	// SkipsForm: the answer is given without the fields of its stage, and leaves the form as it is.
 	SkipsForm bool `json:"skips_form,omitempty"`
+	// Revises: this answer, and no other of its stage, comes with the form (更正).
+	Revises bool `json:"revises,omitempty"`
+	// Joins: whoever answers names an earlier case about the same thing (并案).
+	Joins bool `json:"joins,omitempty"`
 }
 
 // TakesForm reports whether the answer comes with the form, at a stage that writes it.

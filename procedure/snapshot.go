@@ -23,7 +23,9 @@ type Snapshot struct {
 	Displayed bool            // a notice was on display, and can be again
 	Amended   int64           // the event that last changed the form
 	// What amendments depend on: the stages and waits that are open, the figures of the case, and the units that have a part in it.
-	Open    []string
+	Open []string
+	// Joined: it waits for the case that it is joined to (并案).
+	Joined  bool
 	Figures map[string]int64
 	Units   []string
 	// Passed reports whether the case has gone past the step that followed the round of a task.

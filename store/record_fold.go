@@ -28,6 +28,8 @@ type fold struct {
 	entries   []registerEntryRow
 	spells    map[string]durationRow
 	told      *outbox // nil: nobody is told, as in a rebuild
+
+	holdersReset bool // holders replace those that are stored
 }
 
 // newFold starts from what is there.
@@ -72,6 +74,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.CaseClosed:     on(caseClosed),
 	procedure.CaseCopied:     on(caseCopied),
 	procedure.CaseComplained: on(caseComplained),
+	procedure.CaseJoined:     on(caseJoined),
 	procedure.CaseSuspended:  on(caseSuspended),
 	procedure.CaseContinued:  on(caseContinued),
 	procedure.StageEntered:   on(stageEntered),
@@ -214,6 +217,10 @@ func (f *fold) rows(w *rowset) error {
 		return err
 	}
 	w.cases = append(w.cases, c)
+	if f.holdersReset {
+		w.holdersReset = append(w.holdersReset, f.number)
+		w.holders = slices.DeleteFunc(w.holders, func(h holderRow) bool { return h.CaseNumber == f.number })
+	}
 	w.holders = append(w.holders, f.holders...)
 	w.lists = append(w.lists, f.lists...)
 	w.entries = append(w.entries, f.entries...)

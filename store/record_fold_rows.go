@@ -141,11 +141,14 @@ type rowset struct {
 	notices   []noticeRow
 	lists     []listRow
 	entries   []registerEntryRow
+
+	holdersReset []string // cases whose stored holders are deleted first
 }
 
 // write adds the rows to the script. Those that a decision seldom has are written at once, after what they refer to.
 func (w *rowset) write(c *db.Script) error {
 	for _, write := range []func() error{
+		func() error { return clearHolders(c.TX, w.holdersReset) },
 		func() error { return db.Insert(c, upsertCases, w.cases, caseRow.values) },
 		func() error { return db.Insert(c, insertHolders, w.holders, holderRow.values) },
 		func() error { return db.Insert(c, upsertTasks, w.tasks, taskRow.values) },

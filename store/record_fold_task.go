@@ -218,6 +218,9 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	f.spellOf(t)
 	if err == nil && p.Amends != nil {
 		err = f.amend(e.Seq, p.Amends.Title)
+		if p.Amends.KeptFrom != "" {
+			f.keepFrom(p.Amends.KeptFrom)
+		}
 	}
 	return err
 }

@@ -279,6 +279,9 @@ func (c Case) alarm(r *round, a procedure.Alarm) {
 			continue
 		}
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+		if a.Rung == procedure.RungRed && r.stage.Silence == procedure.Duty && c.facts.Urgent {
+			c.escalateAtOnce(t)
+		}
 		if a.Rung == procedure.RungRed && r.stage.Silence != procedure.Duty {
 			t.state, t.answer, t.shut = silent, procedure.Silent, procedure.WhySilent
 			c.emit(c.ctx, procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: t.id, Why: procedure.WhySilent})

@@ -17,6 +17,7 @@ type clock struct {
 	title    string
 	basis    procedure.Basis
 	deadline calendar.Deadline
+	started  time.Time // an extension may move the anchor of the deadline
 	alarms   []procedure.Alarm
 	pauses   []calendar.Pause
 	held     bool // paused by the procedure (补正)
@@ -80,7 +81,7 @@ func (f *caseState) running(name string) *clock {
 
 // begin starts a clock whose dates are computed.
 func (c Case) begin(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *clock {
-	k := &clock{name: name, title: title, basis: basis, deadline: d, alarms: alarms}
+	k := &clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, k)
 	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
 	return k

@@ -23,7 +23,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		var read flow.Facts
 		err := json.Unmarshal(raw, &read)
 		matter = read
-		return Facts{Title: matter.Title, Communities: matter.Communities}, err
+		return Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}, err
 	}
 	first, err := facts(filing.Facts)
 	if err != nil {
@@ -33,8 +33,13 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
 	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, entered: new([]flow.Entry), changes: map[string]int{}}
 	c.OnAmend(facts)
+	if def.Joins() {
+		c.receiveJoins()
+	}
 	c.walk(def.Order, nil)
-	return c.Close(procedure.Completed, "") // a line has said how it ends
+	outcome, err := c.Close(procedure.Completed, "") // a line has said how it ends
+	c.closeJoins(outcome.State)
+	return outcome, err
 }
 
 type flowCase struct {
@@ -99,6 +104,7 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 		values := form.With(w.Known...)
 		var result flow.Result
 		var answered step
+		var asked *round
 		switch {
 		case !values.Hold(line.When):
 		case line.Ask == nil:
@@ -118,6 +124,7 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 				last = step{}
 				continue
 			}
+			asked = r
 			if r.stage.Recall && r.answer != procedure.Silent {
 				answered = step{w, r}
 			}
@@ -127,6 +134,9 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 		for _, a := range acts {
 			c.applyAct(a, c.matter.Values.With(next.Known...))
 		}
+		if asked != nil {
+			c.followUp(line.Ask.Answer(asked.answer), asked, values)
+		}
 		w, last = next, answered
 	}
 	return w
@@ -135,7 +145,7 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 // silenceConsents reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
 // versions that were published under an earlier checker stay in force.
 func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
-	return line.Ask.Silence != "" && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
+	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.fromNow("flow-silence")
 }
 
 // abandon stops the period of a stage that was asked because of an answer which has been taken back.
@@ -160,6 +170,9 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 		if opts = append(opts, To(&named[0])); named[0].Role != "" {
 			stage.Seat.Role = named[0].Role
 		}
+	}
+	if s.Lapses(values) {
+		stage.Silence = procedure.Noted
 	}
 	if c.silenceConsents(line, values) {
 		stage.Silence = procedure.Duty

@@ -142,6 +142,8 @@ func (c Case) act(cmd procedure.Command) error {
 		c.emit(c.ctx, procedure.NoticePlaced, cmd.Actor, cmd.ID, struct{}{})
 	case procedure.ActAmend:
 		return c.openAmendment(cmd)
+	case procedure.ActSeparate:
+		c.separate(cmd.Actor, cmd.ID, "")
 	case procedure.ActRedate:
 		return c.redateAll(cmd)
 	case procedure.ActReseat:

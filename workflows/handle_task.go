@@ -209,6 +209,7 @@ func (c Case) answer(t *task, cmd procedure.Command) {
 			t.also = append(t.also, *addressed(h))
 		}
 	}
+	t.joins = cmd.Join
 	var amends *procedure.Amends
 	if cmd.Amended != nil {
 		amends = c.amend(cmd, t.round.stage)

@@ -62,6 +62,8 @@ type harness struct {
 	planned    int      // what has been scheduled and has not happened
 	early      int64    // the last line that came too early
 	broken     []string // what the store would have refused
+
+	joinsSent []string
 }
 
 // at is a moment of the case's time.
@@ -384,6 +386,7 @@ func (c *harness) play(wf Func, f procedure.Filing) procedure.Outcome {
 	c.t.Helper()
 	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(wf), workflow.RegisterOptions{Name: string(f.Kind)})
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).Return(c.kin.hear)
+	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.JoinSignal, mock.Anything).Return(c.hearJoin)
 	c.ExecuteWorkflow(string(f.Kind), f)
 	require.True(c.t, c.IsWorkflowCompleted())
 	c.must(c.GetWorkflowError())

@@ -75,12 +75,15 @@ type caseState struct {
 
 	complaints []string // commands by which a community reported 加码, not yet examined
 	executing  []string // units that carry the matter out: they may complain
+
+	joining
 }
 
 // Facts are what every procedure must tell the shared workflow code about its case.
 type Facts struct {
 	Title       string   // of the case
 	Communities []string // unit codes concerned
+	Urgent      bool     // the superior of a late task is told at once
 }
 
 // now is the time of the case.

@@ -54,6 +54,7 @@ type task struct {
 	to       *procedure.Holder  // whom the answer names
 	also     []procedure.Holder // where it names several people
 	shut     string             // why it was closed without an answer
+	joins    string             // the case that the answer joins this one to
 }
 
 // label is what was answered, as its button says it.

@@ -79,7 +79,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	}
 	m = m.withSnapshot()
 	c := procedure.Command{Case: t.Case, Action: b.Action, Task: t.ID, Actor: m.as(t), Answer: b.Answer,
-		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days}
+		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days, Join: b.Join}
 	c.Actor = m.actor(c)
 	ctx = m.actingAs(ctx, c.Actor)
 	if no := m.snapshot.May(c); no != nil {
@@ -115,6 +115,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := s.fitTarget(ctx, m, t, c); err != nil {
 		return a, err
 	}
+	if err := cmp.Or(s.fitStaffed(ctx, m, a.action, c.Target), s.fitJoin(ctx, m, a.action, b.Join)); err != nil {
+		return a, err
+	}
 	if stage, _ := m.proc.Stage(t.Stage); b.Action == procedure.ActEscalate {
 		c.Target = m.superiors[stage.EscalateTo.Role]
 	}
@@ -122,7 +125,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		c.Others = m.alsoUrged(t)
 	}
 	corrected, err := s.amending(ctx, m, t, a.action, b.Form)
-	if err != nil {
+	if err = cmp.Or(err, fitRevision(a.action, corrected)); err != nil {
 		return a, err
 	}
 	if c.Amended = corrected.amended; c.Amended != nil {

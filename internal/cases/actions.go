@@ -120,13 +120,13 @@ func shown(actions []Action, who *access.Principal) []Action {
 
 func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
+	stage, _ := m.proc.Stage(t.Stage)
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told && m.Case.InitiatorRole == procedure.Resident, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),
-			Form: m.corrects(t) && option.TakesForm()}, Next: m.next(option, t),
+			Form: m.corrects(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.next(option, t),
 	}}
 	o = m.authorize(o, m.as(t))
-	stage, _ := m.proc.Stage(t.Stage)
 	o.Many = stage.Many && option.Leads() && t.Added == "" && t.Owner == nil
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
 		o.First, o.says = lacks.First, lacks.Says

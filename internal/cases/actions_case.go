@@ -2,6 +2,7 @@ package cases
 
 import (
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -13,7 +14,7 @@ func displayed(n record.Notice) bool { return n.Until != "" }
 func (m Loaded) CaseActions() []Action {
 	m = m.withSnapshot()
 	actions := []Action{m.withdraw(), m.terminate(), m.copy(), m.pause(), m.resume(), m.complain(), m.suspend(), m.proceed(), m.republish()}
-	return append(actions, m.amendments()...)
+	return slices.Concat(actions, m.amendments(), m.separation())
 }
 
 // caseAction is one action on the case.

@@ -46,7 +46,7 @@ func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
 	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
-		return stage.Corrects && stage.Seat != here.Seat
+		return stage.Corrects && !stage.Revises() && stage.Seat != here.Seat
 	})
 }
 
@@ -132,6 +132,9 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
 	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
+	if stage.Revises() {
+		c.amended.KeptFrom = renewed.KeptFrom
+	}
 	return c, err
 }
 

@@ -61,6 +61,7 @@ type Reader interface {
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
+	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	// DistrictRules returns the rules in force in a district.

@@ -25,7 +25,7 @@ type Target struct {
 
 // CaseAction is a request for an action on a case.
 type CaseAction struct {
-	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,amend"`
+	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,amend,separate"`
 	Stage   string           `json:"stage,omitempty" maxLength:"64" doc:"the amendment to open; the result names its task"`
 	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
 	Target  *Target          `json:"target,omitempty"`
@@ -49,6 +49,7 @@ type TaskAction struct {
 	AlsoTo      []Target             `json:"also_to,omitempty" maxItems:"20" doc:"the people beside target, where needs.to.people allows several"`
 	ReturnTo    string               `json:"return_to,omitempty" maxLength:"64"`
 	Mode        procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
+	Join        string               `json:"join,omitempty" maxLength:"80" doc:"the number of the case to join this one to, where needs.join is set"`
 	Removed     string               `json:"removed,omitempty" maxLength:"80"`
 	Days        int                  `json:"days,omitempty" minimum:"1" maximum:"366"` // of an extension
 	All         bool                 `json:"all,omitempty" doc:"of urge: also everybody else who has not answered in the stage of this task, and can be urged now"`

@@ -121,6 +121,8 @@ type Needs struct {
 	Disputed   bool        `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
 	Least      int         `json:"least,omitempty"`    // days of a display: fewer do not mend what it is for
 	Told       bool        `json:"told,omitempty"`     // the resident reads the opinion
+	Revises    bool        `json:"revises,omitempty"`  // the answer is there to change the form, and the others of its task leave it alone
+	Join       bool        `json:"join,omitempty"`     // one of the task's duplicates
 	// To limits the target of an answer (派单): the post, and the levels of the units that have it.
 	To *procedure.Addressee `json:"to,omitempty"`
 }

@@ -41,6 +41,10 @@ type Case struct {
 	Paused    bool                  `json:"paused,omitempty"`
 	Suspended *procedure.Suspension `json:"suspended,omitempty"`
 	Parent    string                `json:"parent,omitempty"` // number of the case that opened it
+
+	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
+	JoinedAt *time.Time `json:"joined_at,omitempty"`
+	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
 }
 
 // Filer returns who filed the case, with unit and role.

@@ -156,6 +156,7 @@ func (c *checker) whole() {
 		c.role(d.Pauses)
 	}
 	c.form()
+	c.reporting()
 	c.at = Flaw{Message: "超期报给谁"}
 	c.superior(d.Above)
 	for _, k := range d.Clocks {

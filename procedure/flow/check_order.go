@@ -226,6 +226,7 @@ func (c *checker) stage(list []Line, i int, in place) {
 	c.signing(s)
 	c.quorum(s)
 	c.silence(s, in)
+	c.reportingAnswers(l, in)
 }
 
 func (c *checker) answer(list []Line, i, n int, in place) {
@@ -301,7 +302,7 @@ func (c *checker) silence(s *Stage, in place) {
 		c.leads(s.Silence, in)
 	}
 	// A period that others use up could be over before anybody is asked.
-	if s.Undated != "" || s.On != "" || s.goesAside() || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+	if s.Undated != "" || s.On != "" || s.goesAside() && len(s.SilenceWhen) == 0 || s.Sign == procedure.All || s.Sign == procedure.InTurn {
 		c.flaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
 	}
 }

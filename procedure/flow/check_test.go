@@ -61,7 +61,7 @@ func TestPlantedMistakes(t *testing.T) {
 		{"wait.undated grid", func(d *Definition) { d.Stage("grid").Within = d.Stage("grid").Within[:1] }},
 		{"wait.undated day", func(d *Definition) { d.insert("done", Line{Name: "day", Wait: &Wait{Title: "等", Basis: own}}) }},
 		{"wait.undated day", func(d *Definition) {
-			d.Public, d.Discreet, d.Form = false, nil, append(d.Form, Field{Name: "visit", Title: "上门", Type: procedure.FieldDate, Optional: true})
+			d.Public, d.Discreet, d.Reopen, d.Form = false, nil, nil, append(d.Form, Field{Name: "visit", Title: "上门", Type: procedure.FieldDate, Optional: true})
 			d.Order = []Line{ask("a"), {Name: "day", Wait: &Wait{Title: "等", Basis: own, Until: "visit"}}, *d.Line("refused")}
 			d.Field("phone").Only = []string{"a"}
 		}},

@@ -79,6 +79,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 		out.Options = append(out.Options, o)
 		out.Recall = out.Recall && next && len(a.Clocks) == 0 && !a.Aside
 	}
+	s.compileReporting(&out)
 	if s.goesAside() {
 		out.Clock = name
 	}

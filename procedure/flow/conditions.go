@@ -102,7 +102,7 @@ func (t Test) since2() bool {
 
 // allTests returns every test of a definition.
 func (d *Definition) allTests() []Test {
-	all := slices.Clone(d.Discreet)
+	all := slices.Concat(d.Discreet, d.Urgent)
 	for _, f := range d.Form {
 		all = append(all, f.When...)
 	}

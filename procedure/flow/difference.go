@@ -93,6 +93,7 @@ func (d *Definition) statements() []statement {
 	all.add("6", "涉及的社区", when(d.Concerned != "", d.fieldWord(d.Concerned)))
 	all.add("7", "超期报给谁", d.who(d.Above))
 	all.add("8", "谁可以暂停计时", d.Pauses.Title())
+	d.reportingStatements(&all)
 	for _, f := range d.Form {
 		choices := joined(f.Choices, func(c Choice) string { return c.Title + when(c.Group != "", "（"+c.Group+"）") })
 		ahead := cmp.Or(f.Ahead, &Period{})

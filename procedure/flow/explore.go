@@ -125,7 +125,7 @@ func (e *explorer) all() (all []trail) {
 	for _, form := range e.forms(nil, "") {
 		filings = append(filings, trail{state: state{form: form}, steps: []Step{{Form: form}}})
 	}
-	if e.d.correctable() { // each filing leads to the states of all others
+	if e.d.correctable() || e.d.revisable() { // each filing leads to the states of all others
 		return e.search(e.d.Order, filings, true)
 	}
 	for _, filing := range filings {

@@ -129,7 +129,11 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, mark(l, 1, "<"+back), nil)
 		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, mark(l, 1, "<"+back), nil)
 	}
-	if s.Silence != "" {
+	if s.Lapses(values) {
+		if slices.ContainsFunc(s.Offered(values), func(a Answer) bool { return a.Aside }) {
+			e.inLine(l)
+			e.flaw("silence", "到期不再等的情形下，不能有先去后回的答复：请给那个答复加上条件")
+		}
 		if a := e.d.SilenceConsents(l.Name, values); a != nil {
 			e.inLine(l)
 			e.flaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
@@ -213,7 +217,7 @@ func (e *explorer) forms(old Values, stage string) []Values {
 			switch {
 			case e.d.later(f.At, stage) || !form.Hold(f.When):
 				values = []Value{{}}
-			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects:
+			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || slices.Contains(e.d.Stage(stage).Revised(), f.Name):
 				values = e.candidates(f, form)
 			default:
 				values = []Value{old.Get(f.Name)}

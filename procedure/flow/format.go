@@ -24,6 +24,10 @@ type Definition struct {
 	// assigned to them.
 	Discreet []Test `json:"discreet,omitempty"`
 	Title    string `json:"title" doc:"of a case: a text"`
+	// Urgent says when a case is an emergency: its title says so, the resident is shown the emergency numbers, and the superior of a late
+	// stage is told at once.
+	Urgent []Test     `json:"urgent,omitempty"`
+	Reopen *Reopening `json:"reopen,omitempty"`
 	// Concerned is the field that names the communities concerned; empty: the unit that files.
 	Concerned string         `json:"concerned,omitempty"`
 	Above     Who            `json:"above" doc:"is told when a stage is late"`
@@ -157,6 +161,8 @@ type Stage struct {
 	Silence  string   `json:"silence,omitempty" doc:"the line, or next, at which it goes on when nobody answers in time; absent: the duty remains"`
 	Corrects bool     `json:"corrects,omitempty" doc:"it answers with the application corrected (补正)"`
 	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
+
+	SilenceWhen []Test `json:"silence_when,omitempty" doc:"silence applies only then; otherwise the duty remains"`
 }
 
 // Answer is one possible answer of a stage.
@@ -178,6 +184,9 @@ type Answer struct {
 	// Of a public procedure: the resident reads its opinion, or may give the answer himself with these words (回访).
 	Told     bool   `json:"told,omitempty"`
 	Resident string `json:"resident,omitempty"`
+
+	Revises []string `json:"revises,omitempty" doc:"filed choices, or the community concerned, that are changed with it (更正)"`
+	Joins   bool     `json:"joins,omitempty" doc:"it joins the case to an earlier one (并案); then is its own stage, for when they are separated"`
 }
 
 // Naming lets an answer assign the case to somebody (派单), whom later stages refer to by a name.

@@ -70,7 +70,8 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 		}
 		asked := !d.later(f.At, who.Stage) && r.values.Hold(f.When)
 		// What was given earlier is not judged again: a day may have passed since, and a unit gone out of use.
-		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects
+		judged := f.At == who.Stage || f.At == "" && d.Stage(who.Stage) != nil && d.Stage(who.Stage).Corrects ||
+			slices.Contains(d.Stage(who.Stage).Revised(), f.Name)
 		switch {
 		case !asked && v.Is != "" && (judged || d.later(f.At, who.Stage)): // not what an earlier stage gave before a correction made it needless
 			r.block("form.unasked", f, "这里不用填写「%s」", f.Title)
@@ -280,7 +281,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		return procedure.Check{}, err
 	}
 	proposed, err := r.propose(ctx)
-	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed}, err
+	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed, Derived: r.unasked()}, err
 }
 
 // propose offers fields from the rows of registers that the form names: nobody is asked twice.
@@ -324,15 +325,8 @@ func (p *Published) FiledIn(raw []byte) string {
 
 // community is the one that a form concerns, and whether the case is kept from it.
 func (d *Definition) community(raw []byte) (code string, discreet bool) {
-	var form map[string]json.RawMessage
-	_ = json.Unmarshal(raw, &form)
-	var values Values
-	for _, f := range d.Form {
-		v, _ := f.value(form[f.Name])
-		v.Group = cmp.Or(f.choice(v.Is), &Choice{}).Group
-		values = append(values, v)
-	}
-	return values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet)
+	class := d.Classify(raw)
+	return class.Community, class.Discreet
 }
 
 func (f Field) choice(title string) *Choice {
@@ -372,11 +366,11 @@ func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) 
 
 // Facts selects from a form's values those that the workflow needs.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
-	title := []rune(strings.Join(strings.Fields(form.Fill(d.Title)), " "))
+	title := []rune(d.titlePrefix(form) + strings.Join(strings.Fields(form.Fill(d.Title)), " "))
 	if len(title) > maxTitle {
 		title = append(title[:maxTitle-1], '…')
 	}
-	facts := Facts{Title: string(title), Host: host.UnitName, Communities: []string{host.Unit}}
+	facts := Facts{Title: string(title), Host: host.UnitName, Communities: []string{host.Unit}, Urgent: d.IsUrgent(form)}
 	if d.Concerned != "" {
 		facts.Communities = nil
 		for _, h := range form.Get(d.Concerned).Holders {

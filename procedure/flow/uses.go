@@ -11,6 +11,7 @@ func (d *Definition) tests(l Line) []Test {
 		tests = append(tests, p.When...)
 	}
 	if l.Ask != nil {
+		tests = append(tests, l.Ask.SilenceWhen...)
 		for _, a := range l.Ask.Answers {
 			tests = append(tests, a.When...)
 		}

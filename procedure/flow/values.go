@@ -15,6 +15,7 @@ type Facts struct {
 	Communities []string `json:"communities"`
 	Host        string   `json:"host"` // the unit that filed it signs its notices
 	Values      Values   `json:"values,omitempty"`
+	Urgent      bool     `json:"urgent,omitempty"`
 }
 
 // Value is the value of a name: a field, the last answer of a stage, or a named assignee.

@@ -15,6 +15,7 @@ func (d *Definition) NeededFormat() int {
 		d.skipsForms(),
 		slices.ContainsFunc(d.allTests(), Test.since2),
 		d.whoNeedsFormat2(),
+		d.usesReporting(),
 	}
 	if slices.Contains(since2, true) {
 		return 2

@@ -245,7 +245,7 @@ func (d *Definition) answers(s *Stage) []string {
 		return d.called(name)
 	}
 	for _, a := range s.Answers {
-		parts := []string{d.onlyIf(a.When) + a.Label}
+		parts := append([]string{d.onlyIf(a.When) + a.Label}, d.reportingWords(a)...)
 		for _, act := range a.Clocks {
 			parts = append(parts, d.act(act))
 		}
@@ -262,7 +262,7 @@ func (d *Definition) answers(s *Stage) []string {
 		all = append(all, "退回 → "+d.called(back))
 	}
 	if s.Silence != "" {
-		all = append(all, "到期没有答复 → "+to(s.Silence))
+		all = append(all, d.onlyIf(s.SilenceWhen)+"到期没有答复 → "+to(s.Silence))
 	}
 	return all
 }

@@ -100,6 +100,11 @@ func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[c
 	return rest.ReplyOf(s.Cases.Task(ctx, in.ID))
 }
 
+func (s *Service) duplicates(ctx context.Context, in *rest.TaskPath) (*rest.Reply[[]cases.DuplicateCase], error) {
+	list, err := s.Cases.Duplicates(ctx, in.ID)
+	return rest.Answer(list), err
+}
+
 func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[record.Page[cases.TaskRow]], error) {
 	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{Box: record.TaskBox(in.Box), Due: in.Due, Today: s.Clock.Today(), Text: in.Text,
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))

@@ -58,6 +58,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.counts)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.Bind(s.actOnTask)).MayBePending(),
+		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.duplicates)),
 		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),

@@ -42,6 +42,7 @@ type PublicForm struct {
 	Notice      personal.Notice   `json:"notice"`
 	Complaint   *PublicComplaint  `json:"complaint,omitempty"`
 	Application bool              `json:"application,omitempty" doc:"it is no report of a problem"`
+	Urgent      []flow.Test       `json:"urgent,omitempty" doc:"when all of these hold, the page shows the emergency numbers"`
 }
 
 // PublicComplaint is the privacy notice for a filing that is kept from the resident's community.
@@ -70,6 +71,7 @@ type publicCaseInput struct {
 type PublicReceipt struct {
 	Number string `json:"number"`
 	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
+	Urgent bool   `json:"urgent,omitempty" doc:"it is an emergency"`
 }
 
 func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
@@ -89,7 +91,9 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 		audience := audienceOf(version.Definition)
 		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
 			Notice: s.filerNotice(version.Definition, audience), Application: audience == personal.Applicant,
-			Fields: slices.DeleteFunc(slices.Clone(version.Definition.Form), func(f flow.Field) bool { return f.At != "" })}
+			Fields: slices.DeleteFunc(slices.Clone(version.Definition.Form), func(f flow.Field) bool {
+				return f.At != "" || version.Definition.SetOnReopening(f.Name)
+			}), Urgent: version.Definition.Urgent}
 		if when := version.Definition.Discreet; len(when) > 0 {
 			form.Complaint = &PublicComplaint{when, s.filerNotice(version.Definition, personal.Complainer)}
 		}
@@ -165,6 +169,9 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+	if err := requireFirstReport(version.Definition, form); err != nil {
+		return nil, err
+	}
 	pictures, err := readPictures(sent.Pictures)
 	if err != nil {
 		return nil, err
@@ -181,7 +188,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
 		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
 	}
-	return rest.Answer(PublicReceipt{stored.Case, code}), nil
+	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent}), nil
 }
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the

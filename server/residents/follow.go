@@ -40,6 +40,9 @@ type Followed struct {
 	Due      string         `json:"due,omitempty" doc:"by when he has his answer, as a sentence"`
 	Steps    []FollowedStep `json:"steps" doc:"the oldest first"`
 	Asks     []FollowedAsk  `json:"asks" doc:"what he can answer now"`
+
+	Urgent    bool               `json:"urgent,omitempty" doc:"it is an emergency, and still open"`
+	Objection *ResidentObjection `json:"objection,omitempty" doc:"it is sent like an answer"`
 }
 
 // FollowedStep is one completed step.
@@ -65,22 +68,30 @@ const (
 
 var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
 
-// filingByCode finds the filing of a lookup code. Codes cannot be guessed; the rate limit only deters attempts.
-func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
-	code := strings.Map(func(r rune) rune {
+// plainCode is a lookup code without what people type between its digits.
+func plainCode(typed string) string {
+	return strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || unicode.Is(unicode.Dash, r) {
 			return -1
 		}
 		return r
 	}, width.Fold.String(typed))
-	id, err := s.Residents.ResidentCommand(ctx, rest.Digest(code))
+}
+
+// filingByCode finds the latest filing of a lookup code. Codes cannot be guessed; the rate limit only deters attempts.
+func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
+	id, err := s.Residents.ResidentCommand(ctx, rest.Digest(plainCode(typed)))
 	if err != nil {
 		return record.Command{}, err
 	}
 	if id == "" {
 		return record.Command{}, cmp.Or[error](s.rateLimit(ctx, "code", maxWrongCodes), errWrongCode)
 	}
-	return s.Reader.Command(ctx, id)
+	first, err := s.Reader.Command(ctx, id)
+	if err != nil {
+		return record.Command{}, err
+	}
+	return s.latest(ctx, typed, first)
 }
 
 func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (*rest.Reply[Followed], error) {
@@ -94,6 +105,9 @@ func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (
 func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Reply[Followed], error) {
 	kind, _ := s.Cases.Procedure(filed.Filing.Kind)
 	out := Followed{Number: filed.Case, Name: kind.Name, Open: true, Sentence: "已收到，正在登记。", Steps: []FollowedStep{{At: filed.At, Text: "您提交了这件事"}}}
+	if earlier := filed.Filing.Follows; earlier != "" {
+		out.Steps[0].Text = "您要求重办，原来的编号是 " + earlier
+	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
 		return rest.Answer(out), nil
@@ -110,13 +124,17 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	if err := s.addNotices(ctx, &out, desk); err != nil {
 		return nil, err
 	}
+	handled, err := s.addLeads(ctx, &out, desk.Case)
+	if err != nil {
+		return nil, err
+	}
 	switch {
 	case !out.Open:
 		out.Sentence = procedure.FullStop(desk.Case.Result)
 	case len(out.Asks) > 0:
 		out.Sentence = "已经答复您。解决了吗？"
 	}
-	clocks, err := s.Cases.Deadlines(ctx, filed.Case)
+	clocks, err := s.Cases.Deadlines(ctx, handled)
 	if err != nil {
 		return nil, err
 	}
@@ -124,15 +142,25 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+	if out.Objection, err = s.objection(ctx, desk.Case, version.Definition); err != nil {
+		return nil, err
+	}
+	if out.Open && len(version.Definition.Urgent) > 0 {
+		form, err := s.Cases.Reader.CaseForm(ctx, filed.Case)
+		if err != nil {
+			return nil, err
+		}
+		out.Urgent = version.Definition.Classify(form).Urgent
+	}
 	for _, k := range clocks {
 		switch {
-		case version.Definition.Clock(k.Clock) == nil || k.State == "stopped" || out.Due != "":
+		case version.Definition.Clock(k.Clock) == nil || k.State == "stopped" || out.Due != "" || !out.Open:
 		case k.State == "paused":
 			out.Due = k.Title + "已暂停：" + procedure.FullStop(procedure.GroundTitle(k.Ground))
 		case k.Deadline.Due.After(s.Clock.Now()):
-			out.Due = "最迟 " + k.Deadline.Day.Seen(s.Clock.Now()) + "答复您。"
+			out.Due = "最迟 " + s.moment(k.Deadline) + "答复您。"
 		default:
-			out.Due = "本应在 " + k.Deadline.Day.Seen(s.Clock.Now()) + "答复您，已经超期。"
+			out.Due = "本应在 " + s.moment(k.Deadline) + "答复您，已经超期。"
 		}
 	}
 	return rest.Answer(out), nil
@@ -174,6 +202,9 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 		return nil, err
 	}
 	ctx = asResident(ctx, filed.Actor.Unit, rest.CallOf(ctx).Digest)
+	if b.Answer == reopen && !strings.HasPrefix(b.Task, filed.Case+".") { // a definition may have an answer of that code
+		return s.reopenCase(ctx, filed, b)
+	}
 	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) { return s.storeAnswer(ctx, filed, b) })
 	if err != nil {
 		return nil, err
@@ -190,23 +221,36 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 
 var errNotAsked = rest.Conflict("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
 
-func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
+// asked refuses an answer or an objection that the resident cannot give now.
+func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAnswer) error {
 	now, err := s.followed(ctx, filed)
 	if err != nil {
+		return err
+	}
+	asks := now.Body.Asks
+	if o := now.Body.Objection; o != nil {
+		asks = append(asks, o.FollowedAsk)
+	}
+	switch i := slices.IndexFunc(asks, func(a FollowedAsk) bool { return a.Task == b.Task && a.Answer == b.Answer }); {
+	case i < 0:
+		return errNotAsked
+	case asks[i].Opinion && strings.TrimSpace(b.Opinion) == "":
+		return rest.Invalid("opinion.required", "请写一句：现在是什么情况。")
+	}
+	return nil
+}
+
+func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
+	if err := s.asked(ctx, filed, b); err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(now.Body.Asks, func(a FollowedAsk) bool { return a.Task == b.Task && a.Answer == b.Answer })
-	opinion := strings.TrimSpace(b.Opinion)
-	switch {
-	case i < 0:
-		return nil, errNotAsked
-	case now.Body.Asks[i].Opinion && opinion == "":
-		return nil, rest.Invalid("opinion.required", "请写一句：现在是什么情况。")
-	}
 	call := rest.CallOf(ctx)
+	c := procedure.Command{ID: call.Key, Case: filed.Case, Action: procedure.ActAnswer, Task: b.Task, Answer: b.Answer, Actor: filed.Actor, At: s.Clock.Now()}
+	if b.Task == filed.Case {
+		c.Action, c.Task, c.Answer = procedure.ActSeparate, "", ""
+	}
 	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{
-		Command: procedure.Command{ID: call.Key, Case: filed.Case, Action: procedure.ActAnswer, Task: b.Task, Answer: b.Answer, Actor: filed.Actor, At: s.Clock.Now()},
-		Opinion: opinion, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+		Command: c, Opinion: strings.TrimSpace(b.Opinion), Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 	})
 	return &stored, err
 }

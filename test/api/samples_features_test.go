@@ -316,6 +316,7 @@ func samples(w *servertest.World) map[string]sample {
 		"actOnCase":      {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
 		"tasks":          {path: "/tasks", by: "member"},
 		"counts":         {path: "/tasks/counts", by: "member"},
+		"duplicates":     {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
 		"task":           {path: w.TaskPath(w.TaskID), by: "member"},
 		"actOnTask":      {path: w.TaskPath(w.TaskID) + "/actions", by: "member", body: `{"action":"answer","answer":"agree"}`},
 		"checkCorrection": {path: w.TaskPath(w.TaskID) + "/check", by: "member", body: `{"form":{}}`,

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -142,6 +143,7 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 		return r
 	}
 	if d.Public && w.Chance(70) {
+		maps.DeleteFunc(form, func(field string, _ any) bool { return d.SetOnReopening(field) })
 		file = func(form Object) *Response { return w.fileAsResident(kind, form) }
 	}
 	if w.Upset(20) {
@@ -212,6 +214,7 @@ func (d *definitionCase) step() {
 			ask := Pick(w, seen.Asks)
 			resident.Post("/public/cases/answer", Object{"code": code, "task": ask.Task, "answer": ask.Answer, "opinion": "我看过了。"})
 		}
+		d.object(resident, code, seen)
 	}
 	for _, l := range d.def.Lines() {
 		switch {
@@ -227,7 +230,9 @@ func (d *definitionCase) step() {
 func (d *definitionCase) answer(t *Turn) {
 	w, stage := d.W, t.Task.Stage
 	s := d.def.Stage(stage)
-	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool { return !o.Allowed })
+	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool {
+		return !o.Allowed || o.Needs.Join && len(d.duplicates(t)) == 0
+	})
 	if s == nil || len(offers) == 0 {
 		return
 	}
@@ -251,6 +256,13 @@ func (d *definitionCase) answer(t *Turn) {
 	d.given[stage+"/"+string(t.Answer)]++
 	if a := s.Answer(t.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
 		d.Failf("definition.form", "%s of %s demands the form", a.Label, s.Title)
+	}
+	switch {
+	case offer.Needs.Join:
+		t.Body["join"] = Pick(w, d.duplicates(t)).Number
+	case offer.Needs.Revises:
+		d.revise(t, s.Answer(t.Answer))
+		return
 	}
 	if !offer.Needs.Form {
 		return

@@ -86,13 +86,14 @@ func (d *definitionCase) check() {
 	}
 	if form := d.Form(); len(d.def.Discreet) > 0 && holds(d.def, d.def.Discreet, form, nil) {
 		for _, e := range EventsOf[procedure.Answered](d.Case, procedure.TaskAnswered) {
-			if e.Actor.Role != procedure.Resident && e.Actor.Unit == form[d.def.Concerned] {
+			if e.Seq > d.lastRevision() && e.Actor.Role != procedure.Resident && e.Actor.Unit == form[d.def.Concerned] {
 				d.Failf("definition.accused", "%s answers %s of a complaint about his own community", e.Actor.Title(), e.Value.Title)
 			}
 		}
 	}
+	d.checkJoined()
 	state := d.Case.Case.State
-	if state != procedure.Completed && state != procedure.Rejected {
+	if state != procedure.Completed && state != procedure.Rejected || d.Case.Case.JoinedTo != "" {
 		return
 	}
 	a := d.audit()
@@ -199,7 +200,7 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	}
 	then := a.forms[slices.Max(slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }))]
 	for _, f := range a.def.Form {
-		if form[f.Name] = then[f.Name]; f.At == "" {
+		if form[f.Name] = then[f.Name]; f.At == "" && !revisable(a.def, f.Name) {
 			form[f.Name] = final[f.Name]
 		}
 	}
@@ -328,7 +329,7 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 		to = l.Ask.Answers[0].Then
 	default:
 		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool { return a.def.Field(t.Of) == nil || a.def.Field(t.Of).At != "" })
-		if to = answer.Then; !a.holdsAt(filed, p.seq) {
+		if to = answer.Then; len(answer.Revises) == 0 && !a.holdsAt(filed, p.seq) {
 			return &fault{"definition.stale", fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, l.Name)}
 		}
 	}

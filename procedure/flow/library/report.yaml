@@ -1,14 +1,16 @@
 # 我要报事: what a resident reports goes up from level to level while his own clock runs on. A complaint passes the levels by and goes to
 # the district's hotline. No national law fixes these periods: they are those of cities' rules, or product defaults.
-format: 1
+format: 2
 name: 我要报事
 summary: 居民反映的事，由网格、社区、街道、区逐级办理，限时答复，最后回访。
-duration: 自登记起 5 个工作日
+duration: 自登记起 5 个工作日，紧急的 24 小时
 prepare: [什么事、在哪里, 居民的电话（可以不留）]
 prefix: BS
 starts: [hotline, grid.worker, community.director]
 public: true
 discreet: [{of: topic, is: [投诉]}]
+urgent: &urgent [{of: topic, is: [紧急]}]
+reopen: {within: {n: 15, unit: day}, mark: again, reason: still}
 title: "{topic}：{place}"
 concerned: community
 above: {role: hotline, at: district}
@@ -34,15 +36,18 @@ form:
   - {name: place, title: 具体位置, type: text, most: 60, help: 如：3 号楼 1 单元门口}
   - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback], shared: share, help: 可以不留。区城运中心用来回访；未经您同意，办理的人看不到}
   - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
+  - {name: again, title: 办结以后，居民反映没有解决, type: "yes"}
+  - {name: still, title: 原办件和现在的情况, type: long, most: 600, when: [{of: again, is: ["yes"]}]}
 clocks:
   - name: total
     title: 全程时限
-    within: [{n: 5, unit: workday}]
-    basis: {text: 本区设定：自登记起 5 个工作日，上报不重新起算, tag: D}
+    within: [{n: 24, unit: hour, when: *urgent}, {n: 5, unit: workday}]
+    basis: {text: 本区设定：自登记起 5 个工作日，紧急的 24 小时，上报不重新起算, tag: D}
     late: {who: {role: supervision, at: district}, why: 督办：报事超过全程时限，还没有答复居民}
 order:
   - {name: begin, clock: {do: start, clock: total}}
   - {name: complaint, when: [{of: topic, is: [投诉]}], go: dispatch}
+  - {name: reopened, when: [{of: again, is: ["yes"]}], go: dispatch}
   - name: grid
     ask:
       title: 网格处理
@@ -55,6 +60,8 @@ order:
       answers:
         - &solved {answer: solved, label: 已办好，答复居民, said: 已办好, opinion: true, told: true, then: replied}
         - {answer: up, label: 办不了，上报社区, said: 上报社区, opinion: true}
+        - &revise {answer: revise, label: 类别或社区选错了，更正, said: 更正了类别或社区, opinion: true, revises: [topic, community], then: grid_revised}
+        - &join {answer: join, label: 与另一件是同一件事，并案, said: 并案办理, joins: true, when: &ordinary [{of: topic, is: [投诉], not: true}], then: grid}
       silence: next
   - name: local
     ask:
@@ -71,6 +78,10 @@ order:
       answers:
         - *solved
         - {answer: up, label: 办不了，上报街道, said: 上报街道, opinion: true}
+        - {<<: *revise, then: local_revised}
+        - {<<: *join, then: local}
+      silence: next
+      silence_when: *urgent
   - name: street
     ask:
       title: 街道办理
@@ -92,7 +103,11 @@ order:
           when: [{of: topic, is: [紧急], not: true}, {of: extension, is: [agree, object], not: true}]
           aside: true
           then: extension
-        - &lasting {answer: lasting, label: 长期问题，申请挂账, said: 申请挂账, opinion: true, aside: true, then: holding}
+        - &lasting {answer: lasting, label: 长期问题，申请挂账, said: 申请挂账, opinion: true, when: [{of: topic, is: [紧急], not: true}], aside: true, then: holding}
+        - {<<: *revise, then: street_revised}
+        - {<<: *join, then: street}
+      silence: next
+      silence_when: *urgent
   - name: dispatch
     ask:
       title: 派单
@@ -106,17 +121,21 @@ order:
         - &department {answer: assign, label: 派给部门…, said: 已派单, names: {as: handler, role: department.clerk}}
         - &street {answer: assign_street, label: 派给街道…, said: 已派单, names: {as: handler, role: street.office}}
         - {answer: refuse, label: 不予受理，告知居民, said: 不予受理, opinion: true, danger: true, told: true, then: refused}
+        - {<<: *revise, then: dispatch}
+        - {<<: *join, then: dispatch}
   - name: sign
     ask:
       title: 签收
       segment: 办理
       does: 签收
       who: {at: handler}
-      within: [{n: 1, unit: workday}]
-      basis: {text: 本区设定：1 个工作日内签收或退单, tag: D}
+      within: [{n: 1, unit: hour, when: *urgent}, {n: 1, unit: workday}]
+      basis: {text: 本区设定：1 个工作日内签收或退单，紧急的 1 小时, tag: D}
       answers:
         - {answer: sign, label: 签收, said: 已签收}
         - {answer: decline, label: 退单，写明依据和建议的单位, said: 退单, opinion: true, danger: true, then: ruling}
+      silence: dispatch
+      silence_when: *urgent
   - name: handle
     ask:
       title: 承办单位办理
@@ -128,7 +147,7 @@ order:
         - {n: 3, unit: workday, when: [{of: topic, is: [日常]}]}
         - {n: 5, unit: workday}
       basis: *matrix
-      answers: [*solved, *longer, *lasting]
+      answers: [*solved, *longer, *lasting, {<<: *revise, when: *ordinary, then: handle_revised}]
   - {name: replied, clock: {do: stop, clock: total}}
   - name: callback
     ask:
@@ -151,7 +170,7 @@ order:
       does: 裁定由谁办理
       who: *hotline
       above: *office
-      within: [{n: 1, unit: workday}]
+      within: [{n: 1, unit: hour, when: *urgent}, {n: 1, unit: workday}]
       basis: {text: 本区设定：裁定后不得再退单, tag: D}
       answers:
         - {answer: uphold, label: 维持，由原单位办理, said: 仍由原单位办理, opinion: true, then: handle}
@@ -207,4 +226,10 @@ order:
       answers:
         - *solved
         - {answer: open, label: 还没有解决，报告进展, said: 继续挂账, opinion: true, told: true, then: review}
+  # A revised report stays at its level. One that has become a complaint passes all four lines.
+  - {name: grid_revised, when: *ordinary, go: grid}
+  - {name: local_revised, when: *ordinary, go: local}
+  - {name: street_revised, when: *ordinary, go: street}
+  - {name: handle_revised, when: *ordinary, go: handle}
+  - {name: revised_complaint, go: dispatch}
   - {name: refused, end: {state: refused, text: 不属于受理范围，已告知居民}}

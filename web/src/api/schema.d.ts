@@ -4458,6 +4458,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tasks/{id}/duplicates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 可以并入的办件 */
+        get: operations["duplicates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/tasks/{id}/notices": {
         parameters: {
             query?: never;
@@ -5307,6 +5324,12 @@ export interface components {
             initiator: string;
             initiator_name: string;
             initiator_role?: string;
+            /** @description the cases that are joined to it */
+            joined?: string[];
+            /** Format: date-time */
+            joined_at?: string;
+            /** @description the case with which it is handled (并案) */
+            joined_to?: string;
             kind: string;
             kind_name: string;
             next_day?: string;
@@ -5337,7 +5360,7 @@ export interface components {
         };
         CaseAction: {
             /** @enum {string} */
-            action: "withdraw" | "terminate" | "copy" | "pause" | "resume" | "complain" | "suspend" | "continue" | "republish" | "amend";
+            action: "withdraw" | "terminate" | "copy" | "pause" | "resume" | "complain" | "suspend" | "continue" | "republish" | "amend" | "separate";
             /**
              * Format: int64
              * @description of that display
@@ -5451,6 +5474,12 @@ export interface components {
             initiator: string;
             initiator_name: string;
             initiator_role?: string;
+            /** @description the cases that are joined to it */
+            joined?: string[];
+            /** Format: date-time */
+            joined_at?: string;
+            /** @description the case with which it is handled (并案) */
+            joined_to?: string;
             kind: string;
             kind_name: string;
             /** @description of the nearest deadline, in its unit */
@@ -7113,6 +7142,19 @@ export interface components {
             name: string;
             unit: string;
         };
+        DuplicateCase: {
+            /**
+             * Format: int64
+             * @description how many cases are joined to it
+             */
+            joined: number;
+            /** @description the titles are much alike */
+            likely: boolean;
+            number: string;
+            /** Format: date-time */
+            started_at: string;
+            title: string;
+        };
         Edition: {
             /** Format: date-time */
             at: string;
@@ -7556,12 +7598,16 @@ export interface components {
             clocks?: components["schemas"]["FlowAct"][];
             /** @description the button is red */
             danger?: boolean;
+            /** @description it joins the case to an earlier one (并案); then is its own stage, for when they are separated */
+            joins?: boolean;
             /** @description the button */
             label: string;
             names?: components["schemas"]["FlowNaming"];
             /** @description it needs one */
             opinion?: boolean;
             resident?: string;
+            /** @description filed choices, or the community concerned, that are changed with it (更正) */
+            revises?: string[];
             /** @description in the record; absent: the label */
             said?: string;
             skips_form?: boolean;
@@ -7610,6 +7656,7 @@ export interface components {
             prepare?: string[];
             /** @description residents file it too, without an account */
             public?: boolean;
+            reopen?: components["schemas"]["FlowReopening"];
             /** @description why its private fields are never erased; empty: they are, after the retention period */
             retained?: string;
             /** @description the posts that may file it */
@@ -7618,6 +7665,7 @@ export interface components {
             template?: string;
             /** @description of a case: a text */
             title: string;
+            urgent?: components["schemas"]["FlowTest"][];
         };
         FlowDifference: {
             /** @description empty: it has gone */
@@ -7777,6 +7825,14 @@ export interface components {
             unit: "hour" | "day" | "workday" | "month" | "year";
             when?: components["schemas"]["FlowTest"][];
         };
+        FlowReopening: {
+            /** @description the checkbox that is ticked in the new case; conditions read it */
+            mark: string;
+            /** @description the long text that takes the old number and what the resident says */
+            reason: string;
+            /** @description from the closing */
+            within: components["schemas"]["FlowPeriod"];
+        };
         FlowShare: {
             /** Format: int64 */
             den: number;
@@ -7813,6 +7869,8 @@ export interface components {
             sign?: "all" | "any" | "in_turn" | "collect" | "quorum";
             /** @description the line, or next, at which it goes on when nobody answers in time; absent: the duty remains */
             silence?: string;
+            /** @description silence applies only then; otherwise the duty remains */
+            silence_when?: components["schemas"]["FlowTest"][];
             title: string;
             /** @description why it has no period */
             undated?: string;
@@ -7871,12 +7929,16 @@ export interface components {
             /** @description of its procedure */
             name: string;
             number: string;
+            /** @description it is sent like an answer */
+            objection?: components["schemas"]["ResidentObjection"];
             open: boolean;
             /** @description where it stands */
             sentence: string;
             /** @description the oldest first */
             steps: components["schemas"]["FollowedStep"][];
             title: string;
+            /** @description it is an emergency, and still open */
+            urgent?: boolean;
         };
         FollowedAsk: {
             answer: string;
@@ -8674,6 +8736,7 @@ export interface components {
             disputed?: boolean;
             form?: boolean;
             ground?: components["schemas"]["Ground"][];
+            join?: boolean;
             /** Format: int64 */
             least?: number;
             notice?: components["schemas"]["NoticeRef"][];
@@ -8681,6 +8744,7 @@ export interface components {
             period?: string;
             removable?: components["schemas"]["TaskRef"][];
             return_to?: components["schemas"]["StageRef"][];
+            revises?: boolean;
             target: boolean;
             to?: components["schemas"]["ProcedureAddressee"];
             told?: boolean;
@@ -9954,10 +10018,12 @@ export interface components {
             attachment?: boolean;
             danger?: boolean;
             effect: string;
+            joins?: boolean;
             label: string;
             last?: boolean;
             opinion: boolean;
             resident?: string;
+            revises?: boolean;
             said?: string;
             skips_form?: boolean;
             stands?: string;
@@ -10153,6 +10219,8 @@ export interface components {
             name: string;
             notice: components["schemas"]["Notice"];
             summary: string;
+            /** @description when all of these hold, the page shows the emergency numbers */
+            urgent?: components["schemas"]["FlowTest"][];
         };
         PublicPoll: {
             animal: string;
@@ -10222,6 +10290,8 @@ export interface components {
             /** @description 16 digits; the same Idempotency-Key gives the same */
             code: string;
             number: string;
+            /** @description it is an emergency */
+            urgent?: boolean;
         };
         PurchaseLot: {
             /** Format: int64 */
@@ -10525,6 +10595,15 @@ export interface components {
             name: string;
             /** Format: int64 */
             voters: number;
+        };
+        ResidentObjection: {
+            answer: string;
+            /** @description until when, and what follows */
+            hint: string;
+            label: string;
+            /** @description he must say why */
+            opinion: boolean;
+            task: string;
         };
         Result: {
             /** @description the area of each choice, and left in each test of the agreeing area, are not public and read 0 */
@@ -11295,6 +11374,8 @@ export interface components {
             files?: string[];
             /** @description the application as corrected, where needs.form is set (补正) */
             form?: unknown;
+            /** @description the number of the case to join this one to, where needs.join is set */
+            join?: string;
             /** @enum {string} */
             mode?: "rerun" | "straight";
             opinion?: string;
@@ -21358,6 +21439,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Check"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    duplicates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description number.seq: XW-ZR-2026-014.7 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicateCase"][];
                 };
             };
             /** @description 出错 */

@@ -26,6 +26,8 @@ export interface ActInput {
   form?: Record<string, unknown>;
   /** Fields of the application that must be corrected. */
   disputed?: string[];
+  /** The case that this one is joined to. */
+  join?: string;
   /** The assistant's answer that this one submits. */
   preparation?: { id: string; version: number };
 }

@@ -20,6 +20,7 @@ import { AskedNote } from "./AskedNote";
 import { defaultInput } from "./actions";
 import { CaseSummary } from "./CaseSummary";
 import { DisputedSelect } from "./DisputedSelect";
+import { Duplicates } from "./Duplicates";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { useOpinionDraft } from "./opinionDraft";
@@ -64,7 +65,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
     if (offers.some((o) => o.answer === "rework")) {
       return undefined; // the verdict of an acceptance is never proposed
     }
-    return offers.length === 1 ? allowed[0] : allowed.find((o) => o.needs.form);
+    return offers.length === 1 ? allowed[0] : allowed.find((o) => o.needs.form && !o.needs.revises);
   });
   const corrects = chosen?.needs.form ?? false;
   const correction = useCorrection(detail, task, corrects);
@@ -108,6 +109,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
           form: corrects ? correction.sent : undefined,
           also_to: chosen.needs.to?.people ? input.also_to : undefined,
           disputed: chosen.needs.disputed ? input.disputed : undefined,
+          join: chosen.needs.join ? input.join : undefined,
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },
       });
@@ -182,6 +184,14 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       </div>
       <div className="act-column">
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {task && offers.some((o) => o.needs.join) && (
+          <Duplicates
+            task={task.id}
+            joining={needs?.join ?? false}
+            value={input.join}
+            onChange={(join) => setInput({ ...input, join })}
+          />
+        )}
         {needs && (
           <ActionFields
             needs={needs}

@@ -15,6 +15,7 @@ function asksAnything({ needs }: ActionOffer): boolean {
     needs.opinion ||
       needs.attachment ||
       needs.target ||
+      needs.join ||
       needs.return_to?.length ||
       needs.ground?.length ||
       needs.removable?.length ||
@@ -69,6 +70,7 @@ export const opinionLabels: Record<string, string> = {
   suspend: "挂起理由",
   continue: "解除的理由",
   republish: "补公示的理由",
+  separate: "撤销并案的理由",
 };
 
 /** Phrases that fit an answer in any procedure. */

@@ -20,6 +20,9 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
   if (needs.return_to?.length && !input.mode) {
     miss("return-mode", "请选择退回后重走还是直达");
   }
+  if (needs.join && !input.join) {
+    miss("join", "请选择并入哪一件");
+  }
   if (needs.ground?.length && !input.ground) {
     miss("ground", "请选择暂停的事由");
   }

@@ -8,6 +8,7 @@ import { newAnswer, refusal, uniqueName, withRefusal } from "./create";
 import { assigneeOf, lineOptions, namedOptions, optionsOf } from "./labels";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
 import { Acts } from "./Periods";
+import { ReportingAnswer } from "./Reporting";
 import { withTarget } from "./references";
 import type { Answer, Editing, Naming, Option, Stage } from "./types";
 import { postOptions } from "./WhoInput";
@@ -30,6 +31,8 @@ function marksOf(a: Answer): string[] {
     [a.aside, "期限照走"],
     [a.told, "告知居民"],
     [a.resident, "居民可答"],
+    [a.revises?.length, "更正"],
+    [a.joins, "并案"],
   ];
   return marks.flatMap(([has, words]) => (has ? words : []));
 }
@@ -153,6 +156,7 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
           <Acts own={own} value={a.clocks ?? []} onChange={(clocks) => put({ clocks })} />
         </FormRow>
       )}
+      <ReportingAnswer stage={at.name} value={a} onChange={onChange} />
       {(d.public || a.told || a.resident) && (
         <FormRow lead="居民">
           <CheckField label="意见告知居民" value={a.told} onChange={(told) => put({ told })} />

@@ -5,6 +5,7 @@ import { Add, CheckField, FormRow, MultiSelectField, Part, SelectField, TextFiel
 import { openedToResidents } from "./create";
 import { fieldOptions } from "./labels";
 import { replaced, without } from "./order";
+import { ReportingBasics } from "./Reporting";
 import { TextInput } from "./TextInput";
 import type { Definition } from "./types";
 import { postOptions, WhoInput } from "./WhoInput";
@@ -86,6 +87,7 @@ export function Basics() {
             />
           </FormRow>
         )}
+        <ReportingBasics />
         <FormRow lead="办件标题">
           <TextInput label="办件的标题" value={d.title} onChange={(title) => put({ title })} />
         </FormRow>

@@ -1,4 +1,5 @@
 import { Answers } from "./Answers";
+import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
 import { CheckField, FormRow, More, MultiSelectField, SelectField, TextField } from "./controls";
 import { withSignMode, workdays } from "./create";
@@ -59,8 +60,11 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             { value: "next", label: "不再等，到下一步" },
             ...lineOptions(d, reach).map((o) => ({ ...o, label: `不再等，转到 ${o.label}` })),
           ]}
-          onChange={(silence) => put({ silence })}
+          onChange={(silence) => put({ silence, silence_when: silence ? s.silence_when : undefined })}
         />
+        {s.silence && (
+          <Conditions always="每一件都这样" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
+        )}
       </FormRow>
       <More title="会签、补正、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding}>
         <FormRow lead="有几家时">

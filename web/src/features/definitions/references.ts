@@ -20,11 +20,13 @@ function mapTests(d: Definition, changeOne: (test: Test) => Test): Definition {
   const lines = mapStages(mapLines(d, under), (s) => ({
     ...s,
     within: s.within?.map(under),
+    silence_when: s.silence_when?.map(change),
     answers: s.answers.map(under),
   }));
   return {
     ...lines,
     discreet: d.discreet?.map(change),
+    urgent: d.urgent?.map(change),
     form: d.form.map(under),
     clocks: d.clocks?.map((k) => ({ ...k, within: k.within.map(under) })),
   };
@@ -58,7 +60,7 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
     return d;
   }
   d = mapTexts(d, (text) => text.replace(/\{([^}]*)\}/g, (whole, name: string) => (kept(name) ? whole : "")));
-  d = mapAnswers(d, (a) => ({ ...a, clocks: a.clocks?.filter((act) => kept(act.clock)) }));
+  d = mapAnswers(d, (a) => ({ ...a, clocks: a.clocks?.filter((act) => kept(act.clock)), revises: a.revises?.filter(kept) }));
   d = mapLines(d, (l) => ({
     ...l,
     ask: l.ask && { ...l.ask, back: l.ask.back?.filter(kept) },

@@ -69,7 +69,7 @@ export function CallBack({ code, asks, onDone }: Props) {
       done("您的答复已收到。", await answer({ code, task: chosen.task, answer: chosen.answer, opinion }, pending.key));
     } catch (error) {
       if (error instanceof ApiError && error.code === "resident.not_asked") {
-        done("这件事已经有了回访结果，不用再答复。");
+        done("这件事已经有了新的进展，这次的答复没有记入。");
       } else {
         setProblems({ all: errorMessage(error) });
       }

@@ -1,3 +1,4 @@
+import { Fragment, type ReactNode } from "react";
 import { Problem } from "../Screen";
 import type { Community, Field } from "./api";
 import { Communities } from "./Communities";
@@ -10,6 +11,8 @@ interface Props {
   problem?: string;
   /** What a field of a unit offers. */
   communities?: Community[];
+  /** It stands right below the option that is chosen, or the box that is ticked. */
+  chosenNote?: ReactNode;
   onChange: (value: string | boolean) => void;
 }
 
@@ -21,7 +24,7 @@ export function showField(name: string): void {
 }
 
 /** One field. Help and problem stand above it, where neither the keyboard nor a long list of choices hides them. */
-export function FieldBox({ field, value, problem, communities = [], onChange }: Props) {
+export function FieldBox({ field, value, problem, communities = [], chosenNote, onChange }: Props) {
   const { name, type, help, most } = field;
   const text = typeof value === "string" ? value : "";
   const describedBy = [problem && `problem-${name}`, help && `help-${name}`].filter(Boolean).join(" ") || undefined;
@@ -47,6 +50,7 @@ export function FieldBox({ field, value, problem, communities = [], onChange }: 
           {title}
         </Option>
         {notes}
+        {chosenNote}
       </div>
     );
   }
@@ -59,9 +63,12 @@ export function FieldBox({ field, value, problem, communities = [], onChange }: 
         {notes}
         {type === "unit" && <Communities name={name} all={communities} chosen={text} onChange={onChange} />}
         {field.choices?.map((c) => (
-          <Option key={c.title} name={name} checked={text === c.title} onChange={() => onChange(c.title)}>
-            {c.title}
-          </Option>
+          <Fragment key={c.title}>
+            <Option name={name} checked={text === c.title} onChange={() => onChange(c.title)}>
+              {c.title}
+            </Option>
+            {text === c.title && chosenNote}
+          </Fragment>
         ))}
         {field.optional && (
           <Option name={name} checked={text === ""} onChange={() => onChange("")}>

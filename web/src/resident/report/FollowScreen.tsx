@@ -4,6 +4,7 @@ import { moment } from "../../lib/dates";
 import { Problem, Screen } from "../Screen";
 import { type Followed, follow, whyNotRead } from "./api";
 import { CallBack } from "./CallBack";
+import { Danger } from "./Danger";
 import type { Navigate } from "./place";
 import { SaveOptions, Slip } from "./Slip";
 import { forget, isKept, keep } from "./savedReports";
@@ -102,6 +103,7 @@ export function FollowScreen({ code, go }: { code: string; go: Navigate }) {
       </div>
       {problem}
       {asks.length > 0 && <CallBack key={asks[0]?.task} code={code} asks={asks} onDone={answered} />}
+      {seen.urgent && <Danger />}
       {seen.open && asks.length === 0 && (
         <button
           type="button"
@@ -124,6 +126,13 @@ export function FollowScreen({ code, go }: { code: string; go: Navigate }) {
           ))}
         </ol>
       </section>
+      {seen.objection && (
+        <section aria-labelledby="objection">
+          <h2 id="objection">还没有解决？</h2>
+          <p>{seen.objection.hint}</p>
+          <CallBack key={seen.objection.task + seen.objection.answer} code={code} asks={[seen.objection]} onDone={answered} />
+        </section>
+      )}
       <Slip report={report} />
       <SaveOptions report={report} go={go} />
     </Screen>

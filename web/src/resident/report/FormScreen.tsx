@@ -4,6 +4,7 @@ import { newKey } from "../../lib/ids";
 import { Problem, Screen } from "../Screen";
 import { file, type PublicForm, type Receipt } from "./api";
 import { ConfirmButton } from "./ConfirmButton";
+import { Danger } from "./Danger";
 import { type Draft, drafts, findReceipt, isTaken, newDraft, saveDraft, savedPictures, savePictures } from "./draft";
 import { FieldBox, showField } from "./FieldBox";
 import { check, fill, type Problems, titleOf } from "./form";
@@ -57,7 +58,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
   };
   const done = (receipt: Receipt, title: string, changed: boolean) => {
     savePictures(kind, []); // they may fill the storage in which the code has to find room
-    keep({ ...receipt, title });
+    keep({ number: receipt.number, code: receipt.code, title });
     saveDraft(kind, undefined);
     go({ at: "receipt", receipt, title, changed }, onScreen.current ? "instead" : undefined);
   };
@@ -130,6 +131,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
                 save({ typed: { ...draft.typed, [field.name]: value } });
                 mended(field.name);
               }}
+              chosenNote={filled.urgent && form.urgent?.[0]?.of === field.name && <Danger />}
             />
           ))}
           <PictureBox

@@ -1,5 +1,6 @@
 import { Problem, Screen } from "../Screen";
 import type { Receipt } from "./api";
+import { Danger } from "./Danger";
 import type { Navigate } from "./place";
 import { SaveOptions, Slip } from "./Slip";
 import { isKept } from "./savedReports";
@@ -14,10 +15,11 @@ interface Props {
 
 /** The report has arrived, and this is how to find it again. */
 export function ReceiptScreen({ receipt, title, changed, go }: Props) {
-  const report = { ...receipt, title };
+  const report = { number: receipt.number, code: receipt.code, title };
   return (
     <Screen title="您报的事已收到">
       <p className="r-question">{title}</p>
+      {receipt.urgent && <Danger />}
       {changed && <Problem>先前发出的那一次已经送到，就按那一次办理。后来的改动没有送出，也没有重复登记。</Problem>}
       <Slip report={report} />
       <p>

@@ -76,7 +76,7 @@ export function file(filing: Filing, key: string, onProgress: (percent: number) 
       if (status >= 400) {
         errorOf(new Response(JSON.stringify(said ?? {}), { status })).then(reject, reject);
       } else if (said?.number && said.code) {
-        resolve({ number: said.number, code: said.code });
+        resolve({ number: said.number, code: said.code, urgent: said.urgent });
       } else {
         reject(networkError()); // also the login page of a public wireless network, which answers 200
       }

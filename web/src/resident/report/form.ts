@@ -14,6 +14,8 @@ export interface Filled {
   values: Values;
   /** The notice about personal data for what is filled in: a complaint has its own. */
   notice: PublicForm["notice"];
+  /** What is chosen is an emergency. */
+  urgent: boolean;
 }
 
 /** Goes through the fields in their order: one that is not asked says nothing to the tests of later ones, whatever was typed there. */
@@ -39,7 +41,8 @@ export function fill(form: PublicForm, typed: Values): Filled {
       words.set(field.name, value === true ? ["yes"] : group ? [value, group] : [value]);
     }
   }
-  return { asked, values, notice: form.complaint && hold(form.complaint.when) ? form.complaint.notice : form.notice };
+  const notice = form.complaint && hold(form.complaint.when) ? form.complaint.notice : form.notice;
+  return { asked, values, notice, urgent: Boolean(form.urgent?.length) && hold(form.urgent) };
 }
 
 /** A draft may be older than the form: what can no longer be chosen is nothing. */
@@ -63,7 +66,7 @@ export function lengthOf(text: string): number {
 }
 
 /** The usual slips, found before the pictures have gone over a slow line for nothing. */
-export function check({ asked, values }: Omit<Filled, "notice">): Problems {
+export function check({ asked, values }: Pick<Filled, "asked" | "values">): Problems {
   const problems: Problems = {};
   for (const { name, title, type, optional, most } of asked) {
     const value = values[name];

@@ -1,0 +1,181 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// DuplicateCase is an earlier case that a case can be joined to (并案).
+type DuplicateCase struct {
+	Number    string    `json:"number"`
+	Title     string    `json:"title"`
+	StartedAt time.Time `json:"started_at"`
+	Joined    int       `json:"joined" doc:"how many cases are joined to it"`
+	Likely    bool      `json:"likely" doc:"the titles are much alike"`
+}
+
+// Product defaults [D]: how many cases are offered, and from which similarity of the titles, in percent, one is pointed out.
+const (
+	maxDuplicates = 20
+	likelyFrom    = 50
+)
+
+// Duplicates lists the cases to which the holder of a task can join its case, the most similar first.
+func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
+	m, t, err := s.loadTask(ctx, task)
+	if err != nil || !t.Unfinished() || !m.mine(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
+		return nil, err
+	}
+	own, err := s.classOf(ctx, m.Case)
+	if err != nil {
+		return nil, err
+	}
+	filter := record.CaseFilter{Kind: m.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
+	var open []record.Case
+	for more := true; more; more = filter.After != "" {
+		page, err := s.Reader.Cases(ctx, m.who.Scope, filter)
+		if err != nil {
+			return nil, err
+		}
+		open, filter.After = append(open, page.Items...), page.Next
+	}
+	scores := map[string]int{}
+	for _, k := range open {
+		scores[k.Number] = similarity(m.Case.Title, k.Title)
+	}
+	open = slices.DeleteFunc(open, func(k record.Case) bool { return k.JoinedTo != "" || !filedBefore(k, m.Case) })
+	slices.SortFunc(open, func(a, b record.Case) int {
+		return cmp.Or(scores[b.Number]-scores[a.Number], a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number))
+	})
+	var found []DuplicateCase
+	for _, k := range open {
+		switch err := s.mayJoin(ctx, m, own, k.Number); {
+		case err == nil:
+			found = append(found, DuplicateCase{k.Number, k.Title, k.StartedAt, len(k.Joined), scores[k.Number] >= likelyFrom})
+		case procedure.AsError(err) == nil:
+			return nil, err
+		}
+		if len(found) == maxDuplicates {
+			break
+		}
+	}
+	return found, nil
+}
+
+// similarity is the Dice coefficient of the character pairs of two texts, in percent.
+func similarity(a, b string) int {
+	pairs := func(text string) map[[2]rune]bool {
+		set, runes := map[[2]rune]bool{}, []rune(strings.Join(strings.Fields(text), ""))
+		for i := 1; i < len(runes); i++ {
+			set[[2]rune{runes[i-1], runes[i]}] = true
+		}
+		return set
+	}
+	ours, theirs, shared := pairs(a), pairs(b), 0
+	for pair := range ours {
+		if theirs[pair] {
+			shared++
+		}
+	}
+	return 200 * shared / max(1, len(ours)+len(theirs))
+}
+
+// filedBefore is a strict order of cases. A case joins only an earlier one, so no two can wait for each other.
+func filedBefore(a, b record.Case) bool {
+	return cmp.Or(a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number)) < 0
+}
+
+func (s *Service) definitionOf(ctx context.Context, k record.Case) (*flow.Definition, error) {
+	published, err := s.Definitions.Published(ctx, k.Kind, k.Version)
+	if published == nil {
+		return nil, cmp.Or[error](err, ErrNoProcedure)
+	}
+	return published.Definition, nil
+}
+
+func (s *Service) classOf(ctx context.Context, k record.Case) (flow.Class, error) {
+	d, err := s.definitionOf(ctx, k)
+	if err != nil {
+		return flow.Class{}, err
+	}
+	form, err := s.Reader.CaseForm(ctx, k.Number)
+	return d.Classify(form), err
+}
+
+// fitJoin validates the case that an answer names as the lead case.
+func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) error {
+	switch {
+	case !o.Needs.Join && lead == "":
+		return nil
+	case !o.Needs.Join:
+		return rest.Invalid("join.unexpected", "只有并案才需要选择另一件。")
+	case lead == "":
+		return rest.Invalid("join.choice", "请选择并入哪一件。")
+	}
+	own, err := s.classOf(ctx, m.Case)
+	if err != nil {
+		return err
+	}
+	return s.mayJoin(ctx, m, own, lead)
+}
+
+// mayJoin says why a case of a class cannot be joined to another.
+func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number string) error {
+	desk, err := s.Reader.CaseDesk(ctx, m.who.Scope, number)
+	if err != nil && procedure.AsError(err) == nil {
+		return err
+	}
+	lead := desk.Case
+	asksResident := func(t record.Task) bool {
+		return t.Unfinished() && slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
+	}
+	switch {
+	case err != nil || lead.Kind != m.Case.Kind:
+		return rest.Invalid("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", m.proc.Name)
+	case !filedBefore(lead, m.Case):
+		return rest.Invalid("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
+	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
+		return rest.Conflict("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
+	case lead.JoinedTo != "":
+		return rest.Conflict("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
+	}
+	d, err := s.definitionOf(ctx, lead)
+	if err != nil {
+		return err
+	}
+	theirs, err := s.classOf(ctx, lead)
+	switch {
+	case err != nil:
+		return err
+	case !d.Joins():
+		return rest.Conflict("join.version", "%s 是按不能并案的旧版办理的，本件请单独办理。", number)
+	case own.Discreet || theirs.Discreet:
+		return rest.Conflict("join.complaint", "投诉要一件一件办理，不能并案。")
+	case own.Community != theirs.Community:
+		return rest.Conflict("join.community", "%s 在另一个社区。社区选错了的，请先更正。", number)
+	case own.Urgent && !theirs.Urgent:
+		return rest.Conflict("join.urgent", "本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
+	}
+	return nil
+}
+
+// separation is the action that undoes a joining, while the case is joined. It is for those who have held the case, for the post that
+// may pause its clocks, and for operators.
+func (m Loaded) separation() []Action {
+	if m.Case.JoinedTo == "" || !m.Case.State.Open() {
+		return nil
+	}
+	o := m.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
+	if !slices.ContainsFunc(m.Tasks, m.mine) && !m.who.Has(procedure.Operator, cmp.Or(m.proc.Pauses, procedure.Operator)) {
+		o = o.refuse(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(m.proc.Pauses, procedure.Operator).Title()))
+	}
+	return []Action{o}
+}

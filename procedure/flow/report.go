@@ -1,0 +1,155 @@
+package flow
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// What reports of residents need: emergencies, revised choices, reopening and joined cases.
+
+// Reopening lets a resident file a completed case again under the same lookup code. The new case has the old form and two more fields,
+// which the resident's own form does not show.
+type Reopening struct {
+	Within Period `json:"within" doc:"from the closing"`
+	Mark   string `json:"mark" doc:"the checkbox that is ticked in the new case; conditions read it"`
+	Reason string `json:"reason" doc:"the long text that takes the old number and what the resident says"`
+}
+
+// Prefixes of a case's title, which every list and message shows.
+const (
+	urgentPrefix   = "【紧急】"
+	reopenedPrefix = "【重办】"
+)
+
+// usesReporting reports whether a definition has any construct of this file.
+func (d *Definition) usesReporting() bool {
+	return len(d.Urgent) > 0 || d.Reopen != nil || d.Joins() || d.revisable() || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
+	})
+}
+
+// revisable reports whether some answer changes a filed field.
+func (d *Definition) revisable() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return len(l.Ask.Revised()) > 0 })
+}
+
+// Joins reports whether some answer joins a case to another.
+func (d *Definition) Joins() bool {
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Joins })
+	})
+}
+
+// Lapses reports whether the stage ends unanswered when its period is over, in a case with these values.
+func (s *Stage) Lapses(values Values) bool { return s.Silence != "" && values.Hold(s.SilenceWhen) }
+
+// Revised names the filed fields that an answer of the stage can change. A nil stage has none.
+func (s *Stage) Revised() (fields []string) {
+	if s != nil {
+		for _, a := range s.Answers {
+			fields = append(fields, a.Revises...)
+		}
+	}
+	return fields
+}
+
+// IsUrgent reports whether a form describes an emergency.
+func (d *Definition) IsUrgent(form Values) bool { return len(d.Urgent) > 0 && form.Hold(d.Urgent) }
+
+// SetOnReopening reports whether a field is one of the two that a reopening fills in.
+func (d *Definition) SetOnReopening(field string) bool {
+	return d.Reopen != nil && (field == d.Reopen.Mark || field == d.Reopen.Reason)
+}
+
+func (d *Definition) titlePrefix(form Values) string {
+	return when(d.IsUrgent(form), urgentPrefix) + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+}
+
+// Class is what decides who sees a case, and how soon.
+type Class struct {
+	Community        string
+	Discreet, Urgent bool
+}
+
+// Classify reads the class of a stored form.
+func (d *Definition) Classify(raw []byte) Class {
+	var form map[string]json.RawMessage
+	_ = json.Unmarshal(raw, &form) // the intake refuses one that cannot be read
+	var values Values
+	for _, f := range d.Form {
+		v, _ := f.value(form[f.Name])
+		v.Group = cmp.Or(f.choice(v.Is), &Choice{}).Group
+		values = append(values, v)
+	}
+	return Class{values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet), d.IsUrgent(values)}
+}
+
+// ReopenedForm returns the form of the case that reopens another.
+func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMessage, error) {
+	var was map[string]json.RawMessage
+	if err := json.Unmarshal(old, &was); err != nil {
+		return nil, err
+	}
+	form := map[string]any{}
+	for _, f := range d.Form {
+		if f.At == "" && was[f.Name] != nil {
+			form[f.Name] = was[f.Name]
+		}
+	}
+	form[d.Reopen.Mark], form[d.Reopen.Reason] = true, "原办件 "+number+"。"+reason
+	return json.Marshal(form)
+}
+
+// unasked returns the filed fields that a revision has made needless, to be removed: consent to pass a telephone on does not hold for a complaint.
+func (r *reading) unasked() map[string]any {
+	revised, removed := r.Definition.Stage(r.who.Stage).Revised(), map[string]any{}
+	for _, f := range r.Definition.Form {
+		if slices.ContainsFunc(f.When, func(t Test) bool { return slices.Contains(revised, t.Of) }) && !r.values.Hold(f.When) {
+			removed[f.Name] = nil
+		}
+	}
+	return removed
+}
+
+// compileReporting adds to a compiled stage what this file defines.
+func (s *Stage) compileReporting(out *procedure.Stage) {
+	if len(s.SilenceWhen) > 0 { // only the case knows
+		out.Silence = procedure.Duty
+	}
+	for i, a := range s.Answers {
+		if len(s.Revised()) > 0 {
+			out.Options[i].SkipsForm = len(a.Revises) == 0
+		}
+		switch o := &out.Options[i]; {
+		case len(a.Revises) > 0:
+			o.Revises, o.Then, o.After = true, nil, "按更正后的内容重新确定由谁办理、何时办完"
+			out.Corrects, out.Writes, out.Recall = true, a.Revises, false
+		case a.Joins:
+			o.Joins, o.Then, o.After = true, nil, "本件不再单独办理，随所选的那一件答复居民、办结；并错了可以撤销"
+			out.Recall = false
+		}
+	}
+}
+
+func (d *Definition) reportingStatements(all *statements) {
+	all.add("urgent", "紧急事项", d.all(d.Urgent))
+	words := ""
+	if r := d.Reopen; r != nil {
+		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldWord(r.Mark) + "，情况写在" + d.fieldWord(r.Reason)
+	}
+	all.add("reopen", "居民要求重办", words)
+}
+
+// reportingWords are what an answer does before it leads on.
+func (d *Definition) reportingWords(a Answer) []string {
+	switch {
+	case len(a.Revises) > 0:
+		return []string{"更正" + joined(a.Revises, d.fieldWord)}
+	case a.Joins:
+		return []string{"随另一件办结；撤销并案的"}
+	}
+	return nil
+}

@@ -1,0 +1,43 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestMistakesInReporting(t *testing.T) {
+	t.Parallel()
+	revise := func(d *Definition) *Answer { return d.Stage("local").Answer("revise") }
+	for i, c := range []struct {
+		found string
+		plant func(d *Definition)
+	}{
+		{"when.value ", func(d *Definition) { d.Urgent = []Test{{Of: "grid", Is: []string{"up"}}} }},
+		{"reopen ", func(d *Definition) { d.Reopen.Mark = "share" }},
+		{"reopen ", func(d *Definition) { d.Reopen.Reason = "what" }},
+		{"silence local", func(d *Definition) { d.Stage("local").Silence = "" }},
+		{"silence street", func(d *Definition) { d.Stage("street").Answer("lasting").When = nil }},
+		{"answer.report local", func(d *Definition) { revise(d).Revises = []string{"phone"} }},
+		{"answer.report local", func(d *Definition) { revise(d).Then = "street" }},
+		{"answer.report local", func(d *Definition) { revise(d).Joins = true }},
+		{"answer.report local", func(d *Definition) { d.Line("grid").When = d.Urgent }},
+		{"answer.report local", func(d *Definition) { d.Stage("local").Answer("join").Then = "done" }},
+	} {
+		d := Template("report")
+		c.plant(d)
+		require.Contains(t, codes(Check(d).Flaws), c.found, i)
+	}
+	require.Equal(t, []int{2, 1}, []int{Template("report").NeededFormat(), Template("simple").NeededFormat()})
+}
+
+func TestTheTitleMarksAnEmergency(t *testing.T) {
+	t.Parallel()
+	title := func(group string, more ...Value) string {
+		return Template("report").Facts(append(Values{{Name: "topic", Is: "停气", Group: group}, {Name: "place", Is: "楼道"}}, more...), procedure.Holder{}).Title
+	}
+	require.Equal(t, "停气：楼道", title("日常"))
+	require.Equal(t, "【紧急】【重办】停气：楼道", title("紧急", Value{Name: "again", Is: Yes}))
+}

@@ -1,0 +1,55 @@
+package procedure
+
+import "slices"
+
+// Joined cases (并案): a case about the same thing as an earlier one, the lead case, has no tasks of its own and ends with that one.
+
+// Joined is the payload of CaseJoined. The joined case records Into, and the lead case records Case.
+type Joined struct {
+	Into   string `json:"into,omitempty"`
+	Case   string `json:"case,omitempty"`
+	Undone bool   `json:"undone,omitempty"`
+	Why    string `json:"why,omitempty"` // the system has undone it
+}
+
+// WaitJoined is the code of a joined case's wait for its lead case.
+const WaitJoined = "joined"
+
+// JoinSignal is the signal between a joined case and its lead case. Its payload is JoinNews.
+const JoinSignal = "join"
+
+// JoinNews is the payload of JoinSignal.
+type JoinNews struct {
+	Case  string     `json:"case"` // the sender
+	Event JoinChange `json:"event"`
+}
+
+// JoinChange is what a JoinNews reports.
+type JoinChange string
+
+// The first two go to the lead case, the others come from it.
+const (
+	JoinAdded     JoinChange = "added"
+	JoinRemoved   JoinChange = "removed"
+	JoinCompleted JoinChange = "completed"
+	JoinReleased  JoinChange = "released" // it was revised, or has ended without being completed
+)
+
+func joinedText(e Event, p Joined) string {
+	switch {
+	case p.Case != "" && p.Undone:
+		return p.Case + " 不再与本件一并办理。"
+	case p.Case != "":
+		return p.Case + " 并入本件，给居民的答复也会告知那一件的居民。"
+	case p.Why != "":
+		return p.Why + "，本件恢复单独办理。"
+	case p.Undone:
+		return by(e) + "撤销并案，本件恢复单独办理。"
+	}
+	return "本件并入 " + p.Into + "，一并办理。"
+}
+
+// Revises reports whether a stage takes the form with one of its answers only.
+func (s Stage) Revises() bool {
+	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.Revises })
+}

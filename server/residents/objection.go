@@ -1,0 +1,180 @@
+package residents
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// A resident objects without being asked: to a joining while the case is joined, and to the result for a while after the closing.
+
+// The answers of an objection. Its task is the number of the case, which no task has as its id.
+const (
+	separate procedure.Answer = "separate"
+	reopen   procedure.Answer = "reopen"
+)
+
+// ResidentObjection is what the resident can do if the matter is not mended.
+type ResidentObjection struct {
+	FollowedAsk
+	Hint string `json:"hint" doc:"until when, and what follows"`
+}
+
+// objection returns what the resident of a case can object now, or nil.
+func (s *Service) objection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
+	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
+		return &ResidentObjection{FollowedAsk{k.Number, separate, "不是同一件事，或者还没有解决", true}, "提交以后，您报的事单独办理。"}, nil
+	}
+	if kind, _ := s.Cases.Procedure(k.Kind); k.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
+		return nil, nil
+	}
+	cal, err := s.Cases.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	last, err := cal.Deadline(*k.ClosedAt, calendar.Within(d.Reopen.Within.Length()), nil)
+	if err != nil || !last.Due.After(s.Clock.Now()) {
+		return nil, err
+	}
+	return &ResidentObjection{FollowedAsk{k.Number, reopen, "没有解决，要求重办", true}, "最迟 " + s.moment(last) + "可以要求重办，查询码不变。"}, nil
+}
+
+// moment is a deadline in words, with its time if it ends within a day.
+func (s *Service) moment(d calendar.Deadline) string {
+	day := d.Day.Seen(s.Clock.Now())
+	if d.Due.Equal(calendar.DateOf(d.Due).Start()) {
+		return day
+	}
+	return day + d.Due.In(calendar.Zone).Format("15:04") + " "
+}
+
+// reopeningKey is the command id of the filing that reopens a case. Only the holder of the lookup code can compute it.
+func reopeningKey(code, number string) string {
+	return "r-" + rest.Digest("reopen", plainCode(code), number)[:40]
+}
+
+// latest follows the reopenings of a filing to the last one.
+func (s *Service) latest(ctx context.Context, code string, filed record.Command) (record.Command, error) {
+	for {
+		next, err := s.Reader.Command(ctx, reopeningKey(code, filed.Case))
+		if no := procedure.AsError(err); no != nil && no.Kind == procedure.NotFound {
+			return filed, nil
+		}
+		if err != nil {
+			return filed, err
+		}
+		filed = next
+	}
+}
+
+// reopenCase files a completed case again. A case has one key for that, so it is reopened once however often the resident asks.
+func (s *Service) reopenCase(ctx context.Context, filed record.Command, b ResidentAnswer) (*rest.Reply[Followed], error) {
+	call := rest.CallOf(ctx)
+	call.Key = reopeningKey(b.Code, b.Task)
+	ctx = rest.WithCall(ctx, call)
+	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) { return s.storeReopening(ctx, filed, b) })
+	if errors.Is(err, cases.ErrKeyReused) {
+		return nil, errNotAsked
+	}
+	if err != nil {
+		return nil, err
+	}
+	rest.NoteCase(ctx, stored.Case)
+	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
+		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
+	}
+	return s.followed(ctx, *stored)
+}
+
+func (s *Service) storeReopening(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
+	if err := s.asked(ctx, filed, b); err != nil {
+		return nil, err
+	}
+	version, err := s.Cases.Definitions.Published(ctx, filed.Filing.Kind, filed.Filing.Version)
+	if err != nil {
+		return nil, err
+	}
+	old, err := s.Cases.Reader.CaseForm(ctx, filed.Case)
+	if err != nil {
+		return nil, err
+	}
+	form, err := version.Definition.ReopenedForm(old, filed.Case, strings.TrimSpace(b.Opinion))
+	if err != nil {
+		return nil, err
+	}
+	intake := following{version.Intake(s.Cases.FormReads), filed.Case}
+	who := procedure.Filer{Actor: procedure.ResidentOf(version.FiledIn(form)), District: filed.Filing.District}
+	check, err := intake.Check(ctx, form, who, s.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(check.Findings, cases.IsBlocking); i >= 0 { // its community may have been merged since
+		return nil, rest.Conflict("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。", check.Findings[i].Message)
+	}
+	return s.Cases.StoreFiling(ctx, intake, cases.CaseInput{Kind: filed.Filing.Kind, Form: form}, who, nil)
+}
+
+// following is an intake whose filing follows an earlier case.
+type following struct {
+	procedure.Intake
+	earlier string
+}
+
+func (f following) File(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+	filing, title, err := f.Intake.File(ctx, form, who, now)
+	filing.Follows, filing.Most = f.earlier, 1
+	return filing, title, err
+}
+
+// requireFirstReport refuses a resident's own form that has the fields of a reopening.
+func requireFirstReport(d *flow.Definition, form []byte) error {
+	var fields map[string]json.RawMessage
+	_ = json.Unmarshal(form, &fields) // the intake refuses one that cannot be read
+	for name := range fields {
+		if d.SetOnReopening(name) {
+			return rest.Invalid("resident.reopen", "要求重办，请用原来的查询码打开那一件。")
+		}
+	}
+	return nil
+}
+
+// maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
+const maxLeads = 20
+
+// addLeads adds what was done in the cases that a case is joined to, and returns the number of the one that is being handled. It leaves out
+// all that is about their residents: numbers, titles and call backs.
+func (s *Service) addLeads(ctx context.Context, out *Followed, k record.Case) (string, error) {
+	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
+		return k.Number, nil
+	}
+	since := *k.JoinedAt
+	for n := 0; k.JoinedTo != "" && n < maxLeads; n++ {
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, k.JoinedTo)
+		if err != nil {
+			return "", err
+		}
+		for _, t := range desk.Tasks {
+			callBack := slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
+			switch {
+			case callBack && t.Unfinished():
+				out.Sentence = "已经答复您，请看下面的经过。"
+			case !callBack && t.Added == "" && (t.Unfinished() || !t.ClosedAt.Before(since)):
+				out.add(t)
+			}
+		}
+		k = desk.Case
+	}
+	out.Sentence = "这件事已经有人报过，一并办理。" + out.Sentence
+	return k.Number, nil
+}

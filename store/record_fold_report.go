@@ -1,0 +1,53 @@
+package store
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// How joining (并案) and a revision into a complaint change what people see.
+
+func caseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
+	switch {
+	case p.Case != "" && p.Undone:
+		f.c.Joined = slices.DeleteFunc(slices.Clone(f.c.Joined), func(number string) bool { return number == p.Case })
+	case p.Case != "":
+		f.c.Joined = append(slices.Clip(f.c.Joined), p.Case)
+	case p.Undone:
+		f.c.JoinedTo, f.c.JoinedAt = "", nil
+	default:
+		f.c.JoinedTo, f.c.JoinedAt = p.Into, ptr(db.Clean(e.At))
+	}
+	return nil
+}
+
+// keepFrom hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
+func (f *fold) keepFrom(unit string) {
+	f.holders, f.holdersReset = nil, true
+	f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
+	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
+	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident {
+		filer.Unit = f.c.District
+	}
+	f.hold(filer)
+	filer.User = f.c.Initiator
+	f.hold(filer)
+}
+
+// clearHolders deletes who has held some cases, and where.
+func clearHolders(tx *gorm.DB, numbers []string) error {
+	if len(numbers) == 0 {
+		return nil
+	}
+	for _, row := range []any{&holderRow{}, &areaRow{}} {
+		if err := tx.Where("case_number IN ?", numbers).Delete(row).Error; err != nil {
+			return fmt.Errorf("clear the holders of cases: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/server/definitions"
+	"gongzhi/server/residents"
+)
+
+func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
+	story(t, hasMembers, func(w *World) {
+		var v definitions.DefinitionView
+		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
+		require.True(t, w.publish(v))
+		community, resident := w.Communities[0].Code, w.Stranger("resident")
+		worker, hotline := only(w, community, procedure.GridWorker), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
+		report := func(topic string) *Case {
+			var receipt residents.PublicReceipt
+			w.fileAsResident(v.Kind, Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼", "phone": "13900000731", "share": true}).Into(&receipt)
+			w.Observe()
+			return w.Case(receipt.Number)
+		}
+		answer := func(by *Actor, c *Case, body Object) *Response {
+			body["action"], body["opinion"] = "answer", "已经处理"
+			r := by.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", body)
+			w.Observe()
+			return r
+		}
+		follow := func(c *Case) (seen residents.Followed) {
+			resident.Post("/public/cases/follow", Object{"code": w.library().codes[c.Number]}).Into(&seen)
+			return seen
+		}
+		object := func(c *Case, answer string) *Response {
+			r := resident.Post("/public/cases/answer", Object{"code": w.library().codes[c.Number], "task": c.Number, "answer": answer, "opinion": "还是老样子"})
+			w.Observe()
+			return r
+		}
+		revise := func(c *Case, topic string) *Response {
+			return answer(worker, c, Object{"answer": "revise", "form": Object{"topic": topic, "community": community}})
+		}
+		lead, second, other := report("垃圾、卫生"), report("垃圾、卫生"), report("其他")
+
+		require.True(t, revise(other, "其他").Says("form.unchanged"))
+		require.False(t, follow(other).Urgent)
+		revise(other, "井盖缺失等安全隐患").Must()
+		require.Contains(t, other.OpenTasks()[0].CaseTitle, "【紧急】")
+		require.True(t, follow(other).Urgent)
+		require.Regexp(t, `\d\d:\d\d 答复您`, follow(other).Due)
+		require.True(t, answer(worker, other, Object{"answer": "join", "join": lead.Number}).Says("join.urgent"))
+		require.True(t, worker.Get("/cases/"+other.Number).OK())
+		revise(other, "投诉单位或工作人员").Must()
+		require.Equal(t, 404, worker.Get("/cases/"+other.Number).Status)
+		require.Nil(t, other.Form()["share"])
+		require.True(t, hand(hotline, other.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
+		require.True(t, answer(hotline, other, Object{"answer": "assign", "target": Object{"unit": hotline.Unit}}).Says("target.vacant"))
+		answer(hotline, other, Object{"answer": "assign_street", "target": Object{"unit": w.Actor(w.StreetOf(community), procedure.StreetOffice).Unit}}).Must()
+
+		var found []cases.DuplicateCase
+		worker.Get("/tasks/" + second.OpenTasks()[0].ID + "/duplicates").Into(&found)
+		require.Equal(t, []any{1, lead.Number, true}, []any{len(found), found[0].Number, found[0].Likely})
+		require.True(t, answer(worker, lead, Object{"answer": "join", "join": second.Number}).Says("join.later"))
+		join := func() {
+			answer(worker, second, Object{"answer": "join", "join": lead.Number}).Must()
+			require.Empty(t, second.OpenTasks())
+		}
+		join()
+		require.Equal(t, []string{second.Number}, lead.Case.Joined)
+		hotline.Post("/cases/"+second.Number+"/actions", Object{"action": "separate", "opinion": "不是一处"}).Must()
+		w.Observe()
+		join()
+		object(second, "separate").Must()
+		require.Empty(t, lead.Case.Joined)
+		join()
+		answer(worker, lead, Object{"answer": "solved"}).Must()
+		seen := resident.Post("/public/cases/follow", Object{"code": w.library().codes[second.Number]})
+		require.Contains(t, string(seen.Body), `"note":"已经处理"`)
+		require.NotContains(t, string(seen.Body), lead.Number)
+		require.True(t, object(second, "reopen").Says("resident.not_asked"))
+		answer(hotline, lead, Object{"answer": "satisfied"}).Must()
+		require.Equal(t, procedure.Completed, second.Case.State)
+
+		object(second, "reopen").Must()
+		again := w.Case(follow(second).Number)
+		require.True(t, again != second && again.At("dispatch"))
+		require.Contains(t, again.Form()["still"], second.Number)
+		object(second, "reopen").Must()
+		require.Len(t, w.Cases, 4)
+		require.NotNil(t, follow(lead).Objection)
+		w.Advance(w.Now().AddDate(0, 0, 28))
+		require.True(t, object(lead, "reopen").Says("resident.not_asked"))
+		require.True(t, w.fileAsResident(v.Kind, Object{"again": true}).Says("resident.reopen"))
+	})
+}

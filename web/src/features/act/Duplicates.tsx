@@ -1,0 +1,57 @@
+import { useQuery } from "@tanstack/react-query";
+import { Alert, Flex, Radio } from "antd";
+import { api, data } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { moment } from "../../lib/dates";
+
+interface Props {
+  task: string;
+  /** The answer that joins is chosen. */
+  joining: boolean;
+  value: string | undefined;
+  onChange: (number: string) => void;
+}
+
+/** Earlier cases about the same thing: a hint while the holder decides, and the choice once he joins (并案). */
+export function Duplicates({ task, joining, value, onChange }: Props) {
+  const found = useQuery({
+    queryKey: ["duplicates", task],
+    queryFn: async () => (await data(api.GET("/api/v1/tasks/{id}/duplicates", { params: { path: { id: task } } }))) ?? [],
+    staleTime: 0,
+  });
+  const all = found.data ?? [];
+  if (!joining) {
+    const [first, ...others] = all.filter((d) => d.likely);
+    const more = others.length > 0 ? `，另有 ${others.length} 件相近的` : "";
+    return first ? <Alert type="info" showIcon title={`可能是同一件事：${first.number} ${first.title}${more}`} /> : null;
+  }
+  return (
+    <div className="field" id="join" tabIndex={-1}>
+      <p className="field-label" id="join-label">
+        并入哪一件 <span className="must">必须选择</span>
+      </p>
+      {found.isPending && <p className="muted">正在查找…</p>}
+      {found.error && <Alert type="error" showIcon title={errorMessage(found.error)} />}
+      {found.isSuccess && all.length === 0 && (
+        <p className="muted">
+          没有可以并入的。只能并入同一个社区先登记、还没有答复的；紧急的只能并入紧急的。本件登记得早的，请到另一件里并案。
+        </p>
+      )}
+      <Radio.Group aria-labelledby="join-label" value={value} onChange={(e) => onChange(e.target.value)}>
+        <Flex vertical gap="small">
+          {all.map((d) => (
+            <Radio key={d.number} value={d.number}>
+              {d.title}{" "}
+              <span className="muted">
+                {moment(d.started_at)} 登记{d.joined > 0 && `，已并入 ${d.joined} 件`}
+              </span>{" "}
+              <a href={`/cases/${d.number}`} target="_blank" rel="noreferrer">
+                {d.number}
+              </a>
+            </Radio>
+          ))}
+        </Flex>
+      </Radio.Group>
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+// The settings for what residents report: emergencies, reopening, revised choices and joined cases.
+
+import { Conditions, subjectsOf } from "./Conditions";
+import { useEditor } from "./context";
+import { CheckField, FormRow, MultiSelectField, Part, SelectField } from "./controls";
+import { uniqueName } from "./create";
+import { fieldOptions } from "./labels";
+import { PeriodInput } from "./Periods";
+import { withTarget } from "./references";
+import type { Answer, Definition, Editing } from "./types";
+
+/** Turns reopening on, with the two fields that it fills in. */
+function withReopening(d: Definition): Definition {
+  const mark = uniqueName(d, "f");
+  const marked: Definition = { ...d, form: [...d.form, { name: mark, title: "办结以后，居民反映没有解决", type: "yes" }] };
+  const reason = uniqueName(marked, "f");
+  return {
+    ...marked,
+    form: [
+      ...marked.form,
+      { name: reason, title: "原办件和现在的情况", type: "long", most: 600, when: [{ of: mark, is: ["yes"] }] },
+    ],
+    reopen: { within: { n: 15, unit: "day" }, mark, reason },
+  };
+}
+
+export function ReportingBasics() {
+  const { d, edit } = useEditor();
+  const { reopen } = d;
+  const filed = d.form.filter((f) => !f.at);
+  const put = (some: Partial<Definition>) => edit((old) => ({ ...old, ...some }));
+  const fields = (type: string) => fieldOptions(filed.filter((f) => f.type === type));
+  const turnOn = () => {
+    const mark = filed.find((f) => f.title === "办结以后，居民反映没有解决")?.name;
+    const reason = filed.find((f) => f.type === "long" && f.when?.[0]?.of === mark)?.name;
+    return mark && reason ? put({ reopen: { within: { n: 15, unit: "day" }, mark, reason } }) : edit(withReopening);
+  };
+  return (
+    <>
+      {(d.public || Boolean(d.urgent?.length)) && (
+        <FormRow lead="紧急事项" hint="标题前标明紧急，居民看到报警电话，超期立即报告上级。期限在各环节和时限里另设。">
+          <Conditions
+            always="不分紧急不紧急"
+            subjects={subjectsOf(d).filter((o) => filed.some((f) => f.name === o.value))}
+            value={d.urgent}
+            onChange={(urgent) => put({ urgent })}
+          />
+        </FormRow>
+      )}
+      {(d.public || reopen) && (
+        <FormRow lead="要求重办" hint={reopen && "重办的另立一件，查询码不变。步骤的条件可以看标明重办的栏目。"}>
+          <CheckField
+            label="办结以后，居民可以要求重办"
+            value={Boolean(reopen)}
+            onChange={(is) => (is ? turnOn() : put({ reopen: undefined }))}
+          />
+          {reopen && (
+            <>
+              <Part>
+                <PeriodInput
+                  label="办结后多久以内"
+                  value={reopen.within}
+                  onChange={(within) => put({ reopen: { ...reopen, within } })}
+                />
+                <span>以内</span>
+              </Part>
+              <SelectField
+                label="标明重办的栏目"
+                value={reopen.mark}
+                options={fields("yes")}
+                onChange={(mark) => put({ reopen: { ...reopen, mark } })}
+              />
+              <SelectField
+                label="写情况的栏目"
+                value={reopen.reason}
+                options={fields("long")}
+                onChange={(reason) => put({ reopen: { ...reopen, reason } })}
+              />
+            </>
+          )}
+        </FormRow>
+      )}
+    </>
+  );
+}
+
+export function ReportingAnswer({ value: a, onChange, stage }: Editing<Answer> & { stage: string }) {
+  const { d } = useEditor();
+  if (!d.public && !a.revises?.length && !a.joins) {
+    return null;
+  }
+  const revisable = d.form.filter((f) => !f.at && (f.type === "choice" || f.name === d.concerned));
+  return (
+    <>
+      <FormRow lead="更正" hint="居民选错的，办理的人用这个答复改过来，再从「然后」那一步办起。">
+        <MultiSelectField
+          label="可以更正的栏目"
+          placeholder="不更正栏目"
+          value={a.revises}
+          options={fieldOptions(revisable)}
+          onChange={(revises) => onChange({ ...(a.then ? a : withTarget(a, stage)), revises })}
+        />
+      </FormRow>
+      <FormRow lead="并案">
+        <CheckField
+          label="答复时选先登记的另一件，随它办结"
+          value={a.joins}
+          onChange={(joins) => onChange({ ...(joins ? withTarget(a, stage) : a), joins })}
+        />
+      </FormRow>
+    </>
+  );
+}

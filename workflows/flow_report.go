@@ -1,0 +1,153 @@
+package workflows
+
+import (
+	"slices"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// Revised and joined cases. Only definitions of format 2 have such answers, so no earlier history meets this code.
+
+// joining is a case's part in joined cases (并案).
+type joining struct {
+	lead      string // the case that this one is joined to
+	leadLane  *lane  // that waits for it
+	followers []string
+	joinNews  workflow.ReceiveChannel
+}
+
+// followUp carries out what an answer does beside leading on. before is the form as its stage saw it.
+func (c flowCase) followUp(a *flow.Answer, r *round, before flow.Values) {
+	switch {
+	case a == nil || c.over():
+	case len(a.Revises) > 0:
+		c.reckonAgain(before)
+		c.tellFollowers(procedure.JoinReleased) // they may be about another thing now, and must not read of a complaint
+	case a.Joins:
+		if i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.joins != "" }); i >= 0 {
+			c.awaitLead(r.tasks[i].joins)
+		}
+	}
+}
+
+// reckonAgain gives each running clock the period of the revised form, counted from its original start.
+func (c flowCase) reckonAgain(before flow.Values) {
+	after := before.With(c.matter.Values...)
+	for _, def := range c.flow.Clocks {
+		k, period := c.running(def.Name), after.Period(def.Within).Length()
+		if k == nil || period == before.Period(def.Within).Length() {
+			continue
+		}
+		r := k.reminds
+		r.Reckon = &activities.DeadlineInput{Anchor: k.started, Rule: calendar.Within(period), Pauses: slices.Clone(k.pauses)}
+		if p, ok := c.plan(r, k.title+"：更正"); ok && !k.stopped && !c.over() {
+			c.lengthen(k, p, procedure.SystemEngine, "")
+		}
+	}
+}
+
+// awaitLead waits, with the case's clocks paused, until the lead case ends this one or the two are separated.
+func (c flowCase) awaitLead(lead string) {
+	c.lead, c.leadLane = lead, c.lane
+	c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Into: lead})
+	var paused []string
+	for _, def := range c.flow.Clocks {
+		if k := c.running(def.Name); k != nil && !k.held {
+			c.Pause(def.Name, "并案办理", "")
+			paused = append(paused, def.Name)
+		}
+	}
+	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.over() {
+		c.separate(procedure.SystemEngine, "", lead+" 已经结束")
+	}
+	c.Await(procedure.Waiting{What: procedure.WaitJoined, For: "一并办理的 " + lead + " 办结", Court: procedure.Time, Outside: true},
+		func() bool { return c.lead == "" })
+	if c.outcome == nil || c.outcome.State != procedure.Completed {
+		_ = c.signalJoin(lead, procedure.JoinRemoved) // one that has ended need not know
+	}
+	for _, name := range paused {
+		c.Resume(name)
+	}
+}
+
+// separate makes a joined case go on by itself.
+func (c Case) separate(by procedure.Actor, command, why string) {
+	c.emit(c.ctx, procedure.CaseJoined, by, command, procedure.Joined{Into: c.lead, Undone: true, Why: why})
+	c.lead = ""
+	c.move(c.leadLane)
+}
+
+func (c Case) signalJoin(number string, change procedure.JoinChange) error {
+	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
+	defer cancel()
+	news := procedure.JoinNews{Case: c.filing.Case, Event: change}
+	return workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", procedure.JoinSignal, news).Get(ctx, nil)
+}
+
+// receiveJoins starts to receive the signals of joined cases and of the lead case.
+func (c Case) receiveJoins() {
+	c.joinNews = workflow.GetSignalChannel(c.ctx, procedure.JoinSignal)
+	workflow.Go(c.ctx, func(ctx workflow.Context) {
+		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.over() }) == nil {
+			if k.takeJoinNews(); !k.over() {
+				k.flush(ctx)
+			}
+		}
+	})
+}
+
+func (c Case) takeJoinNews() {
+	for n := (procedure.JoinNews{}); !c.over() && c.joinNews.ReceiveAsync(&n); {
+		follows := slices.Contains(c.followers, n.Case)
+		switch {
+		case n.Event == procedure.JoinAdded && !follows:
+			c.followers = append(c.followers, n.Case)
+			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Case: n.Case})
+		case n.Event == procedure.JoinRemoved && follows:
+			c.followers = slices.DeleteFunc(c.followers, func(number string) bool { return number == n.Case })
+			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Case: n.Case, Undone: true})
+		case n.Case != c.lead:
+		case n.Event == procedure.JoinCompleted:
+			c.end(procedure.Outcome{State: procedure.Completed, Result: "已与同一件事一并答复、办结"}, procedure.SystemEngine, "")
+		case n.Event == procedure.JoinReleased:
+			c.separate(procedure.SystemEngine, "", n.Case+" 作了更正，或者没有办成就结束了")
+		}
+	}
+}
+
+// tellFollowers signals all joined cases. One that has ended need not know.
+func (c Case) tellFollowers(change procedure.JoinChange) {
+	for _, number := range slices.Clone(c.followers) {
+		_ = c.signalJoin(number, change)
+	}
+}
+
+// closeJoins tells the joined cases how this one has ended. One that joined too late to be recorded goes on by itself.
+func (c Case) closeJoins(state procedure.CaseState) {
+	if c.joinNews == nil {
+		return
+	}
+	change := procedure.JoinReleased
+	if state == procedure.Completed {
+		change = procedure.JoinCompleted
+	}
+	c.tellFollowers(change)
+	for n := (procedure.JoinNews{}); c.joinNews.ReceiveAsync(&n); {
+		if n.Event == procedure.JoinAdded {
+			_ = c.signalJoin(n.Case, procedure.JoinReleased)
+		}
+	}
+}
+
+// escalateAtOnce reports an emergency to the superior when its period runs out, not on the next working day.
+func (c Case) escalateAtOnce(t *task) {
+	if p, concerned := c.reminder(t, procedure.RungEscalate); concerned && p.To != nil {
+		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
+	}
+}

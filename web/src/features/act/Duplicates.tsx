@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Flex, Radio } from "antd";
+import { Alert, Radio } from "antd";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { moment } from "../../lib/dates";
@@ -38,7 +38,7 @@ export function Duplicates({ task, joining, value, onChange }: Props) {
         </p>
       )}
       <Radio.Group aria-labelledby="join-label" value={value} onChange={(e) => onChange(e.target.value)}>
-        <Flex vertical gap="small">
+        <div className="stack">
           {all.map((d) => (
             <Radio key={d.number} value={d.number}>
               {d.title}{" "}
@@ -50,7 +50,7 @@ export function Duplicates({ task, joining, value, onChange }: Props) {
               </a>
             </Radio>
           ))}
-        </Flex>
+        </div>
       </Radio.Group>
     </div>
   );

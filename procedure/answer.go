@@ -1,0 +1,50 @@
+package procedure
+
+// Answer is a holder's decision on a task.
+type Answer string
+
+// The answers procedures share.
+const (
+	NoAnswer     Answer = ""
+	Agree        Answer = "agree"        // 同意
+	AgreeIf      Answer = "agree_if"     // 附条件同意
+	Object       Answer = "object"       // 不同意
+	Accept       Answer = "accept"       // 受理
+	Supplement   Answer = "supplement"   // 要求补正
+	Refuse       Answer = "refuse"       // 不予受理
+	Submit       Answer = "submit"       // 提交
+	Abandon      Answer = "abandon"      // 放弃
+	Publish      Answer = "publish"      // 公布
+	Paid         Answer = "paid"         // 已拨付
+	Received     Answer = "received"     // 经费到位, 接收任务
+	Missing      Answer = "missing"      // 费未到
+	Report       Answer = "report"       // 报送进度
+	Revoke       Answer = "revoke"       // 撤销准入
+	Keep         Answer = "keep"         // 继续执行
+	Known        Answer = "known"        // 已阅
+	Satisfied    Answer = "satisfied"    // 满意
+	Fair         Answer = "fair"         // 基本满意
+	Dissatisfied Answer = "dissatisfied" // 不满意
+	Return       Answer = "return"       // 退回: carries a target stage and a mode
+	Silent       Answer = "silent"       // 逾期未反馈: recorded by the clock, never chosen
+)
+
+// said are the words for the shared answers, as the record sums them up: 「同意 4，附条件同意 1」.
+var said = map[Answer]string{
+	Accept: "受理", Agree: "同意", AgreeIf: "附条件同意", Object: "不同意", Supplement: "要求补正", Refuse: "不予受理", Submit: "已提交", Abandon: "放弃",
+	Publish: "已公布", Report: "已报送", Keep: "继续执行", Satisfied: "满意", Fair: "基本满意", Dissatisfied: "不满意",
+	Known: "已阅", Return: "退回", Silent: "逾期未反馈",
+}
+
+// Word returns the answer's short label for summaries in the event log.
+func (o Option) Word() string { return orElse(o.Said, orElse(said[o.Answer], o.Label)) }
+
+// Effect is what an answer does to the control flow.
+type Effect string
+
+// The effects.
+const (
+	Forward Effect = "forward" // on to the next step
+	Stop    Effect = "stop"    // ends the chain of steps
+	Back    Effect = "back"    // 退回 to a chosen earlier stage
+)

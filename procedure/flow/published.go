@@ -123,6 +123,9 @@ func (d *Definition) layout() map[string]any {
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere
 	}
+	if slices.ContainsFunc(d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.Revised(), d.Concerned) }) {
+		hints["movable"] = d.Concerned
+	}
 	return hints
 }
 

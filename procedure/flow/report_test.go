@@ -41,3 +41,10 @@ func TestTheTitleMarksAnEmergency(t *testing.T) {
 	require.Equal(t, "停气：楼道", title("日常"))
 	require.Equal(t, "【紧急】【重办】停气：楼道", title("紧急", Value{Name: "again", Is: Yes}))
 }
+
+func TestARevisedCommunityMayBeAnyOfTheDistrict(t *testing.T) {
+	t.Parallel()
+	report := Template("report")
+	require.Equal(t, report.Concerned, report.layout()["movable"])
+	require.NotContains(t, Template("fund").layout(), "movable")
+}

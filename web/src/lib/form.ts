@@ -30,6 +30,8 @@ export interface FormHints {
   stage_widgets?: Record<string, Record<string, string>>;
   /** Fields that take any community of the district, not only the filer's own. */
   anywhere?: string[];
+  /** The field that takes any community of the district once the case is filed. */
+  movable?: string;
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
   /** Fields that are required whenever `when` shows them. */

@@ -225,14 +225,15 @@ function MoneyWidget(props: Props) {
  * community of the district offers the others on request.
  */
 function useOffered({ name, options, registry }: Props) {
-  const { procedure } = registry.formContext as FormFieldsContext;
+  const { procedure, number } = registry.formContext as FormFieldsContext;
   const { posts } = useMe();
   const all = useUnits().data ?? [];
   const [widened, setWidened] = useState(false);
   const filing = posts.filter((p) => p.role === procedure.initiator || procedure.also?.includes(p.role));
   const fits = (u: Unit) => !u.disabled && (!options.level || u.level === options.level);
   const near = districtUnits(all, posts).filter(fits);
-  const own = options.level === "community" ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
+  const moved = Boolean(number) && procedure.ui.movable === name;
+  const own = options.level === "community" && !moved ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
   const more = procedure.ui.anywhere?.includes(name) && own.length < near.length && (
     <Checkbox checked={widened} onChange={(e) => setWidened(e.target.checked)}>
       列出全区的社区

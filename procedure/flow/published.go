@@ -126,6 +126,9 @@ func (d *Definition) layout() map[string]any {
 	if slices.ContainsFunc(d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.Revised(), d.Concerned) }) {
 		hints["movable"] = d.Concerned
 	}
+	if d.Reopen != nil {
+		hints["stressed"] = []string{d.Reopen.Reason}
+	}
 	return hints
 }
 

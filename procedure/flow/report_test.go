@@ -42,9 +42,10 @@ func TestTheTitleMarksAnEmergency(t *testing.T) {
 	require.Equal(t, "【紧急】【重办】停气：楼道", title("紧急", Value{Name: "again", Is: Yes}))
 }
 
-func TestARevisedCommunityMayBeAnyOfTheDistrict(t *testing.T) {
+func TestTheLayoutOfAReport(t *testing.T) {
 	t.Parallel()
 	report := Template("report")
 	require.Equal(t, report.Concerned, report.layout()["movable"])
+	require.Equal(t, []string{"still"}, report.layout()["stressed"], "the dispatcher reads why it was reopened")
 	require.NotContains(t, Template("fund").layout(), "movable")
 }

@@ -48,6 +48,7 @@ func TestActionsAreComplete(t *testing.T) {
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期", Amends: &procedure.Amendment{}})
 	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
+	m.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
 	actions := m.AllActions()
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
 		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)

@@ -10,9 +10,13 @@ const (
 	planning  = "agency ceiling no_consortia lots renewals need from until start channel approval reserve kept kept_small kept_why contact"
 )
 
+var revised = []exception{{"report", "topic community", "the resident may have chosen wrongly; an answer of its own corrects them, with a reason"}}
+
 // rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
 var rewrites = map[string][]exception{
 	"annul_district": {{"election-complaint election-void", "scope offices winners ground from reason", "a case has either this stage or the street's"}},
+
+	"grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
 	"request":          {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
 	"runoff":           {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},

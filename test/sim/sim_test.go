@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,6 +23,9 @@ func requireSound(t *testing.T, r Result, err error) {
 	}
 }
 
+// quickSeeds replace seed 1 where that takes more than half a minute.
+var quickSeeds = map[string]uint64{"purchase": 4}
+
 // TestFixedSeeds plays one seed of every model on each database. TestExplore plays more.
 func TestFixedSeeds(t *testing.T) {
 	t.Parallel()
@@ -32,7 +36,7 @@ func TestFixedSeeds(t *testing.T) {
 		}
 		t.Run(m.Name+"/SQLite", func(t *testing.T) {
 			t.Parallel()
-			r, err := onSQLite(t.Context(), 1, m)
+			r, err := onSQLite(t.Context(), cmp.Or(quickSeeds[m.Name], 1), m)
 			requireSound(t, r, err)
 		})
 		t.Run(m.Name+"/PostgreSQL", func(t *testing.T) {

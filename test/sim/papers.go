@@ -72,10 +72,13 @@ func (c *Case) checkPapers(by *Actor) {
 	}
 }
 
-// hasPassed reports whether the last answer of a stage has led on.
+// hasPassed reports whether the last answer of a stage has led on, in the purchase's present round.
 func (c *Case) hasPassed(stage string) (passed bool) {
 	for _, e := range EventsOf[procedure.Left](c, procedure.StageLeft) {
-		if e.Value.Stage == stage {
+		switch e.Value.Stage {
+		case "again":
+			passed = false
+		case stage:
 			passed = slices.Contains([]procedure.Answer{procedure.Submit, procedure.Accept, procedure.Publish}, e.Value.Answer)
 		}
 	}

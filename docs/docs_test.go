@@ -163,7 +163,7 @@ var setting = regexp.MustCompile(`GONGZHI_[A-Z_]*[A-Z]`)
 
 // sets tells whether the programs, or Compose, know the settings of a line. Each may also be given as NAME_FILE.
 func (p project) sets(line string) bool {
-	known := setting.FindAllString(p.files["app/config.go"]+p.files["docker-compose.yml"], -1)
+	known := setting.FindAllString(p.files["app/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"], -1)
 	return !slices.ContainsFunc(setting.FindAllString(line, -1), func(s string) bool {
 		return !slices.Contains(known, s) && !slices.Contains(known, strings.TrimSuffix(s, "_FILE"))
 	})

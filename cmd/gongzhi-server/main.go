@@ -2,6 +2,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -14,8 +15,8 @@ import (
 )
 
 func main() {
+	unread := program.ReadSettings("server.env")
 	cfg, err := app.Load(os.Getenv)
-	program.Must(err)
 	root := &cobra.Command{
 		Use: "gongzhi-server", Short: "共治：接口和页面",
 		Long: "没有子命令时启动接口和页面。" + program.Settings(),
@@ -33,6 +34,7 @@ func main() {
 		}}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
+	program.Before(root, func(*cobra.Command) error { return errors.Join(unread, err) })
 	program.Main(root)
 }
 

@@ -84,7 +84,7 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 			cmd := exec.CommandContext(ctx, filepath.Join(c.bench.dir, commands[kind][0]), commands[kind][1:]...)
 			cmd.Env = []string{"DYNAMIC_CONFIG_FILE_PATH=" + root + "/deploy/temporal/dynamicconfig.yaml", "NUM_HISTORY_SHARDS=" + strconv.Itoa(s.shards),
 				"GONGZHI_DATABASE_URL=" + c.address, "GONGZHI_TEMPORAL_ADDRESS=" + engine, "GONGZHI_LISTEN=127.0.0.1:0", "GONGZHI_BLOB_URL=file://" + c.dir,
-				"GONGZHI_BALLOT_KEY_FILE=" + filepath.Join(c.dir, "ballot.key")}
+				"GONGZHI_ENV_FILE=/dev/null", "GONGZHI_BALLOT_KEY_FILE=" + filepath.Join(c.dir, "ballot.key")}
 			p, _, err := launch(ctx, cmd)
 			if err != nil {
 				return err

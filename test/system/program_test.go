@@ -83,7 +83,7 @@ func command(ctx context.Context, env []string, name string, args ...string) *ex
 			cmd.Env = append(cmd.Env, e)
 		}
 	}
-	cmd.Env = append(cmd.Env, env...)
+	cmd.Env = append(append(cmd.Env, "GONGZHI_ENV_FILE="+os.DevNull), env...)
 	return cmd
 }
 

@@ -65,6 +65,7 @@ var Table = []Rule{
 	{Folder: "internal/telemetry", Never: frameworks},
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
+	{Folder: "internal/envfile", Never: join(frameworks, effects)},
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
 	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.

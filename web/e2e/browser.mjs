@@ -9,6 +9,9 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { forgetSessions, livingCookieOf } from "./sessions.mjs";
 
+// No program that a spec starts reads the settings of the machine.
+process.env.GONGZHI_ENV_FILE = "/dev/null";
+
 export const artifacts = fileURLToPath(new URL("./artifacts/", import.meta.url));
 mkdirSync(artifacts, { recursive: true });
 

@@ -59,5 +59,5 @@ func strict(c *cobra.Command) {
 
 // Settings is the part of the help that names them.
 func Settings() string {
-	return "设置取自环境变量（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(app.Variables(), "\n  ")
+	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(app.Variables(), "\n  ")
 }

@@ -1,0 +1,121 @@
+// Package envfile parses the syntax of systemd's EnvironmentFile (systemd.exec(5)), so that a command in a shell and the service read the
+// same values. The dotenv libraries do not: they expand $ and cut a value at #, both of which occur in passwords.
+package envfile
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
+
+// File is a parsed file. Lines are counted from 1.
+type File struct {
+	Values   map[string]string // the last assignment of a name counts
+	Ignored  []int             // lines that are neither an assignment nor a comment; systemd skips them too
+	Unclosed int               // the line of a quote that takes the rest of the file, or 0
+	Invalid  int               // the first assignment that is not UTF-8 text, or 0; systemd refuses such a file
+}
+
+var validName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
+
+const (
+	blanks   = " \t"
+	newlines = "\r\n"
+)
+
+// Parse reads the assignments of a file.
+func Parse(text string) File {
+	f := File{Values: map[string]string{}}
+	p := parser{rest: text, line: 1}
+	for p.skip(blanks + newlines); p.rest != ""; p.skip(blanks + newlines) {
+		line := p.line
+		if p.at("#;") {
+			p.until(newlines)
+			continue
+		}
+		name := strings.TrimRight(p.take(1)+p.until("="+newlines), blanks)
+		if !p.at("=") {
+			f.Ignored = append(f.Ignored, line)
+			continue
+		}
+		p.take(1)
+		value, closed := p.value()
+		if !closed {
+			f.Unclosed = line
+		}
+		switch {
+		case !utf8.ValidString(name+"="+value) || strings.Contains(name+value, "\x00"):
+			if f.Invalid == 0 {
+				f.Invalid = line
+			}
+		case validName.MatchString(name):
+			f.Values[name] = value
+		default:
+			f.Ignored = append(f.Ignored, line)
+		}
+	}
+	return f
+}
+
+type parser struct {
+	rest string
+	line int
+}
+
+// value reads any number of quoted parts, and then unquoted text up to the end of the line.
+func (p *parser) value() (value string, closed bool) {
+	var b strings.Builder
+	for p.skip(blanks); p.at(`'"`); p.skip(blanks) {
+		if p.take(1) == "'" {
+			b.WriteString(p.until("'"))
+		} else {
+			p.doubleQuoted(&b)
+		}
+		if p.take(1) == "" {
+			return b.String(), false
+		}
+	}
+	for {
+		part := p.until(`\` + newlines)
+		if !p.at(`\`) {
+			return b.String() + strings.TrimRight(part, blanks), true
+		}
+		p.take(1)
+		b.WriteString(part + strings.Trim(p.take(1), newlines))
+	}
+}
+
+// doubleQuoted reads up to the closing quote. A backslash escapes what it does in a shell.
+func (p *parser) doubleQuoted(b *strings.Builder) {
+	for b.WriteString(p.until(`"\`)); p.at(`\`); b.WriteString(p.until(`"\`)) {
+		p.take(1)
+		switch c := p.take(1); c {
+		case `"`, `\`, "`", "$", "":
+			b.WriteString(c)
+		case "\n":
+		default:
+			b.WriteString(`\` + c)
+		}
+	}
+}
+
+func (p *parser) at(chars string) bool {
+	return p.rest != "" && strings.IndexByte(chars, p.rest[0]) >= 0
+}
+
+func (p *parser) skip(chars string) { p.take(len(p.rest) - len(strings.TrimLeft(p.rest, chars))) }
+
+func (p *parser) until(chars string) string {
+	if n := strings.IndexAny(p.rest, chars); n >= 0 {
+		return p.take(n)
+	}
+	return p.take(len(p.rest))
+}
+
+// take consumes up to n bytes.
+func (p *parser) take(n int) string {
+	taken := p.rest[:min(n, len(p.rest))]
+	p.rest = p.rest[len(taken):]
+	p.line += strings.Count(taken, "\n")
+	return taken
+}

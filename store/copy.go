@@ -1,0 +1,35 @@
+package store
+
+import (
+	"context"
+
+	"gongzhi/store/db"
+)
+
+// TableSum is the number of a table's rows and a digest of their content.
+type TableSum = db.TableSum
+
+// CopyHooks are called by Copy.
+type CopyHooks = db.CopyHooks
+
+// CodeNotEmpty is the code with which CheckEmpty and Copy refuse a target that has data.
+const CodeNotEmpty = db.CodeNotEmpty
+
+// CopyFile copies the SQLite file from to the new file to, and migrates the copy. It does not write to from.
+func CopyFile(ctx context.Context, from, to string) error {
+	if err := db.CopyFile(ctx, from, to); err != nil {
+		return err
+	}
+	return Migrate(ctx, "sqlite:"+to)
+}
+
+// Sums reads every table of a SQLite database as Copy does.
+func Sums(ctx context.Context, url string) ([]TableSum, error) { return db.Sums(ctx, url) }
+
+// CheckEmpty refuses a PostgreSQL database that Copy would refuse. It writes nothing.
+func CheckEmpty(ctx context.Context, url string) error { return db.CheckEmpty(ctx, url, Schema()) }
+
+// Copy fills an empty PostgreSQL database with all tables of a SQLite database, in one transaction, and compares them.
+func Copy(ctx context.Context, from, to string, hooks CopyHooks) error {
+	return db.Copy(ctx, from, to, Schema(), hooks)
+}

@@ -56,6 +56,9 @@ func (u *up) run(c *cobra.Command) error {
 	if err := u.check(c); err != nil {
 		return err
 	}
+	if err := app.CheckNotMoved(u.data); err != nil {
+		return err
+	}
 	if u.past {
 		u.now = demo.PastFrom
 		u.playing.Store(true)

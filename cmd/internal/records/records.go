@@ -51,6 +51,9 @@ func (d *database) address() (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", fmt.Errorf("数据目录 %s 打不开：%w", dir, err)
 	}
+	if err := app.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
+		return "", err
+	}
 	return "sqlite:" + filepath.Join(dir, "gongzhi.db"), nil
 }
 

@@ -54,8 +54,11 @@ func (k connector) Connect(context.Context) (driver.Conn, error) {
 	if !ok {
 		return nil, errors.Join(errors.New("the driver of SQLite lacks a method"), c.Close())
 	}
-	return &cachingConn{connection: inner, kept: map[string]*statement{}}, nil
+	return &cachingConn{connection: inner, kept: map[string]*statement{}, log: k.log}, nil
 }
+
+// Close is called by the pool when it closes.
+func (k connector) Close() error { return k.log.file.close() }
 
 // connection is what the driver can do.
 type connection interface {
@@ -71,8 +74,10 @@ type connection interface {
 // cachingConn is a connection with its statement cache. Like every connection, it is used by one goroutine at a time.
 type cachingConn struct {
 	connection
-	kept   map[string]*statement
-	unsafe bool // it was left without syncing
+	kept    map[string]*statement
+	unsafe  bool // it was left without syncing
+	log     *Log
+	logOpen bool // the Log has a descriptor of the file that this connection writes
 }
 
 // IsValid makes the pool drop a connection on which fsync could not be turned back on.

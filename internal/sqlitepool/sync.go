@@ -6,10 +6,8 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
-	"io/fs"
 	"math"
 	"os"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -64,6 +62,16 @@ func (t unsyncedTx) Rollback() error {
 }
 
 func (k *cachingConn) stopSyncing() error {
+	if !k.logOpen {
+		// Reading the schema creates the log, which then lasts as long as this connection.
+		if _, err := k.connection.ExecContext(context.Background(), "SELECT count(*) FROM sqlite_master", nil); err != nil {
+			return err
+		}
+		if err := k.log.file.follow(); err != nil {
+			return err
+		}
+		k.logOpen = true
+	}
 	_, err := k.connection.ExecContext(context.Background(), "PRAGMA synchronous=NORMAL", nil)
 	return err
 }
@@ -78,13 +86,14 @@ func (k *cachingConn) syncAgain() {
 // the connection serves others.
 type Log struct {
 	turns  groupcommit.Writer[struct{}]
-	found  sync.Once
+	file   logFile
 	flush  func() error
 	broken atomic.Pointer[error]
 }
 
 func newLog() *Log {
 	l := &Log{}
+	l.flush = l.file.sync
 	l.turns.Most, l.turns.Budget = math.MaxInt, time.Minute
 	l.turns.Write = func(context.Context, []struct{}) error {
 		if err := l.Err(); err != nil {
@@ -112,22 +121,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	if _, err := os.Stat(file + "-wal"); err != nil {
 		return nil, fmt.Errorf("find the log of the database: %w", err)
 	}
-	l := ours.log
-	l.found.Do(func() { l.flush = func() error { return flush(file + "-wal") } })
-	return l, nil
-}
-
-// flush fsyncs the log. It opens the file each time, because SQLite creates a new one after its last connection
-// closes. SQLite holds no lock on this file that closing would release.
-func flush(name string) error {
-	f, err := os.OpenFile(name, os.O_WRONLY, 0)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil // SQLite removes a log when all of it is in the database, and that on the disk
-	}
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
+	return ours.log, ours.log.file.watch(file + "-wal")
 }
 
 // Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one.

@@ -100,8 +100,6 @@ func TestLogOf(t *testing.T) {
 	db.SetMaxIdleConns(0)
 	require.NoFileExists(t, file+"-wal")
 	require.NoError(t, log.Sync(), "all of it is in the database")
-	require.NoError(t, os.Mkdir(file+"-wal", 0o700))
-	require.ErrorContains(t, log.Sync(), file+"-wal")
 
 	plain, err := Open(filepath.Join(t.TempDir(), "plain.db"))
 	require.NoError(t, err)
@@ -137,4 +135,36 @@ func TestSync(t *testing.T) {
 		require.Equal(t, [2]int32{6, 3}, turn(errors.New("input/output error")))
 		require.ErrorContains(t, log.Sync(), "input/output error")
 	})
+}
+
+// The descriptor that is synced was opened before the commit, so the kernel tells it of every failure since.
+func TestTheLogKeepsItsDescriptor(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "kept.db")
+	db := logged(t, file)
+	log, err := LogOf(db)
+	require.NoError(t, err)
+	first := log.file.open
+	commit := func(n int) {
+		_, err := db.ExecContext(Unsynced(t.Context()), note, n)
+		require.NoError(t, err)
+		held, err := log.file.open.Stat()
+		require.NoError(t, err)
+		present, err := os.Stat(file + "-wal")
+		require.NoError(t, err)
+		require.True(t, os.SameFile(held, present))
+		require.NoError(t, log.Sync())
+	}
+	commit(1)
+	commit(2)
+	require.Same(t, first, log.file.open)
+
+	db.SetMaxIdleConns(0) // SQLite removes the log with its last connection
+	db.SetMaxIdleConns(1)
+	commit(3)
+	require.NotSame(t, first, log.file.open)
+
+	require.NoError(t, log.file.open.Close()) // makes this descriptor fail, and no other
+	require.ErrorContains(t, log.Sync(), file+"-wal")
+	log.file.open = nil
 }

@@ -1,0 +1,72 @@
+package sqlitepool
+
+import (
+	"errors"
+	"os"
+	"sync"
+)
+
+// logFile keeps one descriptor for the life of a write-ahead log. Linux reports a failed write to each descriptor that was open at the
+// time, but hides it from a later one once any has been told (lib/errseq.c). SQLite's automatic checkpoint syncs the same file and drops
+// the result, so a descriptor opened after the commit could miss the failure. SQLite holds no lock on this file that closing would release.
+type logFile struct {
+	mu   sync.Mutex
+	name string // empty: nobody syncs the log
+	open *os.File
+}
+
+// watch names the log and opens it.
+func (f *logFile) watch(name string) error {
+	f.mu.Lock()
+	f.name = name
+	f.mu.Unlock()
+	return f.follow()
+}
+
+// follow opens the log unless the descriptor is of the present file: SQLite creates a new one after its last connection has closed. It
+// removes a log only when all of it is in the database, and that on the disk.
+func (f *logFile) follow() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.name == "" {
+		return nil
+	}
+	present, err := os.Stat(f.name)
+	if err != nil {
+		return err
+	}
+	if f.open != nil {
+		held, err := f.open.Stat()
+		if err != nil || os.SameFile(held, present) {
+			return err
+		}
+	}
+	next, err := os.OpenFile(f.name, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	former := f.open
+	if f.open = next; former == nil {
+		return nil
+	}
+	return former.Close()
+}
+
+func (f *logFile) sync() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.open == nil {
+		return errors.New("the log is closed")
+	}
+	return f.open.Sync()
+}
+
+func (f *logFile) close() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	open := f.open
+	if f.name, f.open = "", nil; open == nil {
+		return nil
+	}
+	return open.Close()
+}

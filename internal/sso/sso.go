@@ -183,16 +183,3 @@ func (p *Provider) Leave(token, back string) (string, error) {
 	u.RawQuery = q.Encode()
 	return u.String(), nil
 }
-
-// Left verifies a back-channel logout token. The result names a subject, a session or both.
-func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
-	at, err := p.discover()
-	if err != nil {
-		return Identity{}, err
-	}
-	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID}).VerifyLogout(ctx, raw)
-	if err != nil {
-		return Identity{}, err
-	}
-	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: token.SessionID}, nil
-}

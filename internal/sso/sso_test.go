@@ -35,6 +35,7 @@ func TestWrongTokens(t *testing.T) {
 	token := func(key ed25519.PrivateKey, change claims) string {
 		c := claims{"iss": at.URL, "aud": "us", "sub": "7", "uid": "li", "nonce": a.derive("nonce"), "exp": time.Now().Add(time.Hour).Unix()}
 		maps.Copy(c, change)
+		maps.DeleteFunc(c, func(_ string, value any) bool { return value == nil })
 		text, _ := json.Marshal(c)
 		return oidctest.SignIDToken(key, "k", oidc.EdDSA, string(text))
 	}
@@ -55,6 +56,22 @@ func TestWrongTokens(t *testing.T) {
 	require.ErrorContains(t, err, "another attempt")
 	_, err = p.Left(t.Context(), token(key, nil))
 	require.Error(t, err, "a token for signing in signs nobody out")
+
+	logout := func(key ed25519.PrivateKey, change claims) error {
+		c := claims{"nonce": nil, "exp": nil, "iat": time.Now().Unix(), "jti": "j", "sid": "s", "events": claims{logoutEvent: claims{}}}
+		maps.Copy(c, change)
+		_, err := p.Left(t.Context(), token(key, c))
+		return err
+	}
+	early, late := time.Now().Add(-time.Hour).Unix(), time.Now().Add(time.Hour).Unix()
+	for _, right := range []claims{nil, {"exp": late, "iat": early}, {"sub": ""}, {"sid": ""}} {
+		require.NoError(t, logout(key, right), right)
+	}
+	for _, wrong := range []claims{{"iat": early}, {"iat": late}, {"iat": nil}, {"exp": early}, {"nonce": "n"}, {"jti": ""}, {"events": claims{}},
+		{"sub": "", "sid": ""}, {"iss": "https://x"}, {"aud": "them"}} {
+		require.Error(t, logout(key, wrong), wrong)
+	}
+	require.ErrorContains(t, logout(other, nil), "signature")
 
 	for name, c := range map[string]Config{"ISSUER": {Issuer: "http://sso.example.cn", ClientID: "us"}, "CLIENT_ID": {Issuer: at.URL},
 		"CREATE": {Issuer: at.URL, ClientID: "us", Create: "no"}} {

@@ -1,0 +1,45 @@
+package sso
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+)
+
+const (
+	logoutEvent = "http://schemas.openid.net/event/backchannel-logout"
+	// logoutFresh is how far from now the iat of a logout token without exp may be. It allows for clocks that differ.
+	logoutFresh = 5 * time.Minute
+)
+
+// Left verifies a back-channel logout token (OpenID Connect Back-Channel Logout, 2.6). The result names a subject, a session or both.
+// The library's VerifyLogout demands exp, as the standard does; Glewlwyd and Hydra send none.
+func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
+	at, err := p.discover()
+	if err != nil {
+		return Identity{}, err
+	}
+	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID, SkipExpiryCheck: true}).Verify(ctx, raw)
+	if err != nil {
+		return Identity{}, err
+	}
+	var said claims
+	if err := token.Claims(&said); err != nil {
+		return Identity{}, err
+	}
+	events, _ := said["events"].(map[string]any)
+	_, hasNonce := said["nonce"]
+	switch {
+	case events[logoutEvent] == nil || hasNonce || said.text("jti") == "":
+		return Identity{}, errors.New("not a logout token: it needs the logout event and jti, and no nonce")
+	case token.Subject == "" && said.text("sid") == "":
+		return Identity{}, errors.New("the logout token has neither sub nor sid")
+	case token.Expiry.IsZero() && time.Since(token.IssuedAt).Abs() > logoutFresh:
+		return Identity{}, errors.New("the logout token has no exp, and its iat is not within five minutes: compare the clocks")
+	case !token.Expiry.IsZero() && time.Now().After(token.Expiry):
+		return Identity{}, errors.New("the logout token has expired")
+	}
+	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.text("sid")}, nil
+}

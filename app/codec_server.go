@@ -10,8 +10,15 @@ import (
 	"net/url"
 	"time"
 
+	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/converter"
 )
+
+// decodeOnly returns payloads unchanged when asked to encode them, which Temporal's command line does before every query.
+type decodeOnly struct{ *sealer }
+
+// Encode implements converter.PayloadCodec.
+func (decodeOnly) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) { return in, nil }
 
 // codecHandler opens payloads for Temporal's console and command line. It seals none: whoever reaches it can read a history that he has, and
 // forge nothing. Of web pages only that console may ask.
@@ -25,8 +32,10 @@ func (c Config) codecHandler() (http.Handler, error) {
 		return nil, fmt.Errorf("GONGZHI_TEMPORAL_UI_URL：%w", err)
 	}
 	mux := http.NewServeMux()
-	mux.Handle("POST /decode", http.MaxBytesHandler(converter.NewPayloadCodecHTTPHandler(s), 64<<20))
-	mux.HandleFunc("OPTIONS /decode", func(http.ResponseWriter, *http.Request) {})
+	for _, path := range []string{"/decode", "/encode"} {
+		mux.Handle("POST "+path, http.MaxBytesHandler(converter.NewPayloadCodecHTTPHandler(decodeOnly{s}), 64<<20))
+		mux.HandleFunc("OPTIONS "+path, func(http.ResponseWriter, *http.Request) {})
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if origin := r.Header.Get("Origin"); origin != "" {
 			if origin != console.Scheme+"://"+console.Host {

@@ -60,7 +60,9 @@ func TestCodecServer(t *testing.T) {
 			ModifyRequest: func(r *http.Request) error { r.Header.Set("Origin", origin); return nil }})
 		opened, err := remote.Decode(sealed.Payloads)
 		require.Equal(t, may, err == nil && string(opened[0].Data) == `"摸底登记"`, origin)
-		_, err = remote.Encode(sealed.Payloads)
-		require.Error(t, err)
+		plain, err := converter.GetDefaultDataConverter().ToPayloads("查询")
+		require.NoError(t, err)
+		same, err := remote.Encode(plain.Payloads)
+		require.Equal(t, may, err == nil && string(same[0].Data) == `"查询"`, origin)
 	}
 }

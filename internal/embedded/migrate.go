@@ -21,7 +21,11 @@ const copySuffix = ".copying" // ends the name of a backup that is still being w
 func (d dataFile) migrate(ctx context.Context, have stamp) error {
 	d.logger.WarnContext(ctx, "引擎数据文件需要升级", "file", d.path(), "from", have.version, "to", d.build.version)
 	for _, step := range d.migration(ctx, have) {
-		if err := step(); err != nil {
+		var lost lostData
+		if err := step(); errors.As(err, &lost) {
+			return fail(CodeMigration, os.Remove(d.fresh()), "引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
+				d.path(), strings.Join(lost, "、"))
+		} else if err != nil {
 			return fail(CodeMigration, err, "引擎数据文件 %s 升级失败，原文件未改动", d.path())
 		}
 	}
@@ -44,6 +48,9 @@ func (d dataFile) migration(ctx context.Context, have stamp) []func() error {
 func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if _, err := conn.ExecContext(ctx, "ATTACH DATABASE ? AS old", "file:"+uriPath(d.path())+"?mode=rw"); err != nil {
 		return fmt.Errorf("attach: %w", err)
+	}
+	if err := requireNoLoss(ctx, conn); err != nil {
+		return err
 	}
 	// What the log still holds goes into the file first, so that the file alone is the backup.
 	var busy, logged, written int
@@ -75,27 +82,8 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if err != nil || len(check) != 1 || check[0] != "ok" {
 		return fmt.Errorf("check of the new file: %s: %w", strings.Join(check, "; "), errors.Join(err, errBroken))
 	}
-	if err := d.reportDropped(ctx, conn); err != nil {
-		return err
-	}
 	_, err = conn.ExecContext(ctx, "DETACH DATABASE old")
 	return err
-}
-
-// reportDropped names what the new schema has no place for; from now on it is only in the backup.
-func (d dataFile) reportDropped(ctx context.Context, conn *sql.Conn) error {
-	dropped, err := texts(ctx, conn, `SELECT o.name || '.' || c.name FROM pragma_table_list AS o
-		JOIN pragma_table_xinfo(o.name, 'old') AS c ON c.hidden = 0
-		WHERE o.schema = 'old' AND o.type = 'table' AND o.name NOT LIKE 'sqlite\_%' ESCAPE '\'
-		AND NOT EXISTS (SELECT 1 FROM pragma_table_xinfo(o.name, 'main') AS n WHERE n.name = c.name)
-		ORDER BY o.name, c.cid`)
-	if err != nil {
-		return fmt.Errorf("list dropped columns: %w", err)
-	}
-	if len(dropped) > 0 {
-		d.logger.WarnContext(ctx, "新版引擎不再使用的列只保留在备份中", "columns", dropped)
-	}
-	return nil
 }
 
 var errBroken = errors.New("the copy is not sound")

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"os"
@@ -13,16 +14,15 @@ import (
 const oldHash = "0ld0ld0ld0ld0ld0"
 
 // age turns a data file into one that an older engine might have written: another hash, a missing index and a missing
-// table, a column and a table that are no longer used.
+// table, an empty column and an empty table that are no longer used.
 func age(t *testing.T, path string) {
 	t.Helper()
 	query(t, path,
 		"UPDATE gongzhi_stamp SET schema_hash = '"+oldHash+"', server_version = '1.30.9'",
 		"DROP INDEX by_workflow_id",
 		"DROP TABLE nexus_endpoints",
-		"ALTER TABLE executions ADD COLUMN retired TEXT DEFAULT 'gone'",
+		"ALTER TABLE executions ADD COLUMN retired TEXT",
 		"CREATE TABLE retired_things (id INTEGER PRIMARY KEY, text TEXT)",
-		"INSERT INTO retired_things (text) VALUES ('only in the backup')",
 		"SELECT 1")
 }
 
@@ -51,7 +51,7 @@ func TestRunningWorkflowSurvivesMigration(t *testing.T) {
 	require.Equal(t, "0", query(t, path, "SELECT count(*) FROM pragma_table_info('executions') WHERE name = 'retired'"))
 	backup := path + "." + oldHash + ".bak"
 	require.Equal(t, histories, query(t, backup, "SELECT count(*) FROM history_node"), "the old file is as it was")
-	require.Equal(t, "only in the backup", query(t, backup, "SELECT text FROM retired_things"))
+	require.Equal(t, oldHash, query(t, backup, "SELECT schema_hash FROM gongzhi_stamp"))
 }
 
 // oldFile makes an aged data file as a killed process leaves it: the last changes are only in the log.
@@ -111,7 +111,7 @@ func TestMigrationSurvivesACrashBetweenAnyTwoSteps(t *testing.T) {
 			backups, err := filepath.Glob(d.path() + ".*.bak")
 			require.NoError(t, err)
 			require.Equal(t, []string{d.path() + "." + oldHash + ".bak"}, backups, "one backup, however often it was tried")
-			require.Equal(t, "only in the backup", query(t, backups[0], "SELECT text FROM retired_things"))
+			require.Equal(t, oldHash, query(t, backups[0], "SELECT schema_hash FROM gongzhi_stamp"))
 		})
 	}
 }
@@ -145,7 +145,7 @@ func TestEarlierBackupIsKept(t *testing.T) {
 	text, err := os.ReadFile(first)
 	require.NoError(t, err)
 	require.Equal(t, "an earlier backup", string(text))
-	require.Equal(t, "only in the backup", query(t, d.path()+"."+oldHash+".2.bak", "SELECT text FROM retired_things"))
+	require.Equal(t, oldHash, query(t, d.path()+"."+oldHash+".2.bak", "SELECT schema_hash FROM gongzhi_stamp"))
 }
 
 func TestCopyFile(t *testing.T) { // for file systems without hard links
@@ -158,4 +158,31 @@ func TestCopyFile(t *testing.T) { // for file systems without hard links
 	require.NoError(t, err)
 	require.Equal(t, "content", string(text))
 	require.NoFileExists(t, to+copySuffix)
+}
+
+func TestMigrationRefusesToDropData(t *testing.T) {
+	t.Parallel()
+	for lost, statement := range map[string]string{
+		"表 retired_things":            "INSERT INTO retired_things (text) VALUES (NULL)",
+		"表 renamed":                   "ALTER TABLE namespace_metadata RENAME TO renamed",
+		"列 namespace_metadata.filled": "ALTER TABLE namespace_metadata ADD COLUMN filled INTEGER DEFAULT 0",
+	} {
+		t.Run(lost, func(t *testing.T) {
+			t.Parallel()
+			d := newDataFile(t, t.TempDir())
+			oldFile(t, d)
+			query(t, d.path(), statement, "SELECT 1")
+			before, err := os.ReadFile(d.path())
+			require.NoError(t, err)
+			err = d.prepare(t.Context())
+			requireCode(t, err, CodeMigration)
+			require.ErrorContains(t, err, "没有 "+lost+"，")
+			after, err := os.ReadFile(d.path())
+			require.NoError(t, err)
+			require.True(t, bytes.Equal(before, after))
+			beside, err := filepath.Glob(d.path() + ".*")
+			require.NoError(t, err)
+			require.Empty(t, beside)
+		})
+	}
 }

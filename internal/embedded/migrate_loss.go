@@ -1,0 +1,57 @@
+package embedded
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"strings"
+)
+
+// lostData names the tables and columns that have data and no place in the new schema.
+type lostData []string
+
+func (l lostData) Error() string { return "the new schema lacks " + strings.Join(l, ", ") }
+
+// requireNoLoss returns lostData if copying would leave behind a row, or a value other than NULL. The engine may have renamed what seems
+// dropped. Virtual tables and generated columns are computed anew. It only reads.
+func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
+	tables, err := texts(ctx, conn, `SELECT name FROM pragma_table_list
+		WHERE schema = 'old' AND type = 'table' AND name NOT LIKE 'sqlite\_%' ESCAPE '\' ORDER BY name`)
+	if err != nil {
+		return fmt.Errorf("list the old tables: %w", err)
+	}
+	var lost lostData
+	for _, table := range tables {
+		names, err := lostOf(ctx, conn, table)
+		if err != nil {
+			return fmt.Errorf("table %s: %w", table, err)
+		}
+		lost = append(lost, names...)
+	}
+	if lost != nil {
+		return lost
+	}
+	return nil
+}
+
+func lostOf(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
+	note := func(name, condition string) error {
+		found, err := texts(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", identifier(table), condition), name)
+		lost = append(lost, found...)
+		return err
+	}
+	kept, err := texts(ctx, conn, "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
+	if err != nil {
+		return nil, err
+	}
+	if len(kept) == 0 {
+		err = note("表 "+table, "TRUE")
+		return lost, err
+	}
+	dropped, err := texts(ctx, conn, `SELECT name FROM pragma_table_xinfo(?1, 'old') WHERE hidden = 0
+		AND name NOT IN (SELECT name FROM pragma_table_xinfo(?1, 'main') WHERE hidden = 0) ORDER BY cid`, table)
+	for i := 0; err == nil && i < len(dropped); i++ {
+		err = note("列 "+table+"."+dropped[i], identifier(dropped[i])+" IS NOT NULL")
+	}
+	return lost, err
+}

@@ -24,13 +24,21 @@ const (
 )
 
 // PerMinute returns a robot's rate limit in messages per minute, or 0 if there is none. 钉钉 accepts 20 and blocks
-// for ten minutes after one more; 企业微信 accepts 20; two are left for other senders to the same robot. The limit of
-// 飞书 is higher than anybody can read.
+// for ten minutes after one more; 企业微信 accepts 20; two are left for other senders to the same robot. 飞书 accepts 100,
+// more than anybody can read.
 func (f Form) PerMinute() int {
 	if f == Plain {
 		return 0
 	}
 	return 18
+}
+
+// Pause returns the time to leave after a message to a robot. 飞书 accepts 5 a second; one is left for a test message.
+func (f Form) Pause() time.Duration {
+	if f == Feishu {
+		return 250 * time.Millisecond
+	}
+	return 0
 }
 
 // Choice is a user's notification preferences.

@@ -40,24 +40,34 @@ type Webhook struct {
 	allowed Allowed
 	client  *http.Client
 	now     func() time.Time
+	wait    func(context.Context, time.Duration)
 }
 
 // NewWebhook returns a channel restricted to an allowlist. now is real time, because robots check the age of a
 // signature.
 func NewWebhook(a Allowed, now func() time.Time) *Webhook {
-	return &Webhook{allowed: a, client: a.client(nil), now: now}
+	return &Webhook{allowed: a, client: a.client(nil), now: now, wait: wait}
+}
+
+func wait(ctx context.Context, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
+	}
 }
 
 // Station implements notify.Sender: one robot.
 func (w *Webhook) Station(p notify.Parcel) string { return p.Choice.URL }
 
-// Send implements notify.Sender. After a robot did not answer, it is not asked again in this batch.
+// Send implements notify.Sender. After a robot did not answer, it is not asked again in this batch. The robot's pause follows
+// the last message too: batches run one after the other, in whichever worker.
 func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var down error
 	for i, p := range parcels {
 		if down == nil {
 			errs[i] = w.post(ctx, p)
+			w.wait(ctx, p.Choice.Form.Pause())
 			var permanent *notify.PermanentError
 			if errs[i] != nil && !errors.As(errs[i], &permanent) {
 				down = errs[i]

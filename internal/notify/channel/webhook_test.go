@@ -360,3 +360,18 @@ func TestSMS(t *testing.T) {
 		require.Error(t, err)
 	}
 }
+
+func TestFeishuGetsFewerThanFiveASecond(t *testing.T) {
+	t.Parallel()
+	for form, want := range map[notify.Form]time.Duration{notify.Feishu: time.Second, notify.WeCom: 0} {
+		address, got := robot(t, http.StatusOK, `{"code":0,"errcode":0}`)
+		w, waited := open(t, address), time.Duration(0)
+		w.wait = func(_ context.Context, d time.Duration) {
+			require.Len(t, got(), 1, "between two pauses")
+			waited += d
+		}
+		p := parcel(address, form)
+		require.Equal(t, make([]error, 4), w.Send(t.Context(), []notify.Parcel{p, p, p, p}))
+		require.Equal(t, want, waited)
+	}
+}

@@ -57,6 +57,7 @@ type Config struct {
 	SMTPPace     string // GONGZHI_SMTP_PER_MINUTE: empty: no limit
 	WebhookHosts string // GONGZHI_WEBHOOK_HOSTS: hosts that robots may be at, and inner networks that may be reached
 	SMSFile      string // GONGZHI_SMS_FILE: where text messages are written; empty: none
+	SMSDir       string // GONGZHI_SMS_DIR: a folder for them instead, with a file for each batch
 
 	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when the database has never had a key.
 	BallotKeyFile string
@@ -114,6 +115,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_SMTP_PER_MINUTE", &c.SMTPPace, ""},
 		{"GONGZHI_WEBHOOK_HOSTS", &c.WebhookHosts, ""},
 		{"GONGZHI_SMS_FILE", &c.SMSFile, ""},
+		{"GONGZHI_SMS_DIR", &c.SMSDir, ""},
 	}
 }
 

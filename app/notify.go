@@ -42,7 +42,10 @@ func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, er
 	if allowed.Any() {
 		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
 	}
-	if c.SMSFile != "" {
+	switch {
+	case c.SMSDir != "":
+		senders[notify.SMS] = channel.NewSpoolSMS(c.SMSDir, time.Now)
+	case c.SMSFile != "":
 		senders[notify.SMS] = channel.NewFileSMS(c.SMSFile, time.Now)
 	}
 	return senders, allowed, errors.Join(errs...)

@@ -35,13 +35,9 @@ func (*FileSMS) Station(notify.Parcel) string { return "file" }
 
 // Send implements notify.Sender: the messages are durable when it returns.
 func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
-	var text []byte
-	for _, p := range parcels {
-		one, err := json.Marshal(line{ID: p.ID, At: s.now(), Phone: p.Choice.Phone, Text: p.Short()})
-		if err != nil {
-			return all(len(parcels), errors.New("短信写不出来"))
-		}
-		text = append(append(text, one...), '\n')
+	text, err := lines(parcels, s.now())
+	if err != nil {
+		return all(len(parcels), err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -54,6 +50,17 @@ func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 		return all(len(parcels), errors.New("短信文件写不进去"))
 	}
 	return make([]error, len(parcels))
+}
+
+func lines(parcels []notify.Parcel, now time.Time) (text []byte, _ error) {
+	for _, p := range parcels {
+		one, err := json.Marshal(line{ID: p.ID, At: now, Phone: p.Choice.Phone, Text: p.Short()})
+		if err != nil {
+			return nil, errors.New("短信写不出来")
+		}
+		text = append(append(text, one...), '\n')
+	}
+	return text, nil
 }
 
 func all(n int, err error) []error {

@@ -1,0 +1,58 @@
+package channel
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"gongzhi/internal/notify"
+)
+
+// SpoolSMS writes each batch of text messages to a file of its own in a folder, for a gateway that runs under another account. The group
+// may read a file, which gets its name only when it is complete.
+type SpoolSMS struct {
+	dir string
+	now func() time.Time
+}
+
+// NewSpoolSMS makes a channel that writes into an existing folder.
+func NewSpoolSMS(dir string, now func() time.Time) *SpoolSMS { return &SpoolSMS{dir, now} }
+
+// Station implements notify.Sender: there is one folder.
+func (*SpoolSMS) Station(notify.Parcel) string { return "folder" }
+
+// Send implements notify.Sender: the messages are durable when it returns.
+func (s *SpoolSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
+	now := s.now()
+	text, err := lines(parcels, now)
+	if err == nil {
+		err = s.write(text, now)
+	}
+	return all(len(parcels), err)
+}
+
+func (s *SpoolSMS) write(text []byte, now time.Time) error {
+	f, err := os.CreateTemp(s.dir, "."+now.UTC().Format("20060102T150405.000000Z")+"-*")
+	switch {
+	case errors.Is(err, os.ErrNotExist):
+		return errors.New("短信目录不存在")
+	case err != nil:
+		return errors.New("短信目录写不进去")
+	}
+	_, err = f.Write(text)
+	if err = errors.Join(err, f.Chmod(0o640), f.Sync(), f.Close()); err == nil { // whatever the umask is
+		err = os.Rename(f.Name(), filepath.Join(s.dir, strings.TrimPrefix(filepath.Base(f.Name()), ".")+".jsonl"))
+	}
+	if err != nil {
+		_ = os.Remove(f.Name()) // no gateway reads it
+		return errors.New("短信文件写不进去")
+	}
+	dir, err := os.Open(s.dir)
+	if err != nil || errors.Join(dir.Sync(), dir.Close()) != nil {
+		return errors.New("短信目录写不进去")
+	}
+	return nil
+}

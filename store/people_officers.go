@@ -120,6 +120,10 @@ func (s *Store) settleWatched(tx *gorm.DB, request string, p ops.Proposal) (stri
 		err = endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
 	case w.Disable, w.Enable:
 		err = s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
+	case w.Identity != nil:
+		if err = tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err == nil {
+			err = assignLogin(tx, w.User, *w.Identity)
+		}
 	case w.Factor:
 		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {
 			err = dropFactor(tx, w.User)

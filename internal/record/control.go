@@ -20,11 +20,13 @@ const (
 	ControlCreated  ControlKind = "created"
 	ControlPassword ControlKind = "password"
 	ControlFactor   ControlKind = "factor"
+	ControlIdentity ControlKind = "identity"
 )
 
 // Title returns what was done to the account.
 func (k ControlKind) Title() string {
-	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令"}[k]
+	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令",
+		ControlIdentity: "改绑统一身份认证"}[k]
 }
 
 // Control is a change to an account that one other person made alone, and after which that person may be able to sign in to it. All

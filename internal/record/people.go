@@ -32,6 +32,7 @@ type Watched struct {
 	User     string       `json:"user,omitempty"`     // whose account it is about otherwise
 	Password string       `json:"password,omitempty"` // the hash of a new password
 	Factor   bool         `json:"factor,omitempty"`   // the second factor is taken away
+	Identity *string      `json:"identity,omitempty"` // the login at the identity provider to be bound; empty: none
 	Rules    *RuleVersion `json:"rules,omitempty"`    // to be put in force
 }
 

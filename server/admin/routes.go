@@ -28,6 +28,9 @@ func (s *Service) routes() []rest.Route {
 				"三个岗位都任命过以后，重置他们和督查、区城运中心的密码或者恢复其账号，停用他们和督查的账号，要第二个人复核：waits 为真，单独提出。"),
 		rest.Delete("/users/{id}/factor", "resetFactor", access.Administers, "清除别人的动态口令", rest.Once(s.resetFactor)).
 			Described("系统管理、运行监控、审计的，同重置密码一样要第二个人复核。"),
+		rest.Get("/users/{id}/identity", "userIdentity", access.Administers, "账号绑定的统一身份认证", rest.Bind(s.userIdentity)),
+		rest.Put("/users/{id}/identity", "bindIdentity", access.Administers, "给账号绑定统一身份认证的登录名", rest.Once(s.bindIdentity)).
+			Described("取代原来的绑定；login 为空是解除，以后按账号名对上。同重置密码一样，受保护的岗位要第二个人复核：waits 为真。"),
 		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),
 		rest.Post("/users/{id}/handover", "handOver", access.Administers, "交接工作", rest.Once(s.handOver)),
 		rest.Get("/staff/table", "staffTable", access.Administers, "单位、人员和岗位的导入模板", rest.Bind(s.staffTable)),

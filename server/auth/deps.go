@@ -113,6 +113,12 @@ type Logins interface {
 	Identified(ctx context.Context, issuer, subject string) ([]string, error)
 	// BindIdentity binds an account to a subject, and creates the account if isNew is set.
 	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
+	// AssignLogin replaces an account's bindings by a login at the identity provider; empty: by none.
+	AssignLogin(ctx context.Context, user, login string) error
+	// AssignedLogin returns the login that an administrator has bound to an account, and whether somebody has signed in as it.
+	AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error)
+	// AssignedUser returns the account to which an administrator has bound a login, or "".
+	AssignedUser(ctx context.Context, login string) (string, error)
 
 	// FormerPasswords returns the hashes of a user's previous passwords, newest first.
 	FormerPasswords(ctx context.Context, user string, limit int) ([]string, error)

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"net/http"
 	"regexp"
-	"strings"
 	"time"
 
 	"gongzhi/internal/record"
@@ -150,10 +149,10 @@ func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, erro
 	if err != nil || len(bound) > 0 {
 		return cmp.Or(bound...), err
 	}
-	if !loginName.MatchString(who.Login) {
-		return "", procedure.Errorf(procedure.Forbidden, "sso.login", "统一身份认证给出的「%.64s」不能用作账号。请运维人员核对 GONGZHI_OIDC_LOGIN_CLAIM。", who.Login)
+	login, err := s.accountNamed(ctx, who.Login)
+	if err != nil {
+		return "", err
 	}
-	login := strings.ToLower(who.Login)
 	u, _, err := s.Reader.UserByLogin(ctx, login)
 	missing := errors.As(err, new(*procedure.Error))
 	switch {

@@ -477,6 +477,8 @@ func signInSamples() map[string]sample {
 		"startFactor":      {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
 		"dropFactor":       {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
 		"renewRecoveries":  {path: "/me/factor/recoveries", by: "clerk", status: 404},
+		"userIdentity":     {path: "/users/street2/identity", by: "admin"},
+		"bindIdentity":     {path: "/users/street2/identity", by: "admin", body: `{"login":"street@example.cn"}`},
 		"resetFactor":      {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
 	}
 }

@@ -23,6 +23,7 @@ func TestProof(t *testing.T) {
 		"the rules":              {"admin", http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`},
 		"a second factor":        {"clerk", http.MethodPost, "/me/factor", ""},
 		"somebody's factor":      {"admin", http.MethodDelete, "/users/street2/factor", ""},
+		"somebody's identity":    {"admin", http.MethodPut, "/users/street2/identity", `{"login":"street@example.cn"}`},
 		"an officer's account":   {"operator", http.MethodPost, "/remedies/watched/confirm", `{"reason":"已核实"}`},
 		"a remedy":               {"operator", http.MethodPost, "/incidents/{incident}/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
 		"its confirmation":       {"inspector", http.MethodPost, "/remedies/r1/confirm", `{"reason":"同意"}`},

@@ -5038,6 +5038,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/{id}/identity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 账号绑定的统一身份认证 */
+        get: operations["userIdentity"];
+        /**
+         * 给账号绑定统一身份认证的登录名
+         * @description 取代原来的绑定；login 为空是解除，以后按账号名对上。同重置密码一样，受保护的岗位要第二个人复核：waits 为真。
+         */
+        put: operations["bindIdentity"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/views": {
         parameters: {
             query?: never;
@@ -8684,6 +8705,10 @@ export interface components {
         HoldInput: {
             held: boolean;
             why: string;
+        };
+        IdentityBinding: {
+            /** @description the value of GONGZHI_OIDC_LOGIN_CLAIM; empty: the binding is removed */
+            login: string;
         };
         IncidentAssignment: {
             text?: string;
@@ -12574,6 +12599,14 @@ export interface components {
             disabled?: boolean;
             name?: string;
             password?: string;
+        };
+        UserIdentity: {
+            /** @description the one that an administrator has bound; empty: the name of the account is matched */
+            login: string;
+            /** @description an identity provider is configured */
+            on: boolean;
+            /** @description somebody has signed in that way, and from then on only he can */
+            signed_in: boolean;
         };
         UserRef: {
             id: string;
@@ -23668,6 +23701,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OpenWork"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    userIdentity: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UserIdentity"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    bindIdentity: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IdentityBinding"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Person"];
                 };
             };
             /** @description 出错 */

@@ -7,6 +7,7 @@ import { useToday } from "../../app/now";
 import { longDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
 import { Handover } from "./Handover";
+import { IdentitySection } from "./IdentitySection";
 import { PostForm } from "./PostForm";
 
 interface Change {
@@ -70,6 +71,7 @@ function Details({ person }: { person: Person }) {
         <PostForm user={person.user} onDone={reload} />
       </section>
       <Handover user={person.user} />
+      {!person.disabled && <IdentitySection user={person.user} waiting={waiting} />}
       <section className="stack">
         <h3>账号</h3>
         <Form layout="inline" initialValues={{ name: person.name }} onFinish={(v: Change) => change.mutate(v)}>

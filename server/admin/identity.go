@@ -1,0 +1,98 @@
+package admin
+
+import (
+	"context"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/width"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// UserIdentity says how an account is matched at the identity provider (统一身份认证).
+type UserIdentity struct {
+	On       bool   `json:"on" doc:"an identity provider is configured"`
+	Login    string `json:"login" doc:"the one that an administrator has bound; empty: the name of the account is matched"`
+	SignedIn bool   `json:"signed_in" doc:"somebody has signed in that way, and from then on only he can"`
+}
+
+// IdentityBinding names the login at the identity provider that may sign in as an account.
+type IdentityBinding struct {
+	Login string `json:"login" maxLength:"254" doc:"the value of GONGZHI_OIDC_LOGIN_CLAIM; empty: the binding is removed"`
+}
+
+type identityInput struct {
+	rest.IDPath
+	Body IdentityBinding
+}
+
+func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
+	u, err := s.userInArea(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	login, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
+	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn}), err
+}
+
+// bindIdentity lets somebody sign in as an account, so it has the rules of a password reset. It ends the account's sessions, except those
+// of the administrator himself.
+func (s *Service) bindIdentity(ctx context.Context, in *identityInput) (*rest.Reply[Person], error) {
+	u, err := s.userInArea(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.requireWhollyInArea(ctx, u); err != nil {
+		return nil, err
+	}
+	login := auth.FoldLogin(strings.TrimSpace(width.Fold.String(in.Body.Login)))
+	if err := s.checkBinding(ctx, u, login); err != nil {
+		return nil, err
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	post, err := s.guardedPost(ctx, u.Posts, protectedRoles)
+	if err != nil {
+		return nil, err
+	}
+	v := person(u)
+	if v.Waits = post != nil; v.Waits {
+		label := "解除统一身份认证的绑定"
+		if login != "" {
+			label = "绑定统一身份认证的登录名 " + login
+		}
+		return rest.Answer(v), s.proposeAccount(ctx, label, u, *post, record.Watched{Identity: &login})
+	}
+	if err := s.Auth.Logins.AssignLogin(ctx, u.ID, login); err != nil || u.ID == access.From(ctx).User.ID {
+		return rest.Answer(v), err
+	}
+	return rest.Answer(v), s.Auth.EndSessions(ctx, u.ID, func(auth.StoredSession) bool { return true })
+}
+
+// checkBinding refuses before anybody is asked to approve.
+func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
+	switch {
+	case s.Auth.SSO == nil:
+		return rest.Conflict("sso.off", "本系统没有接入统一身份认证。")
+	case u.Disabled:
+		return rest.Conflict("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Name)
+	case strings.ContainsFunc(login, func(r rune) bool { return !unicode.IsPrint(r) }):
+		return rest.Invalid("identity.login", "登录名里有换行或者看不见的字符，请重新输入。")
+	case login == "":
+		bound, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
+		if err == nil && bound == "" && !signedIn {
+			err = rest.Conflict("identity.none", "%s的账号没有绑定统一身份认证。", u.Name)
+		}
+		return err
+	}
+	other, err := s.Auth.Logins.AssignedUser(ctx, login)
+	if err == nil && other != "" && other != u.ID {
+		err = rest.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除。", login)
+	}
+	return err
+}

@@ -1,0 +1,39 @@
+package auth
+
+import (
+	"context"
+	"strings"
+
+	"gongzhi/procedure"
+)
+
+// FoldLogin returns a login at the identity provider as it is compared. Only ASCII letters lose their case: the lower case of the Kelvin
+// sign is k.
+func FoldLogin(login string) string {
+	return strings.Map(func(r rune) rune {
+		if r >= 'A' && r <= 'Z' {
+			return r - 'A' + 'a'
+		}
+		return r
+	}, login)
+}
+
+// accountNamed returns the account for a login at the identity provider: the one to which an administrator has bound it, or else that of
+// the same name, unless another login is bound to that.
+func (s *Service) accountNamed(ctx context.Context, login string) (string, error) {
+	folded := FoldLogin(login)
+	if user, err := s.Logins.AssignedUser(ctx, folded); err != nil || user != "" {
+		return user, err
+	}
+	if login == "" {
+		return "", procedure.Errorf(procedure.Forbidden, "sso.login", "统一身份认证没有给出登录名。请运维人员核对 GONGZHI_OIDC_LOGIN_CLAIM。")
+	}
+	if !loginName.MatchString(login) {
+		return "", procedure.Errorf(procedure.Forbidden, "sso.login", "统一身份认证的登录名「%.254s」还没有绑定本系统的账号。请把它告诉系统管理员。", login)
+	}
+	other, _, err := s.Logins.AssignedLogin(ctx, folded)
+	if err == nil && other != "" {
+		err = procedure.Errorf(procedure.Conflict, "sso.taken", "账号 %s 绑定的是统一身份认证里的另一个登录名。确实是您的，请系统管理员重新绑定。", folded)
+	}
+	return folded, err
+}

@@ -1,0 +1,69 @@
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { App, Button, Form, Input, Popconfirm } from "antd";
+import { api, data, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+
+interface Binding {
+  login: string;
+}
+
+/** Binds a login of the identity provider to an account. It shows nothing where there is no provider. */
+export function IdentitySection({ user, waiting }: { user: string; waiting: string }) {
+  const { message } = App.useApp();
+  const [form] = Form.useForm<Binding>();
+  const path = { id: user };
+  const identity = useQuery({
+    queryKey: ["identity", user],
+    queryFn: () => data(api.GET("/api/v1/users/{id}/identity", { params: { path } })),
+  });
+  const bind = useMutation({
+    mutationFn: (body: Binding) =>
+      data(api.PUT("/api/v1/users/{id}/identity", { params: { header: once(), path }, body })),
+    onSuccess: async ({ waits }, { login }) => {
+      await identity.refetch();
+      form.resetFields();
+      if (waits) {
+        message.info(waiting);
+      } else {
+        message.success(login ? "已绑定，请告知本人" : "已解除绑定");
+      }
+    },
+    onError: (error) => message.warning(errorMessage(error)),
+  });
+  if (!identity.data?.on) {
+    return null;
+  }
+  const { login, signed_in: signedIn } = identity.data;
+  return (
+    <section className="stack">
+      <h3>统一身份认证</h3>
+      <p className="muted" style={{ overflowWrap: "anywhere" }}>
+        {login ? `已绑定登录名 ${login}` : `按账号名 ${user} 对应`}，{signedIn ? "已经登录过" : "还没有登录过"}。
+      </p>
+      <Form form={form} name="identity" layout="inline" onFinish={(v: Binding) => bind.mutate(v)}>
+        <Form.Item
+          name="login"
+          label="登录名"
+          rules={[{ required: true, whitespace: true, message: "请填写本人在统一身份认证的登录名" }]}
+        >
+          <Input autoComplete="off" maxLength={254} placeholder="office@example.cn" />
+        </Form.Item>
+        <Button htmlType="submit" loading={bind.isPending}>
+          绑定
+        </Button>
+      </Form>
+      {(login || signedIn) && (
+        <Popconfirm
+          title="解除绑定"
+          description="解除后重新按账号名对应，已经登录的会退出。"
+          okText="解除"
+          cancelText="保留"
+          okButtonProps={{ danger: true }}
+          onConfirm={() => bind.mutate({ login: "" })}
+        >
+          <Button className="user-disable">解除绑定</Button>
+        </Popconfirm>
+      )}
+    </section>
+  );
+}

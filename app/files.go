@@ -11,9 +11,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/url"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"time"
 
@@ -45,9 +47,18 @@ func openBucket(ctx context.Context, address string) (*blob.Bucket, error) {
 	case u.Scheme == "s3" && q.Has("endpoint"): // other stores than Amazon's refuse its checksums; Open checks every content itself
 		unlessSaid("request_checksum_calculation", "when_required")
 		unlessSaid("response_checksum_validation", "when_required")
+		if needsPathStyle(q.Get("endpoint")) && !q.Has("s3ForcePathStyle") { // the parameter's former name
+			unlessSaid("use_path_style", "true")
+		}
 	}
 	u.RawQuery = q.Encode()
 	return blob.OpenBucket(ctx, u.String())
+}
+
+// needsPathStyle says whether an endpoint cannot have the bucket's name before its host: an IP address, or a name without a domain.
+func needsPathStyle(endpoint string) bool {
+	u, err := url.Parse(endpoint)
+	return err == nil && (net.ParseIP(u.Hostname()) != nil || !strings.Contains(u.Hostname(), "."))
 }
 
 // tryBucket writes, reads and deletes something, so that not the first upload finds out that it cannot be done.

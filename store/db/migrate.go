@@ -9,7 +9,6 @@ import (
 	"os"
 
 	"github.com/pressly/goose/v3"
-	"github.com/pressly/goose/v3/lock"
 )
 
 // versionTable is where goose keeps what was migrated. It has its own name, so that the engine's tables may live beside ours.
@@ -25,6 +24,9 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 		return err
 	}
 	if err := d.create(); err != nil {
+		return err
+	}
+	if err := d.checkPooler(ctx); err != nil {
 		return err
 	}
 	db, err := d.openWriter()
@@ -62,11 +64,7 @@ func provider(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 		files = forSQLite{files}
 	} else {
 		dialect = goose.DialectPostgres
-		locker, err := lock.NewPostgresSessionLocker()
-		if err != nil {
-			return nil, fmt.Errorf("migration lock: %w", err)
-		}
-		options = append(options, goose.WithSessionLocker(locker))
+		options = append(options, goose.WithSessionLocker(&migrationLock{db: db}))
 	}
 	p, err := goose.NewProvider(dialect, db, files, options...)
 	if err != nil {

@@ -12,8 +12,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib" // also the driver «pgx»
+	_ "github.com/jackc/pgx/v5/stdlib" // the driver «pgx»
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/driver/postgres"
 	"gorm.io/gorm"
@@ -98,19 +97,11 @@ func (d database) openSQLite(readOnly bool, connections int) (*sql.DB, error) {
 	return limited(db, err, connections)
 }
 
-// openSerial opens the one connection of PostgreSQL for transactions that come one after the other. What they ask for is found by its
-// key, however many rows a table has: the server keeps their plans instead of making each anew, and no connection has to learn
-// statements that another one knows.
+// openSerial opens the one connection of PostgreSQL for transactions that come one after the other, see SerialScript. No connection has
+// to learn statements that another one knows.
 func (d database) openSerial() (*sql.DB, error) {
-	config, err := pgx.ParseConfig(d.dsn)
-	if err != nil {
-		return nil, Invalid(CodeURL, "数据库地址无效：%v", err)
-	}
-	settle := func(ctx context.Context, c *pgx.Conn) error {
-		_, err := c.Exec(ctx, "SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off")
-		return err
-	}
-	return limited(stdlib.OpenDB(*config, stdlib.OptionAfterConnect(settle)), nil, 1)
+	db, err := sql.Open("pgx", d.dsn)
+	return limited(db, err, 1)
 }
 
 func limited(db *sql.DB, err error, connections int) (*sql.DB, error) {
@@ -133,6 +124,9 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		if _, err := os.Stat(d.path); errors.Is(err, fs.ErrNotExist) {
 			return nil, unmigrated()
 		}
+	}
+	if err := d.checkPooler(ctx); err != nil {
+		return nil, err
 	}
 	writer, err := d.openWriter()
 	if err != nil {

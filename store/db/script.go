@@ -29,9 +29,17 @@ func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.writers, f)
 }
 
-// SerialScript is Script for transactions that come one after the other anyway, and find everything by its key.
+// SerialScript is Script for transactions that come one after the other anyway, and find everything by its key, however many rows a table
+// has: the server keeps their plans instead of making each anew. The settings end with the transaction, since a pooler may share the session.
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
-	return d.scriptOn(ctx, d.serial, f)
+	return d.scriptOn(ctx, d.serial, func(c *Script) error {
+		if d.Postgres() {
+			if err := c.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error; err != nil {
+				return err
+			}
+		}
+		return f(c)
+	})
 }
 
 func (d *DB) scriptOn(ctx context.Context, pool *gorm.DB, f func(*Script) error) error {

@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"github.com/jackc/pgx/v5"
+
+	"gongzhi/store/pooler"
 )
 
 // Moment holds a snapshot of each of some databases until it is closed.
@@ -111,6 +113,12 @@ func run(ctx context.Context, address string, in io.Reader, out io.Writer, progr
 	u, wrong := url.Parse(address)
 	if err != nil || wrong != nil || u.Scheme == "" {
 		return errors.New("数据库的地址应写作 postgres://…")
+	}
+	switch p, err := pooler.Probe(ctx, address); {
+	case err != nil:
+		return err
+	case p.Shared: // both programs empty the session's search_path, for whoever gets that session next
+		return errors.New("备份和恢复不能经过事务模式的连接池（如 PgBouncer）。请在这条命令的环境变量里给出直连 PostgreSQL 的地址")
 	}
 	q := url.Values{}
 	for name, values := range u.Query() {

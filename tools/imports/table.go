@@ -69,9 +69,10 @@ var Table = []Rule{
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
 	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
-	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool"}, Never: []string{temporal, gin}},
+	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
-	{Folder: "store/dump", Never: frameworks},
+	{Folder: "store/dump", Ours: []string{"store/pooler"}, Never: frameworks},
+	{Folder: "store/pooler", Never: frameworks},
 	// The inventory of personal data, which the store is checked against, and the privacy notices.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.

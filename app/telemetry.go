@@ -100,6 +100,11 @@ func (a *App) watched(cfg Config, p Parts, s *store.Store, c clients, k *clock) 
 	if p.Worker { // a server without an engine still serves what can be read; a worker without one does nothing
 		checks = append(checks, telemetry.Check{Name: "engine", Ask: engine.New(c.cases, s).Healthy})
 	}
+	if p.Worker && !p.Server {
+		checks = append(checks, telemetry.Check{Name: "version", Ask: func(ctx context.Context) error {
+			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Serves(ctx, engine.TaskQueue, cfg.workerVersion())
+		}})
+	}
 	l, err := listen(cfg.MetricsListen)
 	if err != nil {
 		return fmt.Errorf("GONGZHI_METRICS_LISTEN：%w", err)

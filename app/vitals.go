@@ -35,7 +35,7 @@ func (v vitals) Lanes(ctx context.Context, queue string) ([]opsapi.Lane, error) 
 	known, err := m.Lanes(ctx, queue)
 	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
-		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken)}
+		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken), Versions: l.Versions}
 		for _, p := range l.Pollers {
 			lanes[i].Pollers = append(lanes[i].Pollers, opsapi.Poller(p))
 		}

@@ -18,10 +18,11 @@ import (
 
 // Lane holds the statistics of one task type of a task queue.
 type Lane struct {
-	Kind    string   // workflow, activity
-	Pollers []Poller // most recent first; the engine forgets them after some minutes
-	Backlog int64    // about how much of it nobody has taken
-	Oldest  time.Duration
+	Kind     string   // workflow, activity
+	Pollers  []Poller // those that get work, most recent first; the engine forgets them after some minutes
+	Versions record.Versions
+	Backlog  int64 // about how much of it nobody has taken
+	Oldest   time.Duration
 	// Added and Taken are rates per second over the last half minute. They exclude tasks that bypass the queue (the
 	// next steps of a workflow that the worker has cached).
 	Added, Taken float32
@@ -51,12 +52,42 @@ func (m *Inspector) Lanes(ctx context.Context, queue string) ([]Lane, error) {
 		stats := r.GetStats()
 		lanes[i] = Lane{Kind: k.name, Backlog: stats.GetApproximateBacklogCount(), Oldest: stats.GetApproximateBacklogAge().AsDuration(),
 			Added: stats.GetTasksAddRate(), Taken: stats.GetTasksDispatchRate()}
+		routing := r.GetVersioningInfo()
+		versions := record.Versions{Current: routing.GetCurrentDeploymentVersion().GetBuildId(), Idle: map[string]time.Time{}}
+		lanes[i].Versions = versions
 		for _, p := range r.GetPollers() {
+			if version, seen := routedAs(p), p.GetLastAccessTime().AsTime(); version != versions.Current {
+				if !seen.Before(versions.Idle[version]) {
+					versions.Idle[version] = seen
+				}
+				continue
+			}
 			lanes[i].Pollers = append(lanes[i].Pollers, Poller{Identity: p.GetIdentity(), Seen: p.GetLastAccessTime().AsTime(), Build: build(p)})
 		}
 		slices.SortFunc(lanes[i].Pollers, func(a, b Poller) int { return b.Seen.Compare(a.Seen) })
 	}
 	return lanes, nil
+}
+
+// routedAs returns the version by which the engine routes work to a worker. It is empty for an unversioned one, whatever its build.
+func routedAs(p *taskqueuepb.PollerInfo) string {
+	if o := p.GetDeploymentOptions(); o.GetWorkerVersioningMode() == enumspb.WORKER_VERSIONING_MODE_VERSIONED {
+		return o.GetBuildId()
+	}
+	return ""
+}
+
+// Serves returns an error unless the work of a queue goes to the workers of a version.
+func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
+	r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
+		Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
+	if err != nil {
+		return fmt.Errorf("describe the queue %s: %w", queue, m.known(err))
+	}
+	if current := r.GetVersioningInfo().GetCurrentDeploymentVersion().GetBuildId(); current != version {
+		return fmt.Errorf("the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one", queue, current, version)
+	}
+	return nil
 }
 
 // build is what a worker says of its version, by the newer way or by the older one.
@@ -79,6 +110,7 @@ func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue
 		q.Backlog += l.Backlog
 		q.Oldest = max(q.Oldest, l.Oldest)
 	}
+	q.Versions = lanes[0].Versions
 	if pollers := lanes[0].Pollers; len(pollers) > 0 {
 		q.Workers, q.Seen = len(pollers), &pollers[0].Seen
 	}

@@ -34,6 +34,7 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 		if q.Backlog > 0 {
 			text = fmt.Sprintf("没有程序在处理「%s」队列，积压 %d 件，最早的已等 %s。", q.Title, q.Backlog, Span(q.Oldest))
 		}
+		text += Handover(q.Versions, d.Engine())
 		since := now.Add(-max(q.Oldest, TakenWithin))
 		found = append(found, Finding{Cause: q.Name, Since: since, Court: technicians, Facts: map[string]string{"queue": q.Name},
 			Sentence: words(text, procedure.ToneRed)})

@@ -17,12 +17,19 @@ type Problem struct {
 
 // Queue holds the statistics of one task queue.
 type Queue struct {
-	Name    string        `json:"name"`
-	Title   string        `json:"title"` // 办件, 例行
-	Workers int           `json:"workers"`
-	Seen    *time.Time    `json:"seen,omitempty"` // the last poll by a worker
-	Backlog int64         `json:"backlog"`
-	Oldest  time.Duration `json:"oldest"` // age of the oldest work that nobody has taken
+	Name     string        `json:"name"`
+	Title    string        `json:"title"` // 办件, 例行
+	Workers  int           `json:"workers"`
+	Seen     *time.Time    `json:"seen,omitempty"` // the last poll by a worker
+	Backlog  int64         `json:"backlog"`
+	Oldest   time.Duration `json:"oldest"` // age of the oldest work that nobody has taken
+	Versions Versions      `json:"-"`
+}
+
+// Versions says which workers of a queue get its work. The empty version is that of unversioned workers.
+type Versions struct {
+	Current string
+	Idle    map[string]time.Time // the last poll of each other version
 }
 
 // Fault is a repeatedly failing activity of a case, as recorded by its worker.

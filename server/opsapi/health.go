@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -28,12 +29,13 @@ type Queue struct{ Name, Title, Stops string }
 
 // Lane holds the statistics of one task type of a queue.
 type Lane struct {
-	Kind    string   // workflow, activity
-	Pollers []Poller // the last one first
-	Backlog int64
-	Oldest  time.Duration // for how long the oldest work has lain
-	Added   float64       // a second
-	Taken   float64       // a second
+	Kind     string   // workflow, activity
+	Pollers  []Poller // the last one first
+	Backlog  int64
+	Oldest   time.Duration // for how long the oldest work has lain
+	Added    float64       // a second
+	Taken    float64       // a second
+	Versions record.Versions
 }
 
 // Poller is a worker that polled a queue. Identity has the form process@host@.
@@ -76,6 +78,8 @@ type LaneView struct {
 	Oldest  int64        `json:"oldest" doc:"seconds for which the oldest has waited"`
 	Added   float64      `json:"added" doc:"a second, over the last half minute"`
 	Taken   float64      `json:"taken" doc:"a second, over the last half minute"`
+
+	handover string // see ops.Handover
 }
 
 // WorkerView is a worker process that polls a queue.
@@ -206,6 +210,7 @@ func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
 		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,
 	}
+	v.handover = ops.Handover(l.Versions, now)
 	var last *time.Time
 	if len(l.Pollers) > 0 {
 		last = &l.Pollers[0].Seen

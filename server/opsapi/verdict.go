@@ -143,13 +143,13 @@ func (q QueueView) troubles() []module.Condition {
 		switch l.State {
 		case "deserted":
 			deserted = append(deserted, l)
-			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + waits(l) + "：这类事项不会前进。"})
+			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + waits(l) + "：这类事项不会前进。" + l.handover})
 		case "slow":
-			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + waits(l) + "：程序可能太少、太慢，或刚刚停了。"})
+			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + waits(l) + "：" + cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。")})
 		}
 	}
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
-		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + waits(deserted...) + "：" + q.Stops + "。"}}
+		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + waits(deserted...) + "：" + q.Stops + "。" + deserted[0].handover}}
 	}
 	return found
 }

@@ -1,0 +1,29 @@
+package ops
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/record"
+)
+
+// Handover names the versions whose workers run and get no work, and the command that gives it to them. It is empty if there are none.
+func Handover(v record.Versions, now time.Time) string {
+	var idle []string
+	for version, seen := range v.Idle {
+		if Asked(&seen, now) {
+			idle = append(idle, versionName(version))
+		}
+	}
+	if idle == nil {
+		return ""
+	}
+	slices.Sort(idle)
+	return fmt.Sprintf("工作只交给%s的办理程序，正在运行的%s的领不到。请启动前者；要改用后者，用它执行 gongzhi-worker take-over。",
+		versionName(v.Current), strings.Join(idle, "、"))
+}
+
+func versionName(version string) string { return "「" + cmp.Or(version, "不带版本") + "」" }

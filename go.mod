@@ -3,6 +3,7 @@ module gongzhi
 go 1.26.8
 
 require (
+	filippo.io/age v1.4.0 // encrypted backups, which the program age opens too
 	filippo.io/edwards25519 v1.2.0 // sealed ballots that can be added up
 	github.com/alexedwards/argon2id v1.0.0 // passwords
 	github.com/alexedwards/scs/v2 v2.9.0 // sessions that can be taken back, in our own store
@@ -55,6 +56,7 @@ require (
 	cloud.google.com/go/compute/metadata v0.9.0 // indirect
 	cloud.google.com/go/storage v1.67.0 // indirect
 	dario.cat/mergo v1.0.2 // indirect
+	filippo.io/hpke v0.4.0 // indirect
 	github.com/Masterminds/goutils v1.1.1 // indirect
 	github.com/Masterminds/semver/v3 v3.4.0 // indirect
 	github.com/Masterminds/sprig/v3 v3.3.0 // indirect

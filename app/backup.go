@@ -1,90 +1,127 @@
 package app
 
 import (
-	"archive/zip"
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
+	"time"
 
 	"gocloud.dev/blob"
 	"gocloud.dev/gcerrors"
 
+	"gongzhi/internal/backup"
 	"gongzhi/store"
 	"gongzhi/store/dump"
 )
 
-// WriteBackup writes a zip file that only its owner can read. It is renamed into place when complete.
-func WriteBackup(to string, fill func(create func(name string) (io.Writer, error)) error) error {
-	if _, err := os.Lstat(to); err == nil {
-		return fmt.Errorf("%s 已经存在，没有覆盖", to)
-	}
-	f, err := os.CreateTemp(filepath.Dir(to), ".unfinished-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	archive := zip.NewWriter(f)
-	err = fill(func(name string) (io.Writer, error) {
-		h := &zip.FileHeader{Name: name, Method: zip.Store} // not compressed: people may wait meanwhile
-		h.SetMode(0o600)
-		return archive.CreateHeader(h)
-	})
-	if err := errors.Join(err, archive.Close(), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return errors.Join(os.Rename(f.Name(), to), syncFolderOf(to))
-}
+// The dumps in the backup of a cluster.
+const (
+	recordDump = "gongzhi.dump"
+	engineDump = "temporal.dump"
+)
 
 // dumped is a database of a cluster, and its file in a backup.
 type dumped struct{ file, setting, address string }
 
 // databases are in the order of their snapshots: what lists workflows may be ahead of them, never behind.
 func (c Config) databases() []dumped {
-	return []dumped{{"temporal.dump", "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL},
-		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}, {"gongzhi.dump", "GONGZHI_DATABASE_URL", c.DatabaseURL}}
+	return []dumped{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL},
+		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}, {recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL}}
 }
 
-// Backup writes the databases and files of a working cluster into one file, with or without those of the engine.
-func Backup(ctx context.Context, cfg Config, to string, recordOnly bool) error {
+// Backup writes the databases and files of a working cluster into one file, with or without those of the engine, and checks the snapshots
+// that it has dumped.
+func Backup(ctx context.Context, out io.Writer, cfg Config, to string, recordOnly bool) error {
 	if recordOnly {
 		cfg.TemporalDatabaseURL, cfg.TemporalVisibilityURL = "", ""
 	} else if cfg.TemporalDatabaseURL == "" {
 		return errors.New("没有设置 GONGZHI_TEMPORAL_DATABASE_URL。Temporal 由别人备份的，请加 --record-only")
+	}
+	if err := cfg.Backup.checkPassphrase(); err != nil {
+		return err
 	}
 	bucket, err := cfg.clusterFiles(ctx)
 	if err != nil {
 		return err
 	}
 	defer bucket.Close()
-	var addresses, files []string
-	for _, d := range cfg.databases() {
-		if d.address != "" {
-			addresses, files = append(addresses, d.address), append(files, d.file)
-		}
-	}
-	return WriteBackup(to, func(create func(string) (io.Writer, error)) error {
-		var moment dump.Moment
-		defer moment.Close()
-		if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
-			return err
-		}
-		for i, file := range files {
-			w, err := create(file)
-			if err == nil {
-				err = moment.Write(ctx, addresses[i], w)
-			}
-			if err != nil {
-				return err
-			}
-		}
-		moment.Close()
-		return copyFiles(ctx, bucket, create) // afterwards: a file is there before a row names it, and never changes
+	var moment dump.Moment
+	defer moment.Close()
+	m, err := backup.Write(ctx, to, cfg.Backup.Passphrase, func(w *backup.Writer) error {
+		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = Version(), backup.Cluster, recordOnly
+		return withFiles(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
 	})
+	if err != nil {
+		return fmt.Errorf("没有备份：%w", err)
+	}
+	c := &backupCheck{out: out, cfg: cfg, recover: "gongzhi-server recover", keysOptional: true}
+	c.manifest(m)
+	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
+		c.attachments(ctx, record, m)
+		c.keys(ctx, keptKeys(m.Keys))
+		if recordOnly {
+			c.withoutEngine(ctx, record)
+			return nil
+		}
+		return moment.Query(ctx, cfg.TemporalDatabaseURL, func(engine *sql.Tx) error { c.engine(ctx, record, engine); return nil })
+	})
+	if err != nil {
+		c.fault("数据库读不出来：%w", err)
+	}
+	c.say("没有核对记录链，也没有试着装入数据库：这两项在恢复演练时做")
+	if !recordOnly && cfg.TemporalVisibilityURL == "" {
+		c.say("没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
+	}
+	if err := c.written(ctx, to, m); err != nil {
+		return err
+	}
+	db, err := sql.Open("pgx", cfg.DatabaseURL)
+	noteGoodBackup(ctx, out, db, err)
+	return nil
+}
+
+// keptKeys reads the fingerprints in a manifest as those of a database.
+type keptKeys map[string]string
+
+func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) {
+	value, there := k[name]
+	return value, there, nil
+}
+
+func (keptKeys) KeepSetting(context.Context, string, string) (string, error) {
+	return "", errors.ErrUnsupported
+}
+
+// written gives the verdict on a new backup. One that fails the check is complete and stays: it may be the best that can be had.
+func (c *backupCheck) written(ctx context.Context, to string, m *backup.Manifest) error {
+	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
+		return err
+	}
+	keys, encrypted := "密钥不在里面", "没有加密，请保管好"
+	if _, has := m.Members[keyFile]; has {
+		keys = "数据目录里的密钥也在里面"
+	}
+	if c.cfg.Backup.Passphrase != "" {
+		encrypted = "已经加密，没有口令不能恢复"
+	}
+	c.say("已备份到 %s。里面有个人信息，%s；%s", to, keys, encrypted)
+	return nil
+}
+
+// noteGoodBackup writes the time into the live database and closes it. It does without the store, which refuses the schema of an earlier
+// release.
+func noteGoodBackup(ctx context.Context, out io.Writer, db *sql.DB, err error) {
+	if err == nil {
+		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
+			goodBackupSetting, time.Now().Format(time.RFC3339Nano))
+		err = errors.Join(err, db.Close())
+	}
+	if err != nil {
+		fmt.Fprintf(out, "备份的时间没能记进数据库，「系统健康」不知道有这一份：%v\n", err)
+	}
 }
 
 func (c Config) clusterFiles(ctx context.Context) (*blob.Bucket, error) {
@@ -94,64 +131,73 @@ func (c Config) clusterFiles(ctx context.Context) (*blob.Bucket, error) {
 	return openBucket(ctx, c.BlobURL)
 }
 
-func copyFiles(ctx context.Context, bucket *blob.Bucket, create func(string) (io.Writer, error)) error {
+// addDumps takes the snapshots, which moment keeps, and adds their dumps.
+func addDumps(ctx context.Context, w *backup.Writer, cfg Config, moment *dump.Moment) error {
+	var addresses, files []string
+	for _, d := range cfg.databases() {
+		if d.address != "" {
+			addresses, files = append(addresses, d.address), append(files, d.file)
+		}
+	}
+	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
+		return err
+	}
+	if err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.Describe(ctx, record) }); err != nil {
+		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
+	}
+	for i, file := range files {
+		if err := w.Add(file, func(to io.Writer) error { return moment.Write(ctx, addresses[i], to) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addBucket adds the stored files that the backup does not have yet.
+func addBucket(ctx context.Context, w *backup.Writer, bucket *blob.Bucket) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
-			return err
+			return fmt.Errorf("附件读不出来：%w", err)
 		}
-		r, err := bucket.NewReader(ctx, o.Key, nil)
-		if gcerrors.Code(err) == gcerrors.NotFound { // cleared away meanwhile
+		name := filesFolder + "/" + o.Key
+		if w.Has(name) || isTransient(o.Key) || strings.HasSuffix(name, "/") || strings.Contains(name, backup.ScratchPrefix) {
 			continue
 		}
-		if err != nil {
-			return err
+		r, err := bucket.NewReader(ctx, o.Key, nil)
+		if gcerrors.Code(err) == gcerrors.NotFound { // erased meanwhile
+			continue
 		}
-		w, err := create("files/" + o.Key)
 		if err == nil {
-			_, err = io.Copy(w, r)
+			err = errors.Join(w.Copy(ctx, name, r), r.Close())
 		}
-		if err := errors.Join(err, r.Close()); err != nil {
+		if err != nil {
 			return err
 		}
 	}
 }
 
-// Restore loads a backup into the configured empty databases and bucket, and verifies the result.
+// Restore loads a backup into the configured empty databases and bucket, and checks the result.
 func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error {
-	archive, err := zip.OpenReader(from)
-	if err != nil {
-		return fmt.Errorf("%s 打不开，或者不是完整的备份：%w", from, err)
-	}
-	defer archive.Close()
 	bucket, err := cfg.clusterFiles(ctx)
 	if err != nil {
 		return err
 	}
 	defer bucket.Close()
-	into := map[string]string{}
-	for _, d := range cfg.databases() {
-		switch _, err := fs.Stat(archive, d.file); {
-		case err != nil && d.address == "":
-			fmt.Fprintf(out, "备份里没有 %s\n", d.file)
-		case err != nil:
-			return fmt.Errorf("设置了 %s，备份里却没有 %s", d.setting, d.file)
-		case d.address == "":
-			return fmt.Errorf("备份里有 %s，请用 %s 说明恢复到哪里", d.file, d.setting)
-		default:
-			if into[d.file], err = d.address, dump.Empty(ctx, d.address); err != nil {
-				return err
-			}
-		}
+	a, err := backup.Open(ctx, from, cfg.Backup.Passphrase)
+	if err != nil {
+		return fmt.Errorf("没有恢复：%w", err)
 	}
-	if err := eachFile(archive, func(_ string, r io.Reader) error { _, err := io.Copy(io.Discard, r); return err }); err != nil {
-		return fmt.Errorf("备份已经损坏，没有恢复：%w", err)
+	defer a.Close()
+	into, err := targets(ctx, out, cfg, a)
+	if err != nil {
+		return err
 	}
-	err = eachFile(archive, func(name string, r io.Reader) error {
-		if key, isFile := strings.CutPrefix(name, "files/"); isFile {
+	err = a.Each(ctx, func(name string, r io.Reader) error {
+		if key, isFile := strings.CutPrefix(name, filesFolder+"/"); isFile {
 			if there, err := bucket.Exists(ctx, key); err != nil || there {
 				return err
 			}
@@ -166,28 +212,70 @@ func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error 
 		}
 		return dump.Read(ctx, into[name], r)
 	})
+	c := &backupCheck{out: out, cfg: cfg, recover: "gongzhi-server recover"}
 	if err == nil {
-		err = store.Migrate(ctx, cfg.DatabaseURL)
+		c.manifest(a.Manifest)
+		err = c.cluster(ctx, a.Manifest, into[engineDump])
 	}
 	if err != nil {
 		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
 	}
-	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL})
+	if err := c.verdict(ctx, "备份没有通过核验，装入的数据不能直接使用"); err != nil {
+		return err
+	}
+	c.say("已恢复，以上核验都通过")
+	return nil
+}
+
+// targets returns the address of an empty database for each dump of a backup.
+func targets(ctx context.Context, out io.Writer, cfg Config, a *backup.Archive) (map[string]string, error) {
+	switch {
+	case a.Has(recordFile):
+		return nil, errors.New("这是单机的备份，请用 gongzhi restore 恢复。要改用集群的，恢复以后再迁移，见手册")
+	case !a.Has(recordDump):
+		return nil, fmt.Errorf("里面没有 %s，不是本系统的备份", recordDump)
+	}
+	into := map[string]string{}
+	for _, d := range cfg.databases() {
+		switch {
+		case !a.Has(d.file):
+			fmt.Fprintf(out, "备份里没有 %s\n", d.file)
+		case d.address == "":
+			return nil, fmt.Errorf("备份里有 %s，请用 %s 说明恢复到哪里", d.file, d.setting)
+		default:
+			if err := dump.Empty(ctx, d.address); err != nil {
+				return nil, err
+			}
+			into[d.file] = d.address
+		}
+	}
+	return into, nil
+}
+
+// cluster checks the restored databases, and migrates the record. engineAt is empty if the engine's was not restored.
+func (c *backupCheck) cluster(ctx context.Context, m *backup.Manifest, engineAt string) error {
+	record, err := sql.Open("pgx", c.cfg.DatabaseURL)
 	if err != nil {
 		return err
 	}
-	return errors.Join(VerifyAll(ctx, out, s, cfg.BlobURL), s.Close())
-}
-
-func eachFile(archive *zip.ReadCloser, use func(name string, content io.Reader) error) error {
-	for _, f := range archive.File {
-		r, err := f.Open()
-		if err == nil {
-			err = errors.Join(use(f.Name, r), r.Close())
+	defer record.Close()
+	c.counts(ctx, record, m)
+	err = c.withStore(ctx, c.cfg.DatabaseURL, func(s *store.Store) {
+		if err := VerifyAll(ctx, c.out, s, c.cfg.BlobURL); err != nil {
+			c.fault("记录和附件：%w", err)
 		}
-		if err != nil {
-			return fmt.Errorf("%s：%w", f.Name, err)
-		}
+	})
+	if err != nil {
+		return err
 	}
-	return nil
+	if engineAt == "" {
+		c.withoutEngine(ctx, record)
+		return nil
+	}
+	engine, err := sql.Open("pgx", engineAt)
+	if err != nil {
+		return err
+	}
+	c.engine(ctx, record, engine)
+	return engine.Close()
 }

@@ -43,6 +43,8 @@ type Config struct {
 	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup and restore only.
 	TemporalDatabaseURL, TemporalVisibilityURL string
 
+	Backup BackupSettings
+
 	RecordDays  string // GONGZHI_RECORD_DAYS: how long the record of what is done outside of cases is kept
 	PrivateDays string // GONGZHI_PRIVATE_DAYS: how long the private fields of a form are kept after its case has ended; 0: for ever
 	PhoneDays   string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
@@ -84,6 +86,11 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_TEMPORAL_SEARCH", &c.TemporalSearch, ""},
 		{"GONGZHI_TEMPORAL_DATABASE_URL", &c.TemporalDatabaseURL, ""},
 		{"GONGZHI_TEMPORAL_VISIBILITY_URL", &c.TemporalVisibilityURL, ""},
+		{"GONGZHI_BACKUP_DIR", &c.Backup.Dir, ""},
+		{"GONGZHI_BACKUP_AT", &c.Backup.At, ""},
+		{"GONGZHI_BACKUP_KEEP", &c.Backup.Keep, ""},
+		{"GONGZHI_BACKUP_PASSPHRASE", &c.Backup.Passphrase, ""},
+		{"GONGZHI_BACKUP_ALERT_HOURS", &c.Backup.AlertHours, ""},
 		{"GONGZHI_WORKER_VERSIONS", &c.WorkerVersions, ""},
 		{"GONGZHI_LISTEN", &c.Listen, "127.0.0.1:8080"},
 		{"GONGZHI_METRICS_LISTEN", &c.MetricsListen, ""},
@@ -154,6 +161,9 @@ func Load(getenv func(string) string) (Config, error) {
 			continue
 		}
 		*v.value = strings.TrimSpace(string(b))
+		if v.value == &c.Backup.Passphrase && *v.value == "" { // backups would not be encrypted
+			errs = append(errs, fmt.Errorf("%s_FILE：%s 是空的", v.name, file))
+		}
 	}
 	return c, errors.Join(errs...)
 }
@@ -213,6 +223,9 @@ func (c Config) Check(server, worker bool) error {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数，至少 %d 天（六个月）", leastRecordDays))
 	}
 	if _, err := c.periods(); err != nil {
+		errs = append(errs, err)
+	}
+	if err := c.Backup.check(); err != nil {
 		errs = append(errs, err)
 	}
 	if _, err := c.consoleBase(); err != nil {

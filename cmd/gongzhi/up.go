@@ -88,6 +88,7 @@ func (u *up) run(c *cobra.Command) error {
 	if err != nil {
 		return errors.Join(err, stopEngine())
 	}
+	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(out, a, time.Since(started)) }
 	if u.past {
 		go u.playPast(ctx, out, a.Addr, announce)

@@ -21,7 +21,7 @@ func mustFail(t *testing.T, args ...string) string {
 	return out
 }
 
-// TestBackup: what a killed program has confirmed goes on in another place, and a drill names what is wrong.
+// TestBackup: what a running program has confirmed goes on in another place, and a drill names what is wrong.
 func TestBackup(t *testing.T) {
 	t.Parallel()
 	dir, away := t.TempDir(), t.TempDir()
@@ -34,10 +34,9 @@ func TestBackup(t *testing.T) {
 	form.Start, form.End = form.Start.AddDays(200), form.End.AddDays(200)
 	number := w.file(t, "tjj.sun", admission.Kind, form)
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "正被另一个进程使用")
+	must(t, "backup", backup, "--data", dir)
 	p.kill()
 
-	must(t, "backup", backup, "--data", dir)
 	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "没有覆盖")
 	require.Contains(t, mustFail(t, "restore", backup, "--data", dir), "已经存在")
 	require.Contains(t, must(t, "restore", backup, "--data", restored), must(t, "verify", "all", "--data", dir))

@@ -121,19 +121,14 @@ func verifyCommand(url string) *cobra.Command {
 			return errors.Join(err, s.Close())
 		}}))
 	verify.AddCommand(d.flags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c, true) }}))
+		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
 	verify.AddCommand(voteCommand(), checkpointCommand(), receiptCommand(), archiveCommand())
 	return verify
 }
 
-// VerifyFolder checks that the record and the files of a data folder are whole. A backup of a wrong result is still a good backup.
-func VerifyFolder(c *cobra.Command, dir string) error {
-	return (&database{data: dir, verifies: true}).verifyAll(c, false)
-}
-
-func (d *database) verifyAll(c *cobra.Command, results bool) error {
+func (d *database) verifyAll(c *cobra.Command) error {
 	return d.useUnlocked(c, func(s *store.Store, cfg app.Config) error {
-		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil || !results {
+		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
 			return err
 		}
 		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)

@@ -1,0 +1,177 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/backup"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked or left out, and
+// collects the faults for its verdict.
+type backupCheck struct {
+	out     io.Writer
+	cfg     Config
+	recover string // the command that rebuilds running cases from the record
+	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
+	keysOptional bool
+	faults       []error
+}
+
+func (c *backupCheck) say(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
+
+func (c *backupCheck) fault(format string, args ...any) {
+	c.faults = append(c.faults, fmt.Errorf(format, args...))
+}
+
+// verdict returns the faults under a heading, or nil.
+func (c *backupCheck) verdict(ctx context.Context, heading string) error {
+	switch {
+	case ctx.Err() != nil:
+		return fmt.Errorf("核验没有做完：%w", ctx.Err())
+	case len(c.faults) > 0:
+		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.faults...))
+	}
+	return nil
+}
+
+// manifest reports what backup.Open has compared.
+func (c *backupCheck) manifest(m *backup.Manifest) {
+	if m == nil {
+		c.say("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
+		return
+	}
+	c.say("清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
+		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
+}
+
+// counts compares a restored record with the manifest, if there is one.
+func (c *backupCheck) counts(ctx context.Context, record backup.Tables, m *backup.Manifest) {
+	if m == nil {
+		return
+	}
+	if got, err := backup.Count(ctx, record); err != nil {
+		c.fault("记录读不出来：%w", err)
+	} else if got != m.Counts {
+		c.fault("恢复出来的数量与清单不符：清单是 %+v，恢复出来是 %+v", m.Counts, got)
+	}
+}
+
+// attachments looks for the attachments of all cases among the members of a backup.
+func (c *backupCheck) attachments(ctx context.Context, record backup.Tables, m *backup.Manifest) {
+	var wrong []string
+	all := 0
+	err := backup.EachAttachment(ctx, record, func(number, sha256 string) {
+		if all++; m.Members[filesFolder+"/"+sha256].SHA256 != sha256 {
+			wrong = append(wrong, number)
+		}
+	})
+	switch {
+	case err != nil:
+		c.fault("记录读不出来：%w", err)
+	case len(wrong) > 0:
+		c.fault("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all", len(wrong), firstOf(wrong))
+	default:
+		c.say("附件：办件的 %d 个附件都在备份里，内容相符", all)
+	}
+}
+
+// chains verifies the record of every case and the audit log.
+func (c *backupCheck) chains(ctx context.Context, s *store.Store) {
+	var details strings.Builder
+	if err := VerifyAll(ctx, &details, s, ""); err != nil {
+		c.fault("记录：%w。是哪些，见命令 verify all", err)
+		return
+	}
+	c.say("记录：全部办件的记录链和管理记录都完整")
+}
+
+// keys compares the keys at hand with the fingerprints in the record.
+func (c *backupCheck) keys(ctx context.Context, s fingerprints) {
+	for _, kind := range keyKinds() {
+		kept, err := readPrints(ctx, s, kind.setting)
+		given, unreadable := kind.given(c.cfg)
+		setting := "GONGZHI_" + strings.ToUpper(kind.name) + "_KEY"
+		switch err = errors.Join(err, unreadable); {
+		case err != nil:
+			c.fault("%s读不出来：%w", kind.title, err)
+		case len(kept.required()) == 0:
+			c.say("%s：这份数据不需要", kind.title)
+		case kept.lacking(given) == nil:
+			c.say("%s：与数据库记下的指纹相符", kind.title)
+		case given != nil:
+			c.fault("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
+				kind.title, len(kept.required()), len(kept.lacking(given)), setting)
+		case c.keysOptional:
+			c.say("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.title, setting)
+		default:
+			c.fault("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.title, setting)
+		}
+	}
+}
+
+// withoutEngine reports what a backup of the record alone needs.
+func (c *backupCheck) withoutEngine(ctx context.Context, record backup.Tables) {
+	open, err := backup.OpenCases(ctx, record)
+	if err != nil {
+		c.fault("记录读不出来：%w", err)
+		return
+	}
+	c.say("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.remedy())
+}
+
+func (c *backupCheck) remedy() string {
+	return "用 " + c.recover + " 从记录重建（先加 --dry-run 看一遍）"
+}
+
+// engine looks for every open case in the engine's tables, and decrypts its input.
+func (c *backupCheck) engine(ctx context.Context, record, engine backup.Tables) {
+	open, err := backup.OpenCases(ctx, record)
+	if err != nil {
+		c.fault("记录读不出来：%w", err)
+		return
+	}
+	var missing, locked []string
+	sealed := 0
+	e, err := backup.ReadEngine(ctx, engine, c.cfg.TemporalNamespace)
+	for i := 0; i < len(open) && err == nil; i++ {
+		input, found, reading := e.Find(ctx, procedure.WorkflowID(open[i]))
+		if err = reading; !found {
+			missing = append(missing, open[i])
+		} else if isSealed(input) {
+			if sealed++; opens(c.cfg.PayloadKey, input) != nil {
+				locked = append(locked, open[i])
+			}
+		}
+	}
+	switch {
+	case err != nil:
+		c.fault("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.remedy())
+		return
+	case len(missing) > 0:
+		c.fault("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), firstOf(missing), c.remedy())
+	default:
+		c.say("流程引擎：%d 件在办的办件都在它的数据里", len(open))
+	}
+	switch {
+	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
+	case len(locked) > 0:
+		c.fault("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), firstOf(locked))
+	default:
+		c.say("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
+	}
+}
+
+// firstOf names up to ten cases.
+func firstOf(numbers []string) string {
+	if len(numbers) > 10 {
+		return strings.Join(numbers[:10], "、") + " 等"
+	}
+	return strings.Join(numbers, "、")
+}

@@ -1,0 +1,40 @@
+package app
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"gongzhi/internal/module"
+)
+
+// The settings that say how backups go. Times are in RFC 3339.
+const (
+	goodBackupSetting   = "backup.good"   // when a backup last passed its check
+	failedBackupSetting = "backup.failed" // when the daily backup last failed
+	firstStartSetting   = "backup.since"  // since when a backup is expected
+)
+
+// BackUpDaily takes the daily backup of a data folder while the program runs, if the settings ask for one.
+func (a *App) BackUpDaily(f Folder) {
+	s, err := f.Config.Backup.schedule()
+	if err != nil || s.Dir == "" { // New has refused wrong settings
+		return
+	}
+	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
+	a.background("backup", func(ctx context.Context) error {
+		return module.Every(ctx, 20*time.Second, func(ctx context.Context) {
+			name, err := s.Tick(ctx, time.Now())
+			if name != "" {
+				a.log.InfoContext(ctx, "backup written and checked", "file", name)
+			}
+			if err == nil || ctx.Err() != nil {
+				return
+			}
+			a.log.ErrorContext(ctx, "backup failed", "error", err)
+			if err := a.Store.SaveSetting(ctx, failedBackupSetting, time.Now().Format(time.RFC3339Nano)); err != nil {
+				a.log.ErrorContext(ctx, "the failed backup was not noted", "error", err)
+			}
+		})
+	})
+}

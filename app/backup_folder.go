@@ -1,0 +1,310 @@
+package app
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/backup"
+	"gongzhi/procedure/catalog"
+	"gongzhi/store"
+)
+
+// What a backup has of a data folder. The checkpoints of votes stay out, because they are how an old copy is recognised.
+const (
+	recordFile  = "gongzhi.db"
+	engineFile  = "temporal.db"
+	keyFile     = "ballot.key"
+	filesFolder = "files"
+)
+
+// Folder is the data folder of one machine, for backup and restore. Config.TemporalNamespace is that of its embedded engine.
+type Folder struct {
+	Dir    string
+	Config Config
+}
+
+// Backup writes the folder into one file, whether or not its program runs, and checks the result.
+func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+	if _, err := os.Stat(filepath.Join(f.Dir, recordFile)); err != nil {
+		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, recordFile, err)
+	}
+	err := f.backup(ctx, out, to, recordOnly)
+	if err != nil {
+		return err
+	}
+	db, err := backup.OpenSQLite(filepath.Join(f.Dir, recordFile))
+	noteGoodBackup(ctx, out, db, err)
+	return nil
+}
+
+func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+	if err := f.Config.Backup.checkPassphrase(); err != nil {
+		return err
+	}
+	databases := []string{filepath.Join(f.Dir, recordFile), filepath.Join(f.Dir, engineFile)}
+	if recordOnly {
+		databases = databases[:1]
+	} else if err := opensAsSQLite(ctx, databases[1]); err != nil {
+		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only", databases[1], err)
+	}
+	if err := hasRoom(f.Dir, databases); err != nil {
+		return err
+	}
+	stage, err := backup.NewScratch(f.Dir) // not beside the backup: the copies are not encrypted
+	if err != nil {
+		return err
+	}
+	defer stage.Remove()
+	m, err := backup.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backup.Writer) error {
+		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = Version(), backup.OneMachine, recordOnly
+		return withFiles(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
+	})
+	if err != nil {
+		return fmt.Errorf("没有备份：%w", err)
+	}
+	c := f.check(out, stage.Dir, "gongzhi recover")
+	c.keysOptional = true
+	c.manifest(m)
+	c.folder(ctx, stage.Dir, m, func(s *store.Store, record backup.Tables) {
+		c.chains(ctx, s)
+		c.attachments(ctx, record, m)
+	})
+	return c.written(ctx, to, m)
+}
+
+func opensAsSQLite(ctx context.Context, file string) error {
+	if _, err := os.Stat(file); err != nil {
+		return errors.Unwrap(err)
+	}
+	db, err := backup.OpenSQLite(file)
+	if err != nil {
+		return err
+	}
+	_, err = db.ExecContext(ctx, "SELECT count(*) FROM sqlite_master")
+	return errors.Join(err, db.Close())
+}
+
+// hasRoom refuses copies of files that would fill the disk of the running program.
+func hasRoom(dir string, files []string) error {
+	need := int64(64 << 20)
+	for _, file := range files {
+		for _, name := range []string{file, file + "-wal"} {
+			if info, err := os.Stat(name); err == nil {
+				need += info.Size()
+			}
+		}
+	}
+	if free, _, err := backup.Space(dir); err == nil && free < need {
+		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB", dir, need>>20, free>>20)
+	}
+	return nil
+}
+
+// addDatabases adds snapshots of the databases, which stay in stage together with the key file.
+func (f Folder) addDatabases(ctx context.Context, w *backup.Writer, stage string, databases []string) error {
+	if err := backup.Snapshot(ctx, stage, databases...); err != nil {
+		return err
+	}
+	record, err := backup.OpenSQLite(filepath.Join(stage, recordFile))
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(w.Manifest.Describe(ctx, record), record.Close()); err != nil {
+		return fmt.Errorf("%s 读不出来：%w", recordFile, err)
+	}
+	key, err := os.ReadFile(filepath.Join(f.Dir, keyFile))
+	if err == nil {
+		err = os.WriteFile(filepath.Join(stage, keyFile), key, 0o600)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, name := range []string{recordFile, engineFile, keyFile} {
+		if err := addFile(ctx, w, os.DirFS(stage), name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addFiles adds the stored files that the backup does not have yet. Their folder may be a link to another disk.
+func (f Folder) addFiles(ctx context.Context, w *backup.Writer) error {
+	folder := os.DirFS(f.Dir)
+	return fs.WalkDir(folder, filesFolder, func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case errors.Is(err, fs.ErrNotExist):
+			return nil
+		case d != nil && d.IsDir() && (d.Name() == "lost+found" || strings.HasPrefix(d.Name(), backup.ScratchPrefix)):
+			return fs.SkipDir
+		case err != nil || d.IsDir() || w.Has(name) || isTransient(d.Name()):
+			return err
+		}
+		return addFile(ctx, w, folder, name)
+	})
+}
+
+// addFile adds a file, unless it is absent.
+func addFile(ctx context.Context, w *backup.Writer, folder fs.FS, name string) error {
+	file, err := folder.Open(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return errors.Join(w.Copy(ctx, name, file), file.Close())
+}
+
+// Restore makes the folder, which must not exist, from a backup, in the schema of this program, and checks it. A folder that fails the check
+// stays, because its record may still be of use.
+func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
+	if _, err := os.Lstat(f.Dir); err == nil {
+		return fmt.Errorf("%s 已经存在。恢复不覆盖任何东西：请先把它改名，或者换一个目录", f.Dir)
+	}
+	a, err := backup.Open(ctx, from, f.Config.Backup.Passphrase)
+	if err != nil {
+		return fmt.Errorf("没有恢复：%w", err)
+	}
+	defer a.Close()
+	switch {
+	case a.Has(recordDump):
+		return fmt.Errorf("没有恢复：%s 是集群的备份，请用 gongzhi-server restore", from)
+	case !a.Has(recordFile):
+		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, recordFile)
+	}
+	if err := f.unpack(ctx, a); err != nil {
+		return fmt.Errorf("没有恢复：%w", err)
+	}
+	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
+	c.manifest(a.Manifest)
+	c.folder(ctx, f.Dir, a.Manifest, func(s *store.Store, _ backup.Tables) {
+		if err := VerifyAll(ctx, out, s, (&url.URL{Scheme: "file", Path: filepath.Join(f.Dir, filesFolder)}).String()); err != nil {
+			c.fault("记录和附件：%w", err)
+		}
+	})
+	if err := c.verdict(ctx, "备份没有通过核验，解开在 "+f.Dir+" 的数据不能直接使用"); err != nil {
+		return err
+	}
+	c.say("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
+	return nil
+}
+
+// unpack makes the folder, which gets its name when it is complete. Backups of earlier releases also have the databases' logs.
+func (f Folder) unpack(ctx context.Context, a *backup.Archive) error {
+	scratch, err := backup.NewScratch(filepath.Dir(f.Dir))
+	if err != nil {
+		return err
+	}
+	defer scratch.Remove()
+	err = a.Each(ctx, func(name string, content io.Reader) error {
+		if !strings.HasPrefix(name, filesFolder+"/") && !slices.Contains([]string{recordFile, engineFile, keyFile}, strings.TrimSuffix(name, "-wal")) {
+			return nil
+		}
+		name = filepath.Join(scratch.Dir, name)
+		if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+			return err
+		}
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(file, content)
+		return errors.Join(err, file.Sync(), file.Close())
+	})
+	if err := errors.Join(err, os.MkdirAll(filepath.Join(scratch.Dir, filesFolder), 0o700)); err != nil {
+		return err
+	}
+	return backup.Publish(scratch.Dir, f.Dir)
+}
+
+// check begins the check of a copy of the folder in dir.
+func (f Folder) check(out io.Writer, dir, recover string) *backupCheck {
+	cfg := f.Config
+	cfg.BallotKeyFile = filepath.Join(dir, keyFile)
+	return &backupCheck{out: out, cfg: cfg, recover: recover}
+}
+
+// folder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
+func (c *backupCheck) folder(ctx context.Context, dir string, m *backup.Manifest, contents func(*store.Store, backup.Tables)) {
+	record, err := openIntact(ctx, filepath.Join(dir, recordFile))
+	if err != nil {
+		c.fault("%s 已经损坏：%w。请改用另一份备份", recordFile, err)
+		return
+	}
+	defer record.Close()
+	c.say("%s：通过 SQLite 的完整性检查", recordFile)
+	c.counts(ctx, record, m)
+	address := "sqlite:" + filepath.Join(dir, recordFile)
+	if err := c.withStore(ctx, address, func(s *store.Store) { contents(s, record) }); err != nil {
+		c.fault("%s 打不开：%w", recordFile, err)
+	}
+	if m != nil && m.RecordOnly {
+		c.withoutEngine(ctx, record)
+		return
+	}
+	engine, err := openIntact(ctx, filepath.Join(dir, engineFile))
+	if err != nil {
+		c.fault("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", engineFile, err, c.remedy())
+		return
+	}
+	defer engine.Close()
+	c.say("%s：通过 SQLite 的完整性检查", engineFile)
+	c.engine(ctx, record, engine)
+}
+
+// withStore migrates a copy of the record, lets verify read it, and tries the keys.
+func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*store.Store)) error {
+	if err := store.Migrate(ctx, address); err != nil {
+		return err
+	}
+	s, err := store.Open(ctx, store.Options{URL: address, Catalog: catalog.All()})
+	if err != nil {
+		return err
+	}
+	_, _ = Unlock(ctx, s, c.cfg) // the chains need no key, and keys reports what is wrong with it
+	verify(s)
+	c.keys(ctx, s)
+	return s.Close()
+}
+
+func openIntact(ctx context.Context, file string) (*sql.DB, error) {
+	if _, err := os.Stat(file); err != nil {
+		return nil, errors.New("备份里没有这个文件")
+	}
+	db, err := backup.OpenSQLite(file)
+	if err != nil {
+		return nil, err
+	}
+	if err := backup.Intact(ctx, db); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return db, nil
+}
+
+// withFiles adds the stored files before and after the databases, so that the backup has all that the snapshots name: a file is there
+// before a row names it and never changes, but it may be erased soon after the snapshots.
+func withFiles(w *backup.Writer, files, databases func() error) error {
+	if err := files(); err != nil {
+		return err
+	}
+	w.Manifest.Time = time.Now().Truncate(time.Second)
+	if err := databases(); err != nil {
+		return err
+	}
+	return files()
+}
+
+// isTransient recognises a probe of the file store, and an upload to a folder that is under way.
+func isTransient(key string) bool {
+	return strings.HasPrefix(key, "trial-") || strings.HasSuffix(key, ".tmp")
+}

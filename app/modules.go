@@ -81,7 +81,7 @@ func (c *services) assemble(list []feature) error {
 	messages := notifyapi.New(notifyapi.Deps{Access: c.access, Notifying: c.notifying, Clock: c.clock}).Module()
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
-		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Console: c.temporalConsole, Version: Version(),
+		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: Version(),
 		Checks: append(messages.Checks, module.Checks(c.features)...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{

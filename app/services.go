@@ -55,6 +55,7 @@ type services struct {
 	sso             auth.IdentityProvider
 	sweeper         opsapi.Sweeper
 	vitals          opsapi.Vitals
+	storage         opsapi.Storage
 	temporalConsole func(workflow, run string) string
 	unnamedProxy    rest.UnnamedProxy
 	cheapHashes     bool // of passwords, in a simulation
@@ -102,7 +103,10 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
-	c.blobs = blobs{bucket}
+	c.blobs = servedBlobs{blobs{bucket}}
+	if err := a.watchStorage(ctx, c, bucket); err != nil {
+		return err
+	}
 	if c.cfg.TrustedProxies != "" {
 		if c.proxies, err = rest.ReadProxies(strings.Split(c.cfg.TrustedProxies, ",")); err != nil {
 			return err

@@ -34,6 +34,7 @@ type Deps struct {
 	Inspector  Inspector
 	Starter    BatchStarter
 	Vitals     Vitals
+	Storage    Storage // optional
 	// Checks are the lines that other modules add to the health page.
 	Checks       []module.Check
 	UnnamedProxy *rest.UnnamedProxy

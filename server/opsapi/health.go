@@ -53,6 +53,7 @@ type HealthView struct {
 	Queues   []QueueView  `json:"queues"`
 	Database DatabaseView `json:"database"`
 	Engine   EngineView   `json:"engine"`
+	Storage  *StorageView `json:"storage,omitempty"`
 	// Troubles are the problems of these components. Verdict also includes the detectors' findings.
 	Troubles []Trouble     `json:"troubles"`
 	Verdict  HealthVerdict `json:"verdict"`
@@ -179,6 +180,7 @@ func (s *Service) examine(ctx context.Context, now time.Time) HealthView {
 	}
 	parts.Go(func() { v.Database.Figures, v.Database.Error = part(ctx, s, "数据库", vitals.Database) })
 	parts.Go(func() { v.Engine.Figures, v.Engine.Error = part(ctx, s, "流程引擎", vitals.Engine) })
+	parts.Go(func() { v.Storage = s.examineStorage(ctx) })
 	parts.Wait()
 	v.Troubles = v.troubles()
 	return v

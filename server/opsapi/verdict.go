@@ -15,7 +15,7 @@ import (
 
 // Trouble is a problem of one component.
 type Trouble struct {
-	Part string `json:"part" enum:"queues,database,engine"`
+	Part string `json:"part" enum:"queues,database,engine,storage"`
 	module.Condition
 }
 
@@ -114,7 +114,7 @@ func machineIncidents(c ops.Counts) []module.Condition {
 	return all
 }
 
-// troubles are what is wrong with the queues, the database and the engine.
+// troubles are what is wrong with the queues, the database, the engine and the storage.
 func (v HealthView) troubles() []Trouble {
 	found := []Trouble{}
 	in := func(part string, all []module.Condition) {
@@ -129,6 +129,7 @@ func (v HealthView) troubles() []Trouble {
 	}
 	in("database", v.Database.troubles())
 	in("engine", v.Engine.troubles())
+	in("storage", v.Storage.troubles(v.Database.Error != ""))
 	return found
 }
 

@@ -110,6 +110,9 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 			return Fault(ctx, log, err)
 		}
 		return NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
+	case errors.As(err, new(FileStoreError)) && !diskFull(err):
+		log.ErrorContext(ctx, "the file store fails", "error", err)
+		return NewProblem(http.StatusServiceUnavailable, "files.unavailable", "附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case errors.Is(err, context.DeadlineExceeded):
 		return NewProblem(http.StatusServiceUnavailable, "server.timeout", "系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
 	case diskFull(err):

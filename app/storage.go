@@ -1,0 +1,213 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"gocloud.dev/blob"
+	"gocloud.dev/gcerrors"
+	"golang.org/x/sync/singleflight"
+
+	"gongzhi/internal/backup"
+	"gongzhi/internal/telemetry"
+	"gongzhi/procedure"
+	"gongzhi/server/opsapi"
+	"gongzhi/server/rest"
+)
+
+// probeKeeps is how long a good probe of the file store counts. A bucket with versioning keeps every probe.
+const probeKeeps = 30 * time.Second
+
+// storage implements opsapi.Storage, and gives the same figures as metrics.
+type storage struct {
+	cfg      Config
+	bucket   *blob.Bucket
+	settings fingerprints
+	maxAge   time.Duration // of the last good backup; 0: any
+	now      func() time.Time
+
+	calls  singleflight.Group
+	probed time.Time // these two only within the call "files"
+	probe  opsapi.FilesFigures
+}
+
+// newStorage also notes since when a backup is expected. A demonstration needs none.
+func newStorage(ctx context.Context, cfg Config, bucket *blob.Bucket, settings fingerprints, demo bool) (*storage, error) {
+	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
+	if demo {
+		return s, nil
+	}
+	var err error
+	if s.maxAge, err = cfg.Backup.maxAge(); err == nil {
+		_, err = settings.KeepSetting(ctx, firstStartSetting, s.now().Format(time.RFC3339Nano))
+	}
+	return s, err
+}
+
+// abandonable runs one call of ask at a time and waits for it until the context ends: a call to a network folder that hangs ignores contexts.
+func abandonable[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
+	select {
+	case r := <-calls.DoChan(name, func() (any, error) { return ask() }):
+		return r.Val.(T), r.Err
+	case <-ctx.Done():
+		return none, ctx.Err()
+	}
+}
+
+// Files implements opsapi.Storage.
+func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
+	return abandonable(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
+		began := s.now()
+		if began.Sub(s.probed) < probeKeeps {
+			return s.probe, nil
+		}
+		var err error
+		if dir := s.filesDir(); dir != "" { // writing would create a folder that has vanished
+			_, err = os.Stat(dir)
+		}
+		if err == nil {
+			err = tryBucket(context.WithoutCancel(ctx), s.bucket)
+		}
+		if err == nil {
+			s.probed, s.probe = began, opsapi.FilesFigures{TookMS: s.now().Sub(began).Milliseconds()}
+		}
+		return s.probe, err
+	})
+}
+
+// filesDir is the folder of the file store; empty for an object store.
+func (s *storage) filesDir() string {
+	if u, err := url.Parse(s.cfg.BlobURL); err == nil && u.Scheme == "file" && u.Host == "" {
+		return u.Path
+	}
+	return ""
+}
+
+// Disks implements opsapi.Storage. A missing folder is reported by the probe or the backup that needs it.
+func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
+	return abandonable(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
+		add := func(place, title, dir string) {
+			if free, size, err := backup.Space(dir); err == nil {
+				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})
+			} else if !errors.Is(err, fs.ErrNotExist) {
+				failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: dir, Err: err})
+			}
+		}
+		if file, isSQLite := strings.CutPrefix(s.cfg.DatabaseURL, "sqlite:"); isSQLite {
+			add("data", "数据目录", filepath.Dir(file))
+		}
+		add("files", "附件目录", s.filesDir())
+		add("backup", "备份目录", s.cfg.Backup.Dir)
+		return all, failed
+	})
+}
+
+// Backup implements opsapi.Storage.
+func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure error) {
+	read := func(setting string) time.Time {
+		text, _, err := s.settings.Setting(ctx, setting)
+		failure = errors.Join(failure, err)
+		at, _ := time.Parse(time.RFC3339Nano, text) // zero if there is none
+		return at
+	}
+	good, now := read(goodBackupSetting), s.now()
+	from := good
+	if good.IsZero() {
+		from = read(firstStartSetting)
+	} else {
+		f.Age = new(int64(since(now, good)))
+	}
+	f.Overdue = s.maxAge > 0 && now.Sub(from) > s.maxAge
+	f.Failed = s.cfg.Backup.Dir != "" && read(failedBackupSetting).After(good)
+	return f, failure
+}
+
+// sources are the metrics of the storage. That of the file store is its gongzhi_source_up.
+func (s *storage) sources() []telemetry.Source {
+	type sayer = func(name, label string, value float64)
+	number := map[bool]float64{true: 1}
+	return []telemetry.Source{
+		{Name: "files", Gauges: []telemetry.Gauge{
+			{Name: "gongzhi_files_probe_seconds", Help: "Time to write, read and delete a small file in the file store."},
+		}, Read: func(ctx context.Context, say sayer) error {
+			f, err := s.Files(ctx)
+			say("gongzhi_files_probe_seconds", "", float64(f.TookMS)/1000)
+			return err
+		}},
+		{Name: "disks", Gauges: []telemetry.Gauge{
+			{Name: "gongzhi_disk_free_bytes", Help: "Free space under a folder of this program: data, files, backup.", Label: "place"},
+			{Name: "gongzhi_disk_size_bytes", Help: "Size of that file system.", Label: "place"},
+		}, Read: func(ctx context.Context, say sayer) error {
+			disks, err := s.Disks(ctx)
+			for _, d := range disks {
+				say("gongzhi_disk_free_bytes", d.Place, float64(d.Free))
+				say("gongzhi_disk_size_bytes", d.Place, float64(d.Size))
+			}
+			return err
+		}},
+		{Name: "backups", Gauges: []telemetry.Gauge{
+			{Name: "gongzhi_backup_age_seconds", Help: "Time since a backup last passed its check; absent if never."},
+			{Name: "gongzhi_backup_overdue", Help: "1 if there has been no good backup for GONGZHI_BACKUP_ALERT_HOURS."},
+			{Name: "gongzhi_backup_failed", Help: "1 if the daily backup has failed since the last good one."},
+		}, Read: func(ctx context.Context, say sayer) error {
+			f, err := s.Backup(ctx)
+			if f.Age != nil {
+				say("gongzhi_backup_age_seconds", "", float64(*f.Age))
+			}
+			say("gongzhi_backup_overdue", "", number[f.Overdue])
+			say("gongzhi_backup_failed", "", number[f.Failed])
+			return err
+		}},
+	}
+}
+
+// watchStorage gives the health page and the metrics the storage of a server.
+func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket) error {
+	s, err := newStorage(ctx, c.cfg, bucket, c.store, c.demo != nil)
+	if err != nil {
+		return err
+	}
+	c.storage = s
+	if c.cfg.Backup.Dir != "" && c.cfg.BallotKeyFile == "" {
+		a.log.WarnContext(ctx, "only gongzhi up takes a daily backup into GONGZHI_BACKUP_DIR; for a cluster, schedule gongzhi-server backup")
+	}
+	if m := a.instruments.measures; m != nil {
+		for _, source := range s.sources() {
+			err = errors.Join(err, m.Watch(source, time.Now))
+		}
+	}
+	return err
+}
+
+// servedBlobs is the file store of a server, whose failures are marked as its own.
+type servedBlobs struct{ blobs }
+
+func (b servedBlobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
+	return ofFileStore(b.blobs.Put(ctx, key, content, contentType))
+}
+
+func (b servedBlobs) Delete(ctx context.Context, key string) error {
+	return ofFileStore(b.blobs.Delete(ctx, key))
+}
+
+func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
+	content, err := b.blobs.Open(ctx, key)
+	if gcerrors.Code(err) == gcerrors.NotFound { // the store works, and trying again does not help
+		return nil, err
+	}
+	return content, ofFileStore(err)
+}
+
+func ofFileStore(err error) error {
+	if err == nil || procedure.AsError(err) != nil || errors.Is(err, context.Canceled) {
+		return err
+	}
+	return rest.FileStoreError{Err: err}
+}

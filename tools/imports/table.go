@@ -71,14 +71,11 @@ var Table = []Rule{
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
-<<<<<<< ours
 	{Folder: "store/dump", Ours: []string{"store/pooler"}, Never: frameworks},
 	{Folder: "store/pooler", Never: frameworks},
-=======
 	// The backup file is given its members. It reads the engine's tables without the engine's code.
 	{Folder: "internal/backup", Ours: []string{"calendar"}, Never: []string{gin, gorm, server}},
 	{Folder: "store/dump", Never: frameworks},
->>>>>>> theirs
 	// The inventory of personal data, which the store is checked against, and the privacy notices.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.

@@ -231,7 +231,7 @@ func (c Config) Check(server, worker bool) error {
 	if _, err := c.consoleBase(); err != nil {
 		errs = append(errs, err)
 	}
-	if _, _, err := c.senders(); err != nil {
+	if _, _, err := c.senders(nil); err != nil {
 		errs = append(errs, err)
 	}
 	return errors.Join(errs...)

@@ -39,7 +39,7 @@ type feature struct {
 func (c *services) polls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
 		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs()}
-	senders, allowed, err := c.cfg.senders()
+	senders, allowed, err := c.cfg.senders(c.log)
 	if err == nil && c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strconv"
 	"strings"
 	"time"
@@ -20,12 +21,12 @@ import (
 const tellEvery = 10 * time.Second
 
 // senders makes the channels that are set up, and says where webhooks may go.
-func (c Config) senders() (map[notify.Channel]notify.Sender, channel.Allowed, error) {
+func (c Config) senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
 	senders := map[notify.Channel]notify.Sender{}
 	var errs []error
 	if c.SMTPAddress != "" {
 		m, err := channel.NewMail(channel.MailConfig{
-			Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello,
+			Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log,
 		}, time.Now)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))
@@ -55,7 +56,7 @@ func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return 
 
 // notifier tells people what was recorded.
 func (a *App) notifier(cfg Config, s *store.Store, k *clock) (*activities.Notifier, error) {
-	senders, _, err := cfg.senders()
+	senders, _, err := cfg.senders(a.log)
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +69,8 @@ func (a *App) notifier(cfg Config, s *store.Store, k *clock) (*activities.Notifi
 }
 
 // notifying is what the routes of messages stand on.
-func notifying(cfg Config, s *store.Store) (notifyapi.Notifying, error) {
-	senders, allowed, err := cfg.senders()
+func notifying(cfg Config, s *store.Store, log *slog.Logger) (notifyapi.Notifying, error) {
+	senders, allowed, err := cfg.senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
 	for _, c := range notify.Outside() {
 		if senders[c] != nil {

@@ -11,7 +11,7 @@ import (
 
 func TestSenders(t *testing.T) {
 	t.Parallel()
-	none, err := notifying(Config{}, nil)
+	none, err := notifying(Config{}, nil, nil)
 	require.NoError(t, err)
 	require.Empty(t, none.Channels, "what is not set up is not offered")
 	require.Error(t, none.Webhook("https://robot.example/"))
@@ -19,7 +19,7 @@ func TestSenders(t *testing.T) {
 	all := Config{
 		SMTPAddress: "mail.example.cn:587", SMTPFrom: "共治 <gongzhi@example.cn>", SMTPTLS: "starttls", WebhookHosts: "robot.example", SMSFile: "/tmp/sms",
 	}
-	n, err := notifying(all, nil)
+	n, err := notifying(all, nil, nil)
 	require.NoError(t, err)
 	require.Equal(t, notify.Outside(), n.Channels)
 	require.NoError(t, n.Webhook("https://robot.example/"))

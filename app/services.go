@@ -83,7 +83,7 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, tell: eng.Tell,
 		kinds: a.kinds, judges: judging(cfg, s.Reader()), forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
 	}
-	if c.notifying, err = notifying(cfg, s); err != nil {
+	if c.notifying, err = notifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
 	if c.periods, err = cfg.periods(); err != nil {

@@ -112,7 +112,8 @@ var Table = []Rule{
 	{Folder: "verify", Never: join(frameworks, effects)},
 	// Choosing messages, recipients and times is pure; only the channels below do I/O.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/notify"}), Never: frameworks},
+	{Folder: "internal/netfault", Never: frameworks},
+	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/netfault", "internal/notify"}), Never: frameworks},
 	// Single sign-on establishes identity, and knows nothing of accounts and posts.
 	{Folder: "internal/sso", Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	stdmail "net/mail"
 	"regexp"
@@ -32,6 +33,8 @@ type MailConfig struct {
 	Trust *tls.Config
 	// Limit is the timeout of each SMTP step. The default is 20 seconds.
 	Limit time.Duration
+	// Log gets the causes of failed connections; nil: nobody.
+	Log *slog.Logger
 }
 
 // Mail sends mail through one SMTP server.
@@ -41,6 +44,7 @@ type Mail struct {
 	from    *stdmail.Address
 	domain  string
 	now     func() time.Time
+	log     *slog.Logger
 }
 
 // NewMail validates the configuration. It does not connect.
@@ -54,7 +58,8 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	if err != nil {
 		return nil, fmt.Errorf("发件人「%s」无效", c.From)
 	}
-	m := &Mail{host: host, from: from, domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:], now: now}
+	m := &Mail{host: host, from: from, domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:], now: now,
+		log: cmp.Or(c.Log, slog.New(slog.DiscardHandler))}
 	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailTimeout)), mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain))}
 	switch c.TLS {
 	case "", "starttls":
@@ -70,7 +75,12 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 		m.options = append(m.options, mail.WithTLSConfig(c.Trust))
 	}
 	if c.User != "" {
-		m.options = append(m.options, mail.WithSMTPAuth(mail.SMTPAuthAutoDiscover), mail.WithUsername(c.User), mail.WithPassword(c.Password))
+		login := mail.WithSMTPAuth(mail.SMTPAuthAutoDiscover)
+		if c.TLS == "none" { // the operator's choice: without TLS, discovery leaves out PLAIN and LOGIN, which is all that most servers have
+			login = mail.WithOpportunisticSMTPAuth(mail.SMTPAuthSCRAMSHA256, mail.SMTPAuthSCRAMSHA1, mail.SMTPAuthNTLM, mail.SMTPAuthCramMD5,
+				mail.SMTPAuthPlainNoEnc, mail.SMTPAuthLoginNoEnc)
+		}
+		m.options = append(m.options, login, mail.WithUsername(c.User), mail.WithPassword(c.Password))
 	}
 	if _, err := mail.NewClient(host, m.options...); err != nil {
 		return nil, fmt.Errorf("邮件服务器：%w", err)
@@ -140,13 +150,13 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	}
 	used := l.client != nil
 	if err := l.open(ctx); err != nil {
-		return errors.New(mailReason(err)), true
+		return m.failed(ctx, err), true
 	}
 	err = l.client.Send(msg)
 	if used && endedBefore(err) {
 		l.drop()
 		if err := l.open(ctx); err != nil {
-			return errors.New(mailReason(err)), true
+			return m.failed(ctx, err), true
 		}
 		err = l.client.Send(msg)
 	}
@@ -169,7 +179,7 @@ func (m *Mail) one(ctx context.Context, l *session, p notify.Parcel) (err error,
 	case code >= 500 && tooFast.MatchString(err.Error()):
 		return fmt.Errorf("邮件服务器限制了发送频率（%d）", code), true
 	case code < 400:
-		return errors.New(mailReason(err)), true
+		return m.failed(ctx, err), true
 	}
 	if l.client.Reset() != nil { // it refuses to go on after a refusal
 		l.drop()
@@ -212,15 +222,4 @@ func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
 	msg.SetBodyString(mail.TypeTextPlain, p.PlainText(p.Link))
 	msg.AddAlternativeString(mail.TypeTextHTML, p.HTML(p.Link))
 	return msg, nil
-}
-
-func mailReason(err error) string {
-	var timeout interface{ Timeout() bool }
-	switch {
-	case errors.As(err, &timeout) && timeout.Timeout():
-		return "邮件服务器没有回答"
-	case strings.Contains(strings.ToLower(err.Error()), "auth"):
-		return "邮件服务器不认账号"
-	}
-	return "邮件服务器连接不上"
 }

@@ -1,0 +1,84 @@
+// Package netfault says why a connection failed. It goes by the type of the error, never by its words.
+package netfault
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"syscall"
+)
+
+// Cause is a kind of failure, as a sentence for the operator. It is empty for an error that is not one of the connection.
+type Cause string
+
+// The causes.
+const (
+	Refused     Cause = "连接被拒绝，这个端口上没有程序"
+	DNS         Cause = "域名解析不了"
+	Timeout     Cause = "超时，对方没有回答"
+	Unreachable Cause = "网络不通"
+	Closed      Cause = "对方断开了连接"
+	NotTLS      Cause = "这个端口不使用 TLS"
+	Untrusted   Cause = "证书的签发机构不受信任"
+	WrongName   Cause = "证书上的域名和地址不符"
+	Expired     Cause = "证书已经过期或者还没有生效"
+	Certificate Cause = "证书没有通过验证"
+	Handshake   Cause = "对方拒绝了 TLS 握手"
+)
+
+// Of returns the cause of err.
+func Of(err error) Cause {
+	var invalid x509.CertificateInvalidError
+	var op *net.OpError
+	var timeout interface{ Timeout() bool }
+	switch {
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		return Untrusted
+	case errors.As(err, new(x509.HostnameError)):
+		return WrongName
+	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
+		return Expired
+	case errors.As(err, new(*tls.CertificateVerificationError)):
+		return Certificate
+	case errors.As(err, new(tls.RecordHeaderError)), errors.Is(err, http.ErrSchemeMismatch):
+		return NotTLS
+	case errors.As(err, &op) && op.Op == "remote error": // crypto/tls reports an alert of the peer so
+		return Handshake
+	case errors.As(err, new(*net.DNSError)):
+		return DNS
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return Refused
+	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
+		return Unreachable
+	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
+		return Timeout
+	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
+		return Closed
+	}
+	return ""
+}
+
+// Advice says what to look at, beside the address itself.
+func (c Cause) Advice() string {
+	switch c {
+	case Refused:
+		return "对方是否已经启动，端口对不对"
+	case DNS:
+		return "主机名的拼写和本机的 DNS"
+	case Timeout, Unreachable:
+		return "防火墙、路由和端口"
+	case Closed, NotTLS, Handshake:
+		return "端口和加密方式是否与对方一致"
+	case Untrusted:
+		return "自建 CA 的证书要装进本机的信任库，或者把 SSL_CERT_FILE 设为它的 PEM 文件"
+	case WrongName:
+		return "地址要写证书上的域名"
+	case Expired, Certificate:
+		return "对方的证书和本机的时间"
+	}
+	return ""
+}

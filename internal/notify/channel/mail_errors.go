@@ -1,0 +1,72 @@
+package channel
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/textproto"
+	"strings"
+
+	"github.com/wneessen/go-mail"
+
+	"gongzhi/internal/netfault"
+)
+
+// MailError is a failure of the mail server or of the connection to it. Its text is shown to users; the rest is for the operator.
+type MailError struct {
+	Reason string
+	Advice string // the settings to look at
+	Err    error
+}
+
+func (e *MailError) Error() string { return e.Reason }
+func (e *MailError) Unwrap() error { return e.Err }
+
+// failed explains an error and logs it.
+func (m *Mail) failed(ctx context.Context, err error) error {
+	e := &MailError{Err: err}
+	e.Reason, e.Advice = mailReason(err)
+	detail := err.Error()
+	if sending := (*mail.SendError)(nil); errors.As(err, &sending) { // its own text names the recipient
+		detail = sending.Reason.String()
+	}
+	m.log.WarnContext(ctx, "the mail server cannot be used", "reason", e.Reason, "advice", e.Advice, "error", detail)
+	return e
+}
+
+// mailReason goes by the error's type and reply code. The library has no types for a missing extension or a failed login, so these three
+// are told by the fixed beginning that it gives them.
+func mailReason(err error) (reason, advice string) {
+	const address, account = "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_TLS", "GONGZHI_SMTP_USER、GONGZHI_SMTP_PASSWORD"
+	var reply *textproto.Error
+	replied, login := errors.As(err, &reply), strings.HasPrefix(err.Error(), "SMTP AUTH failed")
+	switch cause := netfault.Of(err); {
+	case cause == netfault.Timeout:
+		return "邮件服务器没有回答", address + "：" + cause.Advice() + "；465 端口一般要写 tls"
+	case cause != "":
+		return "邮件服务器连接不上：" + string(cause), address + "：" + cause.Advice()
+	case replied && reply.Code < 500:
+		return fmt.Sprintf("邮件服务器暂不接收（%d）", reply.Code), "邮件服务器的日志"
+	case replied && (reply.Code == 530 || reply.Code == 538): // RFC 3207 and RFC 4954
+		return fmt.Sprintf("邮件服务器要求加密（%d）", reply.Code), address
+	case replied && login:
+		return "邮件服务器不认账号", account + "；有的邮箱要用授权码"
+	case replied:
+		return fmt.Sprintf("邮件服务器拒绝连接（%d）", reply.Code), "GONGZHI_SMTP_HELO，以及对方是否允许本机的地址"
+	case strings.HasPrefix(err.Error(), "STARTTLS mode set to"):
+		return "邮件服务器不支持 STARTTLS", address
+	case strings.HasPrefix(err.Error(), "server does not support SMTP AUTH"), errors.Is(err, mail.ErrNoSupportedAuthDiscovered):
+		return "邮件服务器没有提供可用的登录方式", "GONGZHI_SMTP_TLS：有的服务器加密以后才让登录；不用登录的，去掉 GONGZHI_SMTP_USER"
+	}
+	return "邮件服务器连接不上", address
+}
+
+// Try connects and signs in as sending does, and sends nothing.
+func (m *Mail) Try(ctx context.Context) error {
+	l := &session{mail: m}
+	defer l.drop()
+	if err := l.open(ctx); err != nil {
+		return m.failed(ctx, err)
+	}
+	return nil
+}

@@ -75,7 +75,6 @@ var Table = []Rule{
 	{Folder: "store/pooler", Never: frameworks},
 	// The backup file is given its members. It reads the engine's tables without the engine's code.
 	{Folder: "internal/backup", Ours: []string{"calendar"}, Never: []string{gin, gorm, server}},
-	{Folder: "store/dump", Never: frameworks},
 	// The inventory of personal data, which the store is checked against, and the privacy notices.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.

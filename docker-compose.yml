@@ -3,6 +3,8 @@
 #   deploy/new-secrets        writes .env with random passwords, once
 #   docker compose up --build
 #
+# .env may also set VERSION, which names the image and is what the programs report, and the settings that are passed on below.
+#
 # Only the server can be reached, and only from this machine: put a proxy with TLS before it. To look at Temporal's own
 # console, which has no login, add -f docker-compose.yml -f deploy/compose.temporal-ui.yml.
 
@@ -104,10 +106,12 @@ services:
 
   # Creates and upgrades our tables, then ends.
   migrate:
-    image: &gongzhi gongzhi:local
+    image: &gongzhi gongzhi:${VERSION:-local}
     build: &build
       context: .
       dockerfile: deploy/Dockerfile
+      args:
+        VERSION: ${VERSION:-}
     command: [gongzhi-server, migrate]
     restart: on-failure:3
     depends_on:
@@ -136,7 +140,14 @@ services:
         GONGZHI_TEMPORAL_NAMESPACE: gongzhi
         # yes: Temporal's console finds new cases by unit, stage and last day.
         GONGZHI_TEMPORAL_SEARCH: ${GONGZHI_TEMPORAL_SEARCH:-}
+        # yes: only the workers of one VERSION get work, for an upgrade without a stop.
+        GONGZHI_WORKER_VERSIONS: ${GONGZHI_WORKER_VERSIONS:-}
         GONGZHI_BLOB_URL: file:///var/lib/gongzhi
+        # Under which residents reach the votes: printed on letters, and the start of links in messages.
+        GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
+        # Where text messages are written for a gateway: /var/lib/gongzhi-sms, which is the volume sms, or a file in it.
+        GONGZHI_SMS_DIR: ${GONGZHI_SMS_DIR:-}
+        GONGZHI_SMS_FILE: ${GONGZHI_SMS_FILE:-}
         # How this place numbers the notices of an election, where it does so differently: result=17,leaders=17-1.
         GONGZHI_NOTICE_NUMBERS: ${GONGZHI_NOTICE_NUMBERS:-}
         # How many days the record of what is done outside of cases is kept; at least 184.
@@ -157,14 +168,16 @@ services:
       GONGZHI_TRUSTED_PROXIES: ${GONGZHI_TRUSTED_PROXIES:-}
       # Who else gets the signed states of votes: folders, https and mail addresses, comma-separated.
       GONGZHI_WITNESSES: ${GONGZHI_WITNESSES:-}
-      # Under which residents reach the votes: printed on letters.
-      GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
+      # After how many hours without a good backup health and the alerts warn; 0: never.
+      GONGZHI_BACKUP_ALERT_HOURS: ${GONGZHI_BACKUP_ALERT_HOURS:-}
     secrets: [gongzhi_database_url, gongzhi_payload_key, gongzhi_ballot_key]
     volumes:
       - blobs:/var/lib/gongzhi
       - checkpoints:/var/lib/gongzhi-checkpoints
+      - sms:/var/lib/gongzhi-sms
     networks: [data, engine, front]
     ports:
+      # For several servers (--scale server=2), GONGZHI_PORT is a range: 8080-8081.
       - 127.0.0.1:${GONGZHI_PORT:-8080}:8080
     healthcheck:
       test:
@@ -188,6 +201,7 @@ services:
     volumes:
       - blobs:/var/lib/gongzhi
       - checkpoints:/var/lib/gongzhi-checkpoints
+      - sms:/var/lib/gongzhi-sms
     networks: [data, engine]
     healthcheck:
       test:
@@ -203,6 +217,7 @@ services:
   # Runs only when it is asked for: docs/handbook/backup.md.
   backup:
     profiles: [backup]
+    image: gongzhi-backup:${VERSION:-local}
     build:
       <<: *build
       target: backup
@@ -212,7 +227,12 @@ services:
     environment:
       GONGZHI_DATABASE_URL_FILE: /run/secrets/gongzhi_database_url
       GONGZHI_BLOB_URL: file:///var/lib/gongzhi
-    secrets: [gongzhi_database_url, temporal_db_password]
+      # The keys are tried on the backup. They are not written into it.
+      GONGZHI_PAYLOAD_KEY_FILE: /run/secrets/gongzhi_payload_key
+      GONGZHI_BALLOT_KEY_FILE: /run/secrets/gongzhi_ballot_key
+      # A file in the container, mounted with -v. Empty: backups are not encrypted.
+      GONGZHI_BACKUP_PASSPHRASE_FILE: ${GONGZHI_BACKUP_PASSPHRASE_FILE:-}
+    secrets: [gongzhi_database_url, temporal_db_password, gongzhi_payload_key, gongzhi_ballot_key]
     volumes:
       - blobs:/var/lib/gongzhi
       - ./deploy/temporal:/deploy:ro
@@ -237,6 +257,7 @@ volumes:
   postgres:
   blobs:
   checkpoints:
+  sms:
 
 # Only front is connected to the outside.
 networks:

@@ -32,7 +32,8 @@ RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --home-dir /var/lib/gongzhi --create-home gongzhi \
- && install --directory --owner=gongzhi --group=gongzhi --mode=700 /var/lib/gongzhi-checkpoints
+ && install --directory --owner=gongzhi --group=gongzhi --mode=700 /var/lib/gongzhi-checkpoints \
+ && install --directory --owner=gongzhi --group=gongzhi --mode=770 /var/lib/gongzhi-sms
 COPY --from=build /out/ /usr/local/bin/
 COPY internal/identity/strokes/NOTICE /usr/share/doc/gongzhi/
 USER 10001

@@ -139,7 +139,7 @@ func problems(project *types.Project) []string {
 			if value != nil && literalPassword.MatchString(*value) {
 				complain(name, "%s holds a password", key)
 			}
-			if strings.HasPrefix(key, "GONGZHI_") && !slices.Contains(settings, strings.TrimSuffix(key, "_FILE")) {
+			if strings.HasPrefix(key, "GONGZHI_") && !slices.Contains(settings, key) && !slices.Contains(settings, strings.TrimSuffix(key, "_FILE")) {
 				complain(name, "no program reads %s", key)
 			}
 			if file, ok := strings.CutPrefix(deref(value), "/run/secrets/"); ok && !grants(service, file) {

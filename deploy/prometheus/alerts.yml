@@ -13,12 +13,44 @@ groups:
           description: 进程没有运行，或网络不通。看 systemd 或 Compose 的日志。
 
       - alert: 读不到数据
-        expr: min by (source) (gongzhi_source_up) == 0
+        expr: min by (source) (gongzhi_source_up{source=~"database|engine"}) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.source }} 答不上来（database 数据库，engine 流程引擎）"
           description: 至少一个程序读不到。数据库：看 PostgreSQL；引擎：看 Temporal。
+
+      - alert: 附件存储不通
+        expr: gongzhi_source_up{source="files"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} 不能读写附件"
+          description: 看 GONGZHI_BLOB_URL 指的目录或对象存储。不带附件的事照常办理。
+
+      - alert: 磁盘快满了
+        expr: gongzhi_disk_free_bytes < 5368709120 and gongzhi_disk_free_bytes * 100 < gongzhi_disk_size_bytes * 10
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} 的 {{ $labels.place }} 只剩 {{ $value | humanize1024 }}B（data 数据，files 附件，backup 备份）"
+          description: 清理或扩容。磁盘满了以后，操作都办不成。
+
+      - alert: 很久没有备份
+        expr: max(gongzhi_backup_overdue) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 超过 GONGZHI_BACKUP_ALERT_HOURS 没有通过核验的备份
+          description: 手工备份一次，看它怎么说。上一份是多久以前的，见「系统健康」。
+
+      - alert: 定时备份失败
+        expr: max(gongzhi_backup_failed) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 上一次定时备份没有成功
+          description: 日志里找 backup failed。程序每小时再试一次。
 
       - alert: 操作没有确认
         expr: max(gongzhi_commands_oldest_seconds) > 300

@@ -37,13 +37,18 @@ func readPrints(ctx context.Context, s fingerprints, setting string) (all keptPr
 
 // required returns the fingerprints whose keys a program must have.
 func (k keptPrints) required() []string {
-	return slices.DeleteFunc(slices.Clone(k), func(p string) bool { return strings.HasPrefix(p, givenUp) })
+	return slices.DeleteFunc(slices.Clone(k), dispensed)
+}
+
+// dispensed reports whether a kept fingerprint is of a key that was given up or retired.
+func dispensed(kept string) bool {
+	return strings.HasPrefix(kept, givenUp) || strings.HasPrefix(kept, retired)
 }
 
 // lacking returns the places of the required fingerprints that are not among given.
 func (k keptPrints) lacking(given []string) (at []int) {
 	for i, p := range k {
-		if !strings.HasPrefix(p, givenUp) && !slices.Contains(given, p) {
+		if !dispensed(p) && !slices.Contains(given, p) {
 			at = append(at, i)
 		}
 	}
@@ -59,6 +64,8 @@ func hasAllThatWrote(ctx context.Context, setting string, prints []string, s fin
 			return nil, err
 		case kept.lacking(prints) != nil:
 			return nil, refusal
+		case kept.refuseRetired(prints) != nil:
+			return nil, kept.refuseRetired(prints)
 		case slices.Contains(kept, prints[0]):
 			return kept, nil
 		}
@@ -83,6 +90,8 @@ func CheckKeys(ctx context.Context, cfg Config, s fingerprints, optional bool) e
 		switch {
 		case err != nil:
 			return err
+		case kept.refuseRetired(given) != nil:
+			return fmt.Errorf("%s：%w", kind.title, kept.refuseRetired(given))
 		case kept.lacking(given) == nil:
 		case given != nil:
 			return kind.wrong
@@ -96,6 +105,7 @@ func CheckKeys(ctx context.Context, cfg Config, s fingerprints, optional bool) e
 // keyKind is one of the installation's two keys.
 type keyKind struct {
 	name, title, setting string
+	variable             string
 	loss                 string // what giving it up costs
 	wrong                error
 	given                func(Config) (prints []string, _ error)
@@ -103,12 +113,21 @@ type keyKind struct {
 
 func keyKinds() []keyKind {
 	return []keyKind{
-		{"ballot", "表决密钥", ballotSetting, "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
+		{"ballot", "表决密钥", ballotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
 			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
 			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", errOtherBallotKey, ballotPrints},
-		{"payload", "引擎密钥", payloadSetting, "流程引擎里用它加密的内容再也读不出，在办的办件只能终止后重新发起。已有的办理记录和附件不受影响。",
+		{"payload", "引擎密钥", payloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的内容再也读不出，在办的办件只能终止后重新发起。已有的办理记录和附件不受影响。",
 			errOtherPayloadKey, func(c Config) ([]string, error) { return payloadPrints(c.PayloadKey), nil }},
 	}
+}
+
+func keyKindNamed(name string) (keyKind, error) {
+	for _, kind := range keyKinds() {
+		if kind.name == name {
+			return kind, nil
+		}
+	}
+	return keyKind{}, errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
 }
 
 // keyStore keeps fingerprints and the audit log.
@@ -121,12 +140,10 @@ type keyStore interface {
 // GiveUpKey lets programs start without those keys of a kind, ballot or payload, that have written and that cfg lacks. Unless confirmed, it
 // changes nothing and its error says what would be lost.
 func GiveUpKey(ctx context.Context, cfg Config, s keyStore, name string, confirmed bool) (report string, _ error) {
-	kinds := keyKinds()
-	at := slices.IndexFunc(kinds, func(k keyKind) bool { return k.name == name })
-	if at < 0 {
-		return "", errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
+	kind, err := keyKindNamed(name)
+	if err != nil {
+		return "", err
 	}
-	kind := kinds[at]
 	if kind.setting == ballotSetting {
 		if err := checkOverriddenFile(ctx, cfg, s); err != nil {
 			return "", err

@@ -44,7 +44,7 @@ func errNoBallotKey(file string) error {
 }
 
 // ballotSecret gives the secrets of the installation, from the setting or from its file, which is created once. It asks for every one that
-// a program has started with and that was not given up.
+// a program has started with and that was neither given up nor retired.
 func ballotSecret(ctx context.Context, cfg Config, s fingerprints) (ring seal.Ring, _ error) {
 	keys, publics, err := givenBallotKeys(cfg)
 	if err == nil && keys == nil {
@@ -87,8 +87,15 @@ func ballotRing(keys []seal.Key, publics []string, kept keptPrints) seal.Ring {
 	if len(required) == 0 || !slices.Contains(publics, required[0]) {
 		return seal.Ring{}
 	}
-	oldest := keys[slices.Index(publics, required[0])]
-	if required[0] == kept[0] {
+	keys, publics = withRetired(keys, publics, kept)
+	var oldest seal.Key
+	place := 0
+	for i, one := range slices.Backward(kept) {
+		if public, _, _ := retiredPrint(one); slices.Contains(publics, public) { // never one that was given up
+			oldest, place = keys[slices.Index(publics, public)], i
+		}
+	}
+	if place == 0 {
 		return seal.Ring{Keys: keys, First: oldest}
 	}
 	// The first key was given up. No other may take its place, because cases name the others by ids that the first does not have.

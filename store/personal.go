@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/personal"
+	"gongzhi/store/rolls"
 )
 
 // Personal is how the core encrypts and erases the personal data in a feature's tables. Its functions run in the caller's transaction.
@@ -19,6 +20,8 @@ type Personal struct {
 	Rolls clause.Expr
 	// SealFormer encrypts a roll that an early release stored in plain text.
 	SealFormer func(tx *gorm.DB, roll string) error
+	// Sealed are the columns that are encrypted again when a key is retired.
+	Sealed []rolls.Column
 	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part that the rolls have.
 	Erase map[personal.Part]func(tx *gorm.DB, number string) error
 }

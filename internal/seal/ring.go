@@ -21,12 +21,22 @@ func (r Ring) ID(k Key) string {
 	return hex.EncodeToString(k.Digest("gongzhi key id 1")[:8])
 }
 
-// Lock returns a Lock for a purpose that encrypts with the current key and decrypts
-// with any key of the ring.
-func (r Ring) Lock(purpose string) Lock {
-	l := r.Keys[0].For(purpose).Lock()
+// For derives the keys for one purpose. The result has no First.
+func (r Ring) For(purpose string) (derived Ring) {
+	for _, k := range r.Keys {
+		derived.Keys = append(derived.Keys, k.For(purpose))
+	}
+	return derived
+}
+
+// Cipher returns a Lock that encrypts with the current key and decrypts with any key of the ring.
+func (r Ring) Cipher() Lock {
+	l := r.Keys[0].Lock()
 	for _, k := range r.Keys[1:] {
-		l.others = append(l.others, k.For(purpose).Lock().aead)
+		l.others = append(l.others, k.Lock().aead)
 	}
 	return l
 }
+
+// Lock returns the Cipher for a purpose.
+func (r Ring) Lock(purpose string) Lock { return r.For(purpose).Cipher() }

@@ -13,7 +13,7 @@ import (
 // Roll seals what lies on one roll.
 type Roll struct {
 	number string
-	key    seal.Key
+	ring   seal.Ring
 	lock   seal.Lock
 }
 
@@ -69,13 +69,13 @@ func Reseal[V any](r Roll, whose, sealed string, change func(V) V) (string, erro
 // Erased stands where somebody's words were.
 const Erased = "（保存期满，已删除）"
 
-// Agent seals who votes for somebody: the same name is the same in each row, by which those are counted whom one person represents. Nobody
-// is nobody.
+// Agent seals who votes for somebody: under one key the same name is the same in each row, by which those are found whom one person
+// represents. Nobody is nobody.
 func (r Roll) Agent(name string) string {
 	if name == "" {
 		return ""
 	}
-	return r.key.For("agents").SealSame(name)
+	return r.ring.Keys[0].For("agents").SealSame(name)
 }
 
 // OpenAgent opens what Agent gives.
@@ -83,7 +83,7 @@ func (r Roll) OpenAgent(sealed string) (string, error) {
 	if sealed == "" {
 		return "", nil
 	}
-	name, ok := r.key.For("agents").Lock().OpenText("", sealed)
+	name, ok := r.ring.Lock("agents").OpenText("", sealed)
 	if !ok {
 		return "", r.strange("an agent")
 	}
@@ -95,4 +95,16 @@ func (r Roll) strange(whose string) error {
 }
 
 // Name stands for a name, to find it again.
-func (r Roll) Name(name string) string { return fmt.Sprintf("%x", r.key.Digest("name " + name)[:16]) }
+func (r Roll) Name(name string) string { return nameDigest(r.ring.Keys[0], name) }
+
+// Names returns what Name gives under each key: a row has one of them.
+func (r Roll) Names(name string) (all []string) {
+	for _, k := range r.ring.Keys {
+		all = append(all, nameDigest(k, name))
+	}
+	return all
+}
+
+func nameDigest(k seal.Key, name string) string {
+	return fmt.Sprintf("%x", k.Digest("name " + name)[:16])
+}

@@ -53,17 +53,27 @@ func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
 	return seal.Key{}, fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, id)
 }
 
-// Roll is the one of a case. Each has a key of its own: two cannot be joined.
+// Roll is the one of a case, unless the secret under which that was filed is missing.
 func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
-	secret, err := s.Secret(tx, number)
-	key := secret.For(purpose + number)
-	return Roll{number, key, key.Lock()}, err
+	if _, err := s.Secret(tx, number); err != nil {
+		return Roll{}, err
+	}
+	return s.Named(number), nil
 }
 
-// Standing is a roll that belongs to no case: each row has the secret that was writing at its time.
+// Standing is a roll that belongs to no case.
 func (s *Safe) Standing(name string) (Roll, error) {
 	if len(s.ring.Keys) == 0 {
 		return Roll{}, errLocked
 	}
-	return Roll{name, s.ring.First.For(purpose + name), s.ring.Lock(purpose + name)}, nil
+	return s.Named(name), nil
 }
+
+// Named returns a roll of an unlocked safe. Each has keys of its own: two cannot be joined. A row has the secret that was writing at its time.
+func (s *Safe) Named(name string) Roll {
+	ring := s.ring.For(purpose + name)
+	return Roll{name, ring, ring.Cipher()}
+}
+
+// Lock is seal.Ring.Lock of an unlocked safe.
+func (s *Safe) Lock(purpose string) seal.Lock { return s.ring.Lock(purpose) }

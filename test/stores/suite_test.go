@@ -35,6 +35,8 @@ var suite = map[string]func(*testing.T, bundle){
 	"Rolls/Erased":         testErasure,
 	"Rolls/Held":           testErasureWaits,
 	"Rolls/SecretChanges":  testSecretChanges,
+	"Rolls/Renewed":        testRenewed,
+	"Rolls/RenewalYields":  testRenewalYields,
 }
 
 // bundle is the core store with those of all features.

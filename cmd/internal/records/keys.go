@@ -59,6 +59,6 @@ func keyCommand(url string) *cobra.Command {
 		}})
 	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
 	key := &cobra.Command{Use: "key", Short: "密钥"}
-	key.AddCommand(giveUp)
+	key.AddCommand(giveUp, retireCommand(url))
 	return key
 }

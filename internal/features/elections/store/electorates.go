@@ -211,9 +211,9 @@ func (r *Reader) linesCalled(ctx context.Context, number string, names []string,
 	if err != nil {
 		return nil, err
 	}
-	called := make([]string, len(names))
-	for i, name := range names {
-		called[i] = people.Name(electorate.Called(name))
+	var called []string
+	for _, name := range names {
+		called = append(called, people.Names(electorate.Called(name))...)
 	}
 	slices.Sort(called)
 	var lines []procedure.RollLine

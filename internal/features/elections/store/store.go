@@ -48,6 +48,7 @@ func New(s *core.Store) *Store {
 	s.RegisterPersonal("elections", core.Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM electorates"),
 		SealFormer: w.sealFormer,
+		Sealed:     sealedColumns(s.Rolls()),
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Names: w.eraseNames},
 	})
 	return &Store{NewReader(s.Reader()), w}

@@ -97,7 +97,11 @@ func (b *ballots) cast(c ballot.Cast) (ballot.Receipt, error) {
 
 // again gives the receipt of a request that was accepted before, whenever it comes.
 func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
-	if r.Voter != c.Voter || r.Choice != string(c.Choice) || r.Channel != string(c.Channel) || r.Proxy != people.Agent(strings.TrimSpace(c.Proxy)) {
+	agent, err := people.OpenAgent(r.Proxy)
+	if err != nil {
+		return ballot.Receipt{}, err
+	}
+	if r.Voter != c.Voter || r.Choice != string(c.Choice) || r.Channel != string(c.Channel) || agent != strings.TrimSpace(c.Proxy) {
 		return ballot.Receipt{}, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
 	}
 	return r.receipt()

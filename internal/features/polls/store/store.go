@@ -49,6 +49,7 @@ func New(s *core.Store) *Store {
 	s.RegisterPersonal("polls", core.Personal{
 		Rolls:      gorm.Expr("SELECT number FROM polls"),
 		SealFormer: w.sealFormer,
+		Sealed:     sealedColumns(s.Rolls()),
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Phones: w.erasePhones, personal.Names: w.eraseNames},
 	})
 	return &Store{NewReader(s.Reader()), w}

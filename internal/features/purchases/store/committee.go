@@ -37,11 +37,10 @@ func openMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Membe
 	if row.Body == "" {
 		return m, nil
 	}
-	secret, err := safe.Secret(tx, row.CaseNumber)
-	if err != nil {
+	if _, err := safe.Secret(tx, row.CaseNumber); err != nil {
 		return m, err
 	}
-	text, intact := secret.For(memberKey+row.CaseNumber).Lock().OpenText(row.ID, row.Body)
+	text, intact := safe.Lock(memberKey+row.CaseNumber).OpenText(row.ID, row.Body)
 	if !intact {
 		return m, fmt.Errorf("a member of the committee of %s cannot be decrypted", row.CaseNumber)
 	}
@@ -103,7 +102,7 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 		if err != nil {
 			return err
 		}
-		if err := tx.Model(&row).Update("body", key.Lock().SealText(id, string(body))).Error; err != nil {
+		if err := tx.Model(&row).Update("body", w.safe.Lock(memberKey+of.Case).SealText(id, string(body))).Error; err != nil {
 			return fmt.Errorf("save a member of a committee: %w", err)
 		}
 		return core.Audit(tx, record.AuditEntry{Kind: record.AuditSupplier, What: "评审：" + m.History[before].What, Thing: of.Case, Name: identity.MaskName(m.Name)})

@@ -46,6 +46,7 @@ func New(s *core.Store) *Store {
 	s.RegisterPersonal("purchases", core.Personal{
 		Rolls:      gorm.Expr("SELECT '" + suppliers + "'"),
 		SealFormer: w.sealFormer,
+		Sealed:     sealedColumns(s.Rolls()),
 	})
 	return &Store{NewReader(s.Reader()), w}
 }

@@ -1,0 +1,169 @@
+package rolls
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/seal"
+	"gongzhi/store/db"
+)
+
+// Column is a column whose values depend on a key of the installation's ring. Every such column is declared, so that a key can be retired.
+type Column struct {
+	Title       string // for the operator
+	Table, Name string
+	Key         []string // the primary key
+	With        []string // further columns that Renew needs
+	// Renew returns a value under the key that writes, and its age. row has Key and then With, as text.
+	Renew func(row []string, value string) (string, seal.Age)
+}
+
+// Column declares a column that Roll.Seal fills. The first column of the key has the roll's case.
+func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
+	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
+		return s.Named(row[0]).Renew(whose(row), value)
+	}}
+}
+
+// Texts declares the column of the texts that are searched.
+func (s *Safe) Texts() Column {
+	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string { return "texts " + key[1] })
+}
+
+// Renew is seal.Lock.Renew for what Seal gives.
+func (r Roll) Renew(whose, sealed string) (string, seal.Age) { return r.lock.Renew(whose, sealed) }
+
+// RenewAgent is Renew for what Agent gives.
+func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
+	name, err := r.OpenAgent(sealed)
+	if err != nil {
+		return sealed, seal.Unreadable
+	}
+	return Renewed(sealed, r.Agent(name))
+}
+
+// Renewed returns the current form of a deterministic value, and the age of the stored one.
+func Renewed(stored, current string) (string, seal.Age) {
+	if stored == current {
+		return current, seal.Current
+	}
+	return current, seal.Former
+}
+
+// Tally counts the values of a column that are not under the key that writes.
+type Tally struct{ Former, Unreadable int }
+
+// renewBatch is the number of rows that are read, and written, at once.
+const renewBatch = 200
+
+// value is a value of a Column, in the types that the driver gives and takes.
+type value struct {
+	key           []any
+	stored, fresh any
+}
+
+// Count reads the whole column and changes nothing.
+func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
+	return c.walk(ctx, d, func([]value) error { return nil })
+}
+
+// Rewrite puts the values of a column under the key that writes, and tells done of each batch. It leaves a row that a program has changed
+// meanwhile or is changing, so repeat it until it finds none. It keeps no state: an interrupted run is run again.
+func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
+	key := strings.Join(c.Key, ", ")
+	where := fmt.Sprintf("%s = ? AND %s = ?", strings.Join(c.Key, " = ? AND "), c.Name)
+	if d.Postgres() { // a transaction that never waits for a row cannot deadlock with a ballot's
+		where = fmt.Sprintf("(%s) IN (SELECT %[1]s FROM %s WHERE %s FOR NO KEY UPDATE SKIP LOCKED)", key, c.Table, where)
+	}
+	update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s", c.Table, c.Name, where)
+	return c.walk(ctx, d, func(batch []value) error {
+		began, written := time.Now(), 0
+		err := d.Transaction(ctx, func(tx *gorm.DB) error {
+			written = 0
+			for _, v := range batch {
+				result := tx.Exec(update, slices.Concat([]any{v.fresh}, v.key, []any{v.stored})...)
+				if result.Error != nil {
+					return result.Error
+				}
+				written += int(result.RowsAffected)
+			}
+			return nil
+		})
+		if err != nil {
+			return fmt.Errorf("rewrite %s.%s: %w", c.Table, c.Name, err)
+		}
+		done(written)
+		if !d.Postgres() { // SQLite has one writer, and those who wait for it only poll
+			time.Sleep(min(time.Since(began), time.Second))
+		}
+		return nil
+	})
+}
+
+// walk reads the column in the order of its key, and calls former with each batch of values that are under a former key.
+func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) (t Tally, _ error) {
+	key, columns := strings.Join(c.Key, ", "), slices.Concat(c.Key, c.With, []string{c.Name})
+	var after []any
+	for more := true; more; {
+		query := fmt.Sprintf("SELECT %s FROM %s WHERE %s <> ''", strings.Join(columns, ", "), c.Table, c.Name)
+		if after != nil {
+			query += fmt.Sprintf(" AND (%s) > (%s)", key, db.Repeated("?", len(after)))
+		}
+		var batch []value
+		read := 0
+		err := db.Each(d.Read(ctx), func(rows *sql.Rows) error {
+			raw, texts, err := scanRow(rows, len(columns))
+			if err != nil {
+				return err
+			}
+			last := len(raw) - 1
+			read, after = read+1, raw[:len(c.Key)]
+			switch fresh, age := c.Renew(texts[:last], texts[last]); age {
+			case seal.Former:
+				v := value{after, raw[last], fresh}
+				if _, binary := v.stored.([]byte); binary {
+					v.fresh = []byte(fresh)
+				}
+				batch = append(batch, v)
+			case seal.Unreadable:
+				t.Unreadable++
+			case seal.Current:
+			}
+			return nil
+		}, fmt.Sprintf("%s ORDER BY %s LIMIT %d", query, key, renewBatch), after)
+		if err != nil {
+			return t, fmt.Errorf("read %s.%s: %w", c.Table, c.Name, err)
+		}
+		if t.Former += len(batch); len(batch) > 0 {
+			if err := former(batch); err != nil {
+				return t, err
+			}
+		}
+		more = read == renewBatch
+	}
+	return t, nil
+}
+
+func scanRow(rows *sql.Rows, n int) (raw []any, texts []string, _ error) {
+	raw, texts = make([]any, n), make([]string, n)
+	into := make([]any, n)
+	for i := range raw {
+		into[i] = &raw[i]
+	}
+	if err := rows.Scan(into...); err != nil {
+		return nil, nil, err
+	}
+	for i, v := range raw {
+		if b, binary := v.([]byte); binary {
+			v = string(b)
+		}
+		texts[i] = fmt.Sprint(v)
+	}
+	return raw, texts, nil
+}

@@ -5297,6 +5297,17 @@ export interface components {
             /** Format: int64 */
             voters: number;
         };
+        BackupFigures: {
+            /**
+             * Format: int64
+             * @description seconds since a backup last passed its check; absent if none did
+             */
+            age?: number;
+            /** @description the daily backup has failed since the last good one */
+            failed: boolean;
+            /** @description there has been no good backup for longer than the settings allow */
+            overdue: boolean;
+        };
         BadLine: {
             column: string;
             /** Format: int64 */
@@ -7366,6 +7377,22 @@ export interface components {
             second: number;
             what: string;
         };
+        Disk: {
+            /**
+             * Format: int64
+             * @description bytes
+             */
+            free: number;
+            /** @enum {string} */
+            place: "data" | "files" | "backup";
+            /**
+             * Format: int64
+             * @description bytes
+             */
+            size: number;
+            /** @description 数据目录 */
+            title: string;
+        };
         DisplayedNotice: {
             /** @description why it takes no more objections, and what to do instead */
             closed?: string;
@@ -7937,6 +7964,13 @@ export interface components {
             silent: number;
             /** Format: int64 */
             yellow: number;
+        };
+        FilesFigures: {
+            /**
+             * Format: int64
+             * @description to write, read and delete a small file
+             */
+            took_ms: number;
         };
         FilingResult: {
             case?: components["schemas"]["Case"];
@@ -8691,6 +8725,7 @@ export interface components {
             /** @description a proxy on the same machine that forwards requests and is not named in the settings */
             proxy?: string;
             queues: components["schemas"]["QueueView"][];
+            storage?: components["schemas"]["StorageView"];
             troubles: components["schemas"]["Trouble"][];
             verdict: components["schemas"]["HealthVerdict"];
             /** @description of the server that answers */
@@ -12014,6 +12049,11 @@ export interface components {
             /** Format: int64 */
             yellow: number;
         };
+        StorageView: {
+            backup?: components["schemas"]["BackupFigures"];
+            disks: components["schemas"]["Disk"][];
+            files?: components["schemas"]["FilesFigures"];
+        };
         StreetTotal: {
             /**
              * Format: int64
@@ -12492,7 +12532,7 @@ export interface components {
             /** @enum {string} */
             level: "normal" | "degraded" | "down";
             /** @enum {string} */
-            part: "queues" | "database" | "engine";
+            part: "queues" | "database" | "engine" | "storage";
             text: string;
         };
         Turnout: {

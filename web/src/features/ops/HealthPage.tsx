@@ -81,7 +81,7 @@ function Verdict({ of }: { of: HealthVerdict }) {
         {icons[of.level]} {of.word}
       </p>
       {of.why.length === 0 ? (
-        <p>检测按时进行，程序、队列、数据库、流程引擎和提醒发送都没有发现问题。</p>
+        <p>检测按时进行，程序、队列、数据库、流程引擎、存储和提醒发送都没有发现问题。</p>
       ) : (
         <ul>
           {of.why.map((w) => (

@@ -10,7 +10,7 @@ import { formatDuration } from "./incidents";
 
 type Asked = ReturnType<typeof useSystemHealth>;
 
-/** One panel each for the programs with their queues, the database and the engine. Each says first what is wrong with it. */
+/** One panel each for the programs with their queues, the database, the engine and the storage. Each lists its troubles first. */
 export function HealthPanels({ machine }: { machine: Asked }) {
   return (
     <>
@@ -22,6 +22,9 @@ export function HealthPanels({ machine }: { machine: Asked }) {
       </Panel>
       <Panel part="engine" title="流程引擎" machine={machine} rows={2}>
         {(h) => h.engine.figures && <Engine of={h.engine.figures} />}
+      </Panel>
+      <Panel part="storage" title="附件、磁盘和备份" machine={machine} rows={2}>
+        {(h) => h.storage && <Storage of={h.storage} />}
       </Panel>
     </>
   );
@@ -223,4 +226,16 @@ function Engine({ of: f }: { of: EngineFigures }) {
       ]}
     />
   );
+}
+
+function Storage({ of: { files, disks, backup } }: { of: NonNullable<SystemHealth["storage"]> }) {
+  const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "不通", "写、读、删一个小文件"]];
+  for (const d of disks) {
+    figures.push([`${d.title}空闲`, formatBytes(d.free), `所在的磁盘共 ${formatBytes(d.size)}`]);
+  }
+  if (backup) {
+    const age = backup.age === undefined ? "还没有" : `${formatDuration(backup.age)}前`;
+    figures.push(["最近的备份", age, "通过核验的"]);
+  }
+  return <Figures of={figures} />;
 }

@@ -80,6 +80,7 @@ func (r *retirement) ballotKeys(ctx context.Context) error {
 }
 
 // ballotNeeds returns the open cases that go on making secrets from the key under which they were filed. places has the former keys by id.
+// In execution, which can take years, the vote or the tender is over.
 func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	intakes := catalog.Intakes(nil)
@@ -94,7 +95,7 @@ func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (ma
 	open, err := r.store.KeyedCases(ctx)
 	needs := map[int][]keyNeed{}
 	for _, c := range open {
-		if at, former := places[c.KeyID]; former && why[c.Kind] != "" {
+		if at, former := places[c.KeyID]; former && why[c.Kind] != "" && c.State != procedure.Executing {
 			needs[at] = append(needs[at], keyNeed{c.Number, why[c.Kind]})
 		}
 	}

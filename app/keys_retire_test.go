@@ -79,12 +79,14 @@ func TestRetiringBallotKeys(t *testing.T) {
 		refused("ba", "key.needed")
 	}
 	require.ErrorIs(t, start("b"), errOtherBallotKey)
-	exec("UPDATE cases SET kind = 'election'")
-	out, err := retire("ba", true)
-	require.NoError(t, err)
-	require.Contains(t, out, "可以停用")
+	for _, set := range []string{"kind = 'election'", "kind = 'purchase', state = 'executing'"} {
+		exec("UPDATE cases SET " + set)
+		out, err := retire("ba", true)
+		require.NoError(t, err)
+		require.Contains(t, out, "可以停用")
+	}
 	require.ErrorIs(t, start("b"), errOtherBallotKey, "after a dry run")
-	exec("UPDATE cases SET kind = 'consent', open = FALSE")
+	exec("UPDATE cases SET kind = 'consent', state = 'completed', open = FALSE")
 	_, err = retire("ba", false)
 	require.NoError(t, err)
 	require.NoError(t, start("b"))

@@ -71,11 +71,12 @@ func (s *Store) WipeReplaced(ctx context.Context) error {
 type KeyedCase struct {
 	Number, KeyID string
 	Kind          procedure.Kind // empty: it is filed and has not started yet
+	State         procedure.CaseState
 }
 
 // KeyedCases returns all cases that have not ended, by number.
 func (r *Reader) KeyedCases(ctx context.Context) (all []KeyedCase, _ error) {
-	err := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind
+	err := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
 		FROM filings JOIN commands ON commands.id = filings.command LEFT JOIN cases ON cases.number = filings.case_number
 		WHERE cases.open OR cases.number IS NULL AND commands.state = ? ORDER BY filings.case_number`, string(record.CommandPending)).Scan(&all).Error
 	if err != nil {

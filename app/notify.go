@@ -25,9 +25,7 @@ func (c Config) senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	senders := map[notify.Channel]notify.Sender{}
 	var errs []error
 	if c.SMTPAddress != "" {
-		m, err := channel.NewMail(channel.MailConfig{
-			Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log,
-		}, time.Now)
+		m, err := channel.NewMail(c.mailConfig(log), time.Now)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))
 		}
@@ -50,6 +48,10 @@ func (c Config) senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 		senders[notify.SMS] = channel.NewFileSMS(c.SMSFile, time.Now)
 	}
 	return senders, allowed, errors.Join(errs...)
+}
+
+func (c Config) mailConfig(log *slog.Logger) channel.MailConfig {
+	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
 }
 
 func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }

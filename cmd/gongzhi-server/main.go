@@ -34,7 +34,14 @@ func main() {
 		}}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
-	program.Before(root, func(*cobra.Command) error { return errors.Join(unread, err) })
+	doctor := program.Doctor(true, nil)
+	root.AddCommand(doctor)
+	program.Before(root, func(c *cobra.Command) error {
+		if c == doctor { // it reports wrong settings and goes on
+			return unread
+		}
+		return errors.Join(unread, err)
+	})
 	program.Main(root)
 }
 

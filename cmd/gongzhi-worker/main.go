@@ -17,6 +17,7 @@ func main() {
 	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。" + program.Settings(),
 		RunE: func(c *cobra.Command, _ []string) error { return run(c.Context()) }}
 	root.AddCommand(&cobra.Command{Use: "take-over", Short: "把工作交回给本版本的办理程序；退回旧版本时用", Args: cobra.NoArgs, RunE: takeOver})
+	root.AddCommand(program.Doctor(false, nil))
 	program.Before(root, func(*cobra.Command) error { return program.ReadSettings("worker.env") })
 	program.Main(root)
 }

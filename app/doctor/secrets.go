@@ -1,0 +1,60 @@
+package doctor
+
+import (
+	"cmp"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+const (
+	hidden    = "***"
+	maxDetail = 400 // characters; a provider may answer with a whole page
+)
+
+var (
+	userInfo = regexp.MustCompile(`(//|「)[^\s/:@「」]*:[^\s「」]*@`)
+	query    = regexp.MustCompile(`(//[^\s?"]*\?)[^\s"」：，）]+`)
+)
+
+// withoutCredentials hides the password and the query of every address in a text.
+func withoutCredentials(text string) string {
+	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "${1}"+hidden+"@"), "${1}"+hidden)
+}
+
+// detail returns the text of an error on one line and without secrets. The other side chooses part of it, and may repeat what it was sent.
+func detail(err error, secrets []string) string {
+	text := err.Error()
+	for _, s := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) {
+		if s != "" {
+			text = strings.NewReplacer(s, hidden, url.QueryEscape(s), hidden).Replace(text)
+		}
+	}
+	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
+	line := []rune(strings.Join(words, " "))
+	if len(line) > maxDetail {
+		return string(line[:maxDetail]) + "…"
+	}
+	return string(line)
+}
+
+// Address splits a URL into what may be printed and its secrets. It is not ok if the two cannot be told apart, as with a password that has
+// an unescaped / or # in it: then neither the URL nor an error about it may be printed.
+func Address(text string) (public string, secrets []string, ok bool) {
+	u, err := url.Parse(text)
+	if err != nil || u.Opaque != "" || u.Scheme == "" {
+		return "", nil, false
+	}
+	misplaced := strings.Contains(u.Path+u.Fragment, "@") && u.Host != ""
+	for parameter := range strings.SplitSeq(u.RawQuery, "&") {
+		name, _, _ := strings.Cut(parameter, "=")
+		misplaced = misplaced || strings.Contains(name, "@") || u.Path == "" && strings.Contains(parameter, "@")
+	}
+	if misplaced {
+		return "", nil, false
+	}
+	password, _ := u.User.Password()
+	return u.Scheme + "://" + u.Host + u.Path, []string{password, u.Query().Get("password"), u.Query().Get("sslpassword")}, true
+}

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"gongzhi/app"
+	"gongzhi/internal/embedded"
+)
+
+// onFolder gives the doctor the configuration with which up runs on a data folder.
+func onFolder(d *app.Diagnosis) error {
+	dir, err := filepath.Abs(d.Folder)
+	if err != nil {
+		return err
+	}
+	// The file is there while the engine runs, and after it was killed.
+	pem, err := os.ReadFile(filepath.Join(dir, embedded.CredentialFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		d.Unread = errors.Join(d.Unread, fmt.Errorf("流程引擎的凭据读不了：%w", err))
+	}
+	cfg := &d.Config
+	d.Folder = dir
+	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, "gongzhi.db"), filepath.Join(dir, "ballot.key")
+	cfg.BlobURL = (&url.URL{Scheme: "file", Path: filepath.Join(dir, "files")}).String()
+	address, credential, _ := strings.Cut(string(pem), "\n")
+	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, embedded.DefaultNamespace, app.SharedCredential(credential)
+	return nil
+}

@@ -1,0 +1,60 @@
+package program
+
+import (
+	"errors"
+	"fmt"
+	"net/mail"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/app"
+)
+
+// Doctor returns the command that tries the connections of a program. onFolder, which only the single machine has, adds what it
+// keeps in its data folder to the settings.
+func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
+	d := app.Diagnosis{Server: server}
+	c := &cobra.Command{Use: "doctor", Short: "试一遍数据库、流程引擎、附件、邮件等各项连接，说明哪里不通、为什么；不改动数据", Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if d.Limit < time.Second || d.Limit > 10*time.Minute {
+				return errors.New("--timeout 须在 1s 至 10m 之间")
+			}
+			if c.Flags().Changed("mail-to") {
+				to, err := mail.ParseAddress(d.MailTo)
+				if err != nil {
+					return fmt.Errorf("--mail-to 须是一个邮件地址，「%s」不是", d.MailTo)
+				}
+				d.MailTo = to.Address
+			}
+			d.Config, d.Unread = app.Load(os.Getenv)
+			d.Unknown = unknownSettings(os.Environ())
+			if onFolder != nil {
+				if err := onFolder(&d); err != nil {
+					return err
+				}
+			}
+			return d.Run(c.Context(), c.OutOrStdout())
+		}}
+	c.Flags().StringVar(&d.MailTo, "mail-to", "", "给这个地址发一封测试邮件")
+	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "至多等多久，各项同时检查")
+	if onFolder != nil {
+		c.Flags().StringVar(&d.Folder, "data", "./data", "数据目录")
+	}
+	return c
+}
+
+// unknownSettings returns the names that begin as ours do and that no program reads.
+func unknownSettings(environ []string) (unknown []string) {
+	known := append(app.Variables(), settingsFile)
+	for _, e := range environ {
+		name, _, _ := strings.Cut(e, "=")
+		if strings.HasPrefix(name, "GONGZHI_") && !slices.Contains(known, name) && !slices.Contains(known, strings.TrimSuffix(name, "_FILE")) {
+			unknown = append(unknown, name)
+		}
+	}
+	return unknown
+}

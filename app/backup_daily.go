@@ -21,6 +21,7 @@ func (a *App) BackUpDaily(f Folder) {
 	if err != nil || s.Dir == "" { // New has refused wrong settings
 		return
 	}
+	f.hasKeys = true
 	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
 	a.background("backup", func(ctx context.Context) error {
 		return module.Every(ctx, 20*time.Second, func(ctx context.Context) {

@@ -31,6 +31,8 @@ const (
 type Folder struct {
 	Dir    string
 	Config Config
+
+	hasKeys bool // Config is that of the running program
 }
 
 // Backup writes the folder into one file, whether or not its program runs, and checks the result.
@@ -38,8 +40,7 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 	if _, err := os.Stat(filepath.Join(f.Dir, recordFile)); err != nil {
 		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, recordFile, err)
 	}
-	err := f.backup(ctx, out, to, recordOnly)
-	if err != nil {
+	if err := f.backup(ctx, out, to, recordOnly); err != nil {
 		return err
 	}
 	db, err := backup.OpenSQLite(filepath.Join(f.Dir, recordFile))
@@ -55,7 +56,7 @@ func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly
 	if recordOnly {
 		databases = databases[:1]
 	} else if err := opensAsSQLite(ctx, databases[1]); err != nil {
-		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only", databases[1], err)
+		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建", databases[1], err)
 	}
 	if err := hasRoom(f.Dir, databases); err != nil {
 		return err
@@ -73,7 +74,7 @@ func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly
 		return fmt.Errorf("没有备份：%w", err)
 	}
 	c := f.check(out, stage.Dir, "gongzhi recover")
-	c.keysOptional = true
+	c.keysOptional = !f.hasKeys
 	c.manifest(m)
 	c.folder(ctx, stage.Dir, m, func(s *store.Store, record backup.Tables) {
 		c.chains(ctx, s)

@@ -156,8 +156,8 @@ func (e *examination) workers(ctx context.Context, c client.Client) doctor.Findi
 	if err != nil {
 		return e.engineRefusal(err)
 	}
-	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && e.nothingOpen(ctx) {
-		return doctor.Say(doctor.Warning, "还没有启动。现在也没有在办的办件")
+	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && !e.casesOpen(ctx) {
+		return doctor.Say(doctor.Warning, "还没有启动")
 	}
 	found, err := ops.Deserted{Engine: time.Now, Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{cases, sweeps}, nil }}.Detect(ctx, now)
 	if err != nil {
@@ -174,12 +174,12 @@ func (e *examination) workers(ctx context.Context, c client.Client) doctor.Findi
 	return doctor.Say(doctor.OK, "%s", text)
 }
 
-// nothingOpen says whether the database is known to have no running case.
-func (e *examination) nothingOpen(ctx context.Context) bool {
+// casesOpen says whether the database is known to have a running case.
+func (e *examination) casesOpen(ctx context.Context) bool {
 	s, err := e.store()
 	if err != nil {
 		return false
 	}
 	n, err := s.CountOpen(ctx)
-	return err == nil && n == 0
+	return err == nil && n > 0
 }

@@ -74,8 +74,12 @@ func ofSQLite(err error) (text, advice string) {
 const awsKeys = "AWS_ACCESS_KEY_ID、AWS_SECRET_ACCESS_KEY"
 
 func ofObjectStore(err error) (text, advice string) {
-	for e := err; e != nil; e = errors.Unwrap(e) { // the last place where the SDK looks for credentials
-		if op, ok := e.(interface{ Service() string }); ok && op.Service() == "ec2imds" {
+	var op interface {
+		Service() string
+		Unwrap() error
+	}
+	for e := err; errors.As(e, &op); e = op.Unwrap() {
+		if op.Service() == "ec2imds" { // the last place where the SDK looks for credentials
 			return "没有对象存储的凭据", awsKeys
 		}
 	}

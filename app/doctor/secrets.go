@@ -56,5 +56,9 @@ func Address(text string) (public string, secrets []string, ok bool) {
 		return "", nil, false
 	}
 	password, _ := u.User.Password()
-	return u.Scheme + "://" + u.Host + u.Path, []string{password, u.Query().Get("password"), u.Query().Get("sslpassword")}, true
+	public = u.Scheme + "://" + u.Host + u.Path
+	if endpoint, err := url.Parse(u.Query().Get("endpoint")); err == nil && endpoint.Host != "" {
+		public += "，在 " + endpoint.Host
+	}
+	return public, []string{password, u.Query().Get("password"), u.Query().Get("sslpassword")}, true
 }

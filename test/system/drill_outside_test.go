@@ -1,0 +1,204 @@
+//go:build drill
+
+package system
+
+import (
+	"bytes"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/test/pgtest"
+)
+
+// The drills of this file use other makers' programs: pgbouncer and python3-aiosmtpd of Debian, seaweedfs and temporalio-cli of conda-forge.
+
+// outside starts a program of the path and waits until it listens.
+func outside(t *testing.T, address string, env []string, name string, args ...string) *program {
+	t.Helper()
+	path, err := exec.LookPath(name)
+	require.NoError(t, err)
+	p := launch(t, append(env, "HOME="+t.TempDir()), path, args...)
+	eventually(t, name+" listens", startLimit, func() bool {
+		select {
+		case <-p.exited:
+			t.Fatalf("%s: %s", name, p.out)
+		default:
+		}
+		c, err := net.Dial("tcp", address)
+		return err == nil && c.Close() == nil
+	})
+	return p
+}
+
+func portOf(address string) string { return address[strings.LastIndex(address, ":")+1:] }
+
+// doctor runs the command and requires its exit code.
+func (c *cluster) doctor(t *testing.T, code int, args ...string) string {
+	t.Helper()
+	p := launch(t, c.env, "gongzhi-server", append([]string{"doctor"}, args...)...)
+	require.Equal(t, code, p.ends(t), "%s", p.out)
+	t.Log(p.out)
+	return p.out.String()
+}
+
+func TestDrillOutsidePooler(t *testing.T) {
+	direct := newCluster(t, nil)
+	u, err := url.Parse(pgtest.Schema(t))
+	require.NoError(t, err)
+	bouncer := func(mode string) string {
+		password, _ := u.User.Password()
+		address, config := freeAddress(t), filepath.Join(t.TempDir(), "pgbouncer.ini")
+		require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, "[databases]\npooled = host=%s port=%s dbname=%s user=%s password=%s\n"+
+			"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %s\nunix_socket_dir =\nauth_type = any\n%s\n",
+			u.Hostname(), u.Port(), u.Path[1:], u.User.Username(), password, portOf(address), mode), 0o600))
+		args := []string{config}
+		if os.Geteuid() == 0 {
+			args = append(args, "-u", "nobody")
+		}
+		outside(t, address, nil, "pgbouncer", args...)
+		return "postgres://anybody@" + address + "/pooled?sslmode=disable"
+	}
+	pooled := bouncer("pool_mode = transaction\ndefault_pool_size = 5")
+	c := clusterOn(t, pooled+"&default_query_exec_mode=cache_describe", direct.engine.HostPort())
+	c.env = append(c.env, engineAccess(direct.engine.Credential())...)
+	require.Contains(t, c.with(pooled).doctor(t, 1), "store.pooler")
+	require.Contains(t, c.with(bouncer("pool_mode = transaction\nserver_round_robin = 1")).doctor(t, 1), "store.pooler")
+	c.with(bouncer("pool_mode = session")).doctor(t, 0)
+
+	c.worker(t)
+	k, stop := busy(t, newTown(c.server(t).url, c.password))
+	k.more(t, 100)
+	stop()
+	require.Empty(t, k.failures)
+	c.doctor(t, 0)
+	db := c.open(t)
+	eventually(t, "every command is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
+	require.Empty(t, lost(t, db, k.written))
+	backup := launch(t, c.env, "gongzhi-server", "backup", "--record-only", filepath.Join(t.TempDir(), "backup.zip"))
+	require.NotZero(t, backup.ends(t))
+	require.Contains(t, backup.out.String(), "连接池")
+	require.Empty(t, column(t, db, "SELECT pid::text FROM pg_locks WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"))
+	for range 5 { // each open transaction holds another session of the pool
+		tx, err := db.Begin()
+		require.NoError(t, err)
+		defer func() { require.NoError(t, tx.Rollback()) }()
+		var changed string
+		require.NoError(t, tx.QueryRow("SELECT coalesce(string_agg(name, ' '), '') FROM pg_settings WHERE source = 'session'").Scan(&changed))
+		require.Empty(t, changed)
+	}
+}
+
+func TestDrillOutsideStore(t *testing.T) {
+	dir, address := t.TempDir(), freeAddress(t)
+	config := filepath.Join(dir, "s3.json")
+	require.NoError(t, os.WriteFile(config, []byte(`{"identities": [{"name": "gongzhi", "actions": ["Admin", "Read", "Write"],
+		"credentials": [{"accessKey": "id", "secretKey": "right-secret"}]}]}`), 0o600))
+	args := []string{"server", "-dir=" + dir, "-ip=127.0.0.1", "-master.telemetry=false", "-master.volumeSizeLimitMB=64", "-s3", "-s3.config=" + config,
+		"-s3.port=" + portOf(address), "-s3.port.iceberg=0", "-s3.localSocket=" + dir + "/s3", "-filer.localSocket=" + dir + "/filer"}
+	for _, port := range []string{"master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc", "s3.port.grpc"} {
+		args = append(args, "-"+port+"="+portOf(freeAddress(t)))
+	}
+	weed := outside(t, address, nil, "weed", args...) // it makes a bucket for an administrator's first upload
+	c := newCluster(t, nil).with("", "GONGZHI_BLOB_URL=s3://gongzhi?region=here&endpoint=http://"+address,
+		"AWS_ACCESS_KEY_ID=id", "AWS_SECRET_ACCESS_KEY=right-secret", "AWS_EC2_METADATA_DISABLED=true")
+	require.Contains(t, c.doctor(t, 0, "--timeout=1m"), "写入、读出、删除都可以")
+	large := newTown(c.server(t).url, c.password).as(t, "tjj.sun").do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
+	require.Less(t, large.status, 300, "%s", large)
+	require.Contains(t, c.with("", "AWS_SECRET_ACCESS_KEY=wrong-secret").doctor(t, 1), "对象存储不认凭据")
+	require.Contains(t, c.with("", "AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "HOME="+dir).doctor(t, 1), "没有对象存储的凭据")
+	weed.kill()
+	require.Contains(t, c.doctor(t, 1), "写不进去：连接被拒绝")
+}
+
+// mailServer is aiosmtpd with one account. Its arguments are the port, the kind of TLS, and the file of certificate and key.
+const mailServer = `
+import ssl, sys, threading
+from aiosmtpd.controller import Controller
+from aiosmtpd.handlers import Debugging
+from aiosmtpd.smtp import AuthResult
+port, kind, pem = sys.argv[1:]
+tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+tls.load_cert_chain(pem)
+Controller(Debugging(), hostname="127.0.0.1", port=int(port), server_hostname="mail", auth_required=True, auth_require_tls=kind == "starttls",
+    authenticator=lambda server, session, envelope, mechanism, data: AuthResult(success=data.password == b"right-secret", handled=False),
+    **{"starttls": {"tls_context": tls}, "tls": {"ssl_context": tls}, "none": {}}[kind]).start()
+threading.Event().wait()
+`
+
+func TestDrillOutsideMail(t *testing.T) {
+	lender := httptest.NewTLSServer(nil) // of a certificate for 127.0.0.1
+	lender.Close()
+	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
+	require.NoError(t, err)
+	file := filepath.Join(t.TempDir(), "mail.pem")
+	require.NoError(t, os.WriteFile(file, append(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw}),
+		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...), 0o600))
+	all := newCluster(t, nil).with("", "GONGZHI_SMTP_USER=gongzhi", "GONGZHI_SMTP_PASSWORD=right-secret", "GONGZHI_SMTP_FROM=共治 <gongzhi@example.cn>", "SSL_CERT_FILE="+file)
+	for kind, asStartTLS := range map[string]string{"starttls": "", "tls": "没有回答", "none": "不支持 STARTTLS"} {
+		address := freeAddress(t)
+		server := outside(t, address, nil, "/usr/bin/python3", "-uc", mailServer, portOf(address), kind, file)
+		c := all.with("", "GONGZHI_SMTP_ADDRESS="+address, "GONGZHI_SMTP_TLS="+kind)
+		require.Contains(t, c.doctor(t, 0, "--mail-to=it@example.cn"), "已登录")
+		eventually(t, "the mail has arrived", settleLimit, func() bool { return strings.Contains(server.out.String(), "it@example.cn") })
+		require.Contains(t, c.with("", "GONGZHI_SMTP_PASSWORD=wrong-secret").doctor(t, 1), "不认账号")
+		if kind != "none" {
+			require.Contains(t, c.with("", "SSL_CERT_FILE=").doctor(t, 1), "SSL_CERT_FILE")
+		}
+		if asStartTLS != "" {
+			require.Contains(t, c.with("", "GONGZHI_SMTP_TLS=starttls").doctor(t, 1, "--timeout=3s"), asStartTLS)
+		}
+	}
+}
+
+// TestDrillOutsideRollback goes back from a versioned worker to an unversioned one, since all builds of a test have one version.
+func TestDrillOutsideRollback(t *testing.T) {
+	address := freeAddress(t)
+	outside(t, address, []string{"TEMPORAL_VERSION_CHECK_DISABLED=1"}, "temporal", "server", "start-dev", "--headless", "--ip=127.0.0.1", "--port="+portOf(address),
+		"--namespace=gongzhi", "--namespace=gongzhi-sweeps", "--dynamic-config-value=frontend.enableServerVersionCheck=false")
+	c := clusterOn(t, pgtest.Schema(t), address)
+	require.Contains(t, c.doctor(t, 0), "还没有启动")
+	require.Contains(t, c.with("", "GONGZHI_TEMPORAL_NAMESPACE=other").doctor(t, 1), "没有命名空间 other")
+	require.Contains(t, c.with("", "GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "不使用 TLS")
+	w := newTown(c.server(t).url, c.password)
+	worker := func(versions string) (p *program, ready func() bool) {
+		metrics := freeAddress(t)
+		return c.with("", "GONGZHI_WORKER_VERSIONS="+versions, "GONGZHI_METRICS_LISTEN="+metrics).worker(t), func() bool {
+			r, err := http.Get("http://" + metrics + "/readyz")
+			return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+		}
+	}
+	newer, ready := worker("yes")
+	eventually(t, "the new worker is ready", settleLimit, ready)
+	number := w.file(t, "tjj.sun", admission.Kind, soon("退回以前"))
+	require.Contains(t, c.doctor(t, 0), "[正常] 办理程序")
+	newer.stop(t)
+	_, ready = worker("")
+	require.False(t, ready())
+	operator := w.as(t, "ops.bai")
+	var health struct{ Troubles []struct{ Text string } }
+	eventually(t, "health names both versions", 3*time.Minute, func() bool {
+		operator.get(t, "/ops/health", &health)
+		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text, "工作只交给「dev」的办理程序，正在运行的「不带版本」的领不到")
+	})
+	require.Contains(t, c.doctor(t, 1), "gongzhi-worker take-over")
+	require.Zero(t, launch(t, c.env, "gongzhi-worker", "take-over").ends(t))
+	eventually(t, "the old worker is ready", settleLimit, ready)
+	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	eventually(t, "nothing is listed", 2*sweepLimit, func() bool { return len(w.stuck(t, ops.NoWorker)) == 0 })
+}

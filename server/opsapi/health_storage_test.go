@@ -1,0 +1,55 @@
+package opsapi_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/server/opsapi"
+	"gongzhi/server/servertest"
+)
+
+type storage struct {
+	files  error
+	disk   opsapi.Disk
+	backup opsapi.BackupFigures
+}
+
+func (s storage) Files(context.Context) (opsapi.FilesFigures, error) {
+	return opsapi.FilesFigures{}, s.files
+}
+
+func (s storage) Disks(context.Context) ([]opsapi.Disk, error) { return []opsapi.Disk{s.disk}, nil }
+
+func (s storage) Backup(context.Context) (opsapi.BackupFigures, error) { return s.backup, nil }
+
+func TestOpsHealth_Storage(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	c := w.As("operator")
+	troubles := func(s storage) (texts []string) {
+		w.App.Ops.Storage = s
+		w.After(opsapi.CheckupKeeps)
+		v := servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil))
+		for _, found := range v.Troubles {
+			if found.Part == "storage" {
+				require.Contains(t, v.Verdict.Why, found.Text)
+				texts = append(texts, string(found.Level)+" "+found.Text)
+			}
+		}
+		return texts
+	}
+	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 5 << 30, Size: 1 << 40}}))
+	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 1 << 30, Size: 10 << 30}}))
+	require.Equal(t, []string{"degraded 还没有做过通过核验的备份。"}, troubles(storage{backup: opsapi.BackupFigures{Overdue: true}}))
+	require.Equal(t, []string{
+		"down 附件存储答不上来，原因已写入日志。附件不能上传，也可能下载不了；不带附件的事照常办理。",
+		"degraded 数据目录所在的磁盘快满了：只剩 1024 MB。",
+		"degraded 上一次定时备份没有成功，原因已写入日志。",
+		"degraded 最近一份通过核验的备份是 3 天以前的。",
+	}, troubles(storage{files: errors.New("refused"), disk: opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},
+		backup: opsapi.BackupFigures{Age: new(int64(3 * 86400)), Overdue: true, Failed: true}}))
+}

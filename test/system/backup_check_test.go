@@ -1,0 +1,51 @@
+package system
+
+import (
+	"database/sql"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+// TestUnusableBackupsFail: neither backup nor restore passes a folder that could not go on.
+func TestUnusableBackupsFail(t *testing.T) {
+	t.Parallel()
+	dir, k := openKept(t, filepath.Join("testdata", "released", "2805cae", "data.tar.gz"))
+	data := filepath.Join(dir, "data")
+	engine := filepath.Join(data, "temporal.db")
+	must(t, "migrate", "--data", data)
+	bothFail := func(name string, want ...string) {
+		file := filepath.Join(dir, name+".zip")
+		for _, out := range []string{mustFail(t, "backup", file, "--data", data), mustFail(t, "restore", file, "--data", filepath.Join(dir, name))} {
+			for _, words := range want {
+				require.Contains(t, out, words)
+			}
+		}
+	}
+	db, err := sql.Open("sqlite", engine)
+	require.NoError(t, err)
+	_, err = db.Exec(`DELETE FROM current_executions WHERE workflow_id = ?`, procedure.WorkflowID(k.Cases["voting"]))
+	require.NoError(t, err)
+	_, err = db.Exec(`DELETE FROM history_node WHERE node_id > 1 AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`,
+		procedure.WorkflowID(k.Cases["decision"]))
+	require.NoError(t, err)
+	var root, size int
+	require.NoError(t, db.QueryRow("SELECT rootpage, page_size FROM sqlite_master, pragma_page_size WHERE name = 'timer_tasks'").Scan(&root, &size))
+	require.NoError(t, db.Close())
+	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), []byte(strings.Repeat("1e", 32)), 0o600))
+	bothFail("lacking", "有 2 件不在流程引擎的数据里", k.Cases["voting"], k.Cases["decision"], "gongzhi recover", "表决密钥不对")
+
+	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), key, 0o600))
+	content, err := os.ReadFile(engine)
+	require.NoError(t, err)
+	clear(content[(root-1)*size : root*size])
+	require.NoError(t, os.WriteFile(engine, content, 0o600))
+	bothFail("zeroed", "temporal.db 不能用", "gongzhi recover")
+}

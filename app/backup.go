@@ -55,9 +55,9 @@ func Backup(ctx context.Context, out io.Writer, cfg Config, to string, recordOnl
 		return withFiles(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
 	})
 	if err != nil {
-		return fmt.Errorf("没有备份：%w", err)
+		return notWritten(ctx, err)
 	}
-	c := &backupCheck{out: out, cfg: cfg, recover: "gongzhi-server recover", keysOptional: true}
+	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
 	c.manifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
 		c.attachments(ctx, record, m)
@@ -93,6 +93,14 @@ func (k keptKeys) Setting(_ context.Context, name string) (string, bool, error) 
 
 func (keptKeys) KeepSetting(context.Context, string, string) (string, error) {
 	return "", errors.ErrUnsupported
+}
+
+// notWritten explains a backup that has left no file.
+func notWritten(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return errors.New("备份被中断，没有留下文件")
+	}
+	return fmt.Errorf("没有备份：%w", err)
 }
 
 // written gives the verdict on a new backup. One that fails the check is complete and stays: it may be the best that can be had.
@@ -212,7 +220,7 @@ func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error 
 		}
 		return dump.Read(ctx, into[name], r)
 	})
-	c := &backupCheck{out: out, cfg: cfg, recover: "gongzhi-server recover"}
+	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover"}
 	if err == nil {
 		c.manifest(a.Manifest)
 		err = c.cluster(ctx, a.Manifest, into[engineDump])
@@ -231,7 +239,7 @@ func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error 
 func targets(ctx context.Context, out io.Writer, cfg Config, a *backup.Archive) (map[string]string, error) {
 	switch {
 	case a.Has(recordFile):
-		return nil, errors.New("这是单机的备份，请用 gongzhi restore 恢复。要改用集群的，恢复以后再迁移，见手册")
+		return nil, errors.New("这是单机的备份，请用 gongzhi restore 恢复。要改用集群的，恢复以后再用 gongzhi move")
 	case !a.Has(recordDump):
 		return nil, fmt.Errorf("里面没有 %s，不是本系统的备份", recordDump)
 	}

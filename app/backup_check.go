@@ -18,7 +18,7 @@ import (
 type backupCheck struct {
 	out     io.Writer
 	cfg     Config
-	recover string // the command that rebuilds running cases from the record
+	rebuild string // the command that rebuilds running cases from the record
 	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
 	keysOptional bool
 	faults       []error
@@ -127,7 +127,7 @@ func (c *backupCheck) withoutEngine(ctx context.Context, record backup.Tables) {
 }
 
 func (c *backupCheck) remedy() string {
-	return "用 " + c.recover + " 从记录重建（先加 --dry-run 看一遍）"
+	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
 }
 
 // engine looks for every open case in the engine's tables, and decrypts its input.

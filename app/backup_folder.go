@@ -71,7 +71,7 @@ func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly
 		return withFiles(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
 	})
 	if err != nil {
-		return fmt.Errorf("没有备份：%w", err)
+		return notWritten(ctx, err)
 	}
 	c := f.check(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.hasKeys
@@ -229,10 +229,10 @@ func (f Folder) unpack(ctx context.Context, a *backup.Archive) error {
 }
 
 // check begins the check of a copy of the folder in dir.
-func (f Folder) check(out io.Writer, dir, recover string) *backupCheck {
+func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, keyFile)
-	return &backupCheck{out: out, cfg: cfg, recover: recover}
+	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
 }
 
 // folder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.

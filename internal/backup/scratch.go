@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+	"time"
 )
 
 // ScratchPrefix begins the names of folders with unfinished work.
@@ -48,7 +49,11 @@ func removeAbandoned(dir string) {
 		return
 	}
 	defer f.Close()
-	if names, _ := f.Readdirnames(1); len(names) > 0 && syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil { // an empty one may not be locked yet
+	names, _ := f.Readdirnames(1)
+	if info, err := f.Stat(); err != nil || len(names) == 0 && time.Since(info.ModTime()) < time.Minute { // a new one may not be locked yet
+		return
+	}
+	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil {
 		_ = os.RemoveAll(dir) // the next backup tries again
 	}
 }

@@ -19,7 +19,7 @@ func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 			ids = append(ids, w.GetExecution().GetWorkflowId())
 			return nil
 		})
-		if err != nil {
+		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker makes that of the housekeeping
 			return nil, err
 		}
 	}

@@ -49,6 +49,7 @@ func (e *examination) outsideChecks() (checks []doctor.Check) {
 		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return doctor.WritableFile(c.SMSFile) })
 	}
 	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return doctor.WritableFolder(c.CheckpointDir, true) })
+	path("备份目录", c.Backup.Dir, "GONGZHI_BACKUP_DIR", func() error { return doctor.WritableFolder(c.Backup.Dir, true) })
 	for witness := range strings.SplitSeq(c.Witnesses, ",") {
 		if dir := strings.TrimSpace(witness); filepath.IsAbs(dir) {
 			path("见证目录", dir, "GONGZHI_WITNESSES", func() error { return doctor.WritableFolder(dir, true) })

@@ -46,7 +46,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	defer cancel()
 	e := &examination{Diagnosis: d, closers: make(chan func() error, 2)}
 	e.store = sync.OnceValues(func() (*store.Store, error) {
-		s, err := store.Open(connecting, store.Options{URL: d.Config.DatabaseURL})
+		s, err := store.Open(connecting, store.Options{URL: d.Config.DatabaseURL, Inspect: true})
 		if err == nil {
 			e.closers <- s.Close
 		}
@@ -161,6 +161,9 @@ func ownerOf(name string) int {
 
 func (e *examination) database(ctx context.Context) doctor.Finding {
 	setting := e.named("GONGZHI_DATABASE_URL")
+	if _, err := os.Stat(e.Folder); e.Folder != "" && err != nil {
+		return doctor.Say(doctor.Skipped, "先要有数据目录")
+	}
 	s, err := e.store()
 	if said := (*procedure.Error)(nil); errors.As(err, &said) && said.Code == "schema.older" && e.Folder != "" {
 		return doctor.Say(doctor.Warning, "结构旧于本程序，启动时自动升级。请先备份")

@@ -48,7 +48,7 @@ func (e *examination) engineChecks() []doctor.Check {
 
 func (e *examination) engineAnswers(ctx context.Context) doctor.Finding {
 	if e.Config.TemporalAddress == "" {
-		return doctor.Say(doctor.Skipped, "gongzhi up 没有在运行")
+		return doctor.Say(doctor.Skipped, "没有找到运行中的 gongzhi up")
 	}
 	c, err := e.engine()
 	if err != nil {

@@ -48,7 +48,12 @@ func TestDoctor_SingleMachine(t *testing.T) {
 	_, err = ballotSecret(t.Context(), Config{BallotKeyFile: filepath.Join(dir, "ballot.key")}, s)
 	require.NoError(t, err)
 	require.NoError(t, s.SaveSetting(t.Context(), payloadSetting, fingerprint(key)))
+	killed := t.TempDir()
+	require.NoError(t, os.CopyFS(killed, os.DirFS(dir)))
 	require.NoError(t, s.Close())
+	out, _ = diagnosed(t, killed, nil)
+	require.Contains(t, out, "payload.key_missing", "the log is read")
+	require.FileExists(t, filepath.Join(killed, "gongzhi.db-wal"), "and not merged")
 	contents := func() []string {
 		top, _ := filepath.Glob(dir + "/*")
 		below, _ := filepath.Glob(dir + "/*/*")
@@ -58,7 +63,7 @@ func TestDoctor_SingleMachine(t *testing.T) {
 	before := contents()
 	out, err = diagnosed(t, dir, func(d *Diagnosis) { d.Config.PayloadKey = key })
 	require.NoError(t, err, out)
-	require.Regexp(t, `(?s)结构第 \d+ 版.*表决密钥 1 个，引擎密钥 1 个.*没有在运行.*写入、读出、删除都可以`, out)
+	require.Regexp(t, `(?s)结构第 \d+ 版.*表决密钥 1 个，引擎密钥 1 个.*没有找到运行中的.*写入、读出、删除都可以`, out)
 
 	out, err = diagnosed(t, dir, func(d *Diagnosis) { d.Config.BallotKey, d.Config.SMSDir = key, dir+"/sms" })
 	require.EqualError(t, err, "2 项没有通过：密钥、短信目录")

@@ -34,6 +34,8 @@ type Options struct {
 	KeepAudit time.Duration
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
+	// Inspect is for a caller that only reads and must leave the files as they are.
+	Inspect bool
 }
 
 // Store reads and writes. Its read methods are those of Reader.
@@ -80,7 +82,7 @@ func Migrate(ctx context.Context, url string) error { return db.Migrate(ctx, url
 // Open opens a migrated database. It refuses an unmigrated, older or newer schema, and a PostgreSQL whose settings may
 // lose what it confirmed.
 func Open(ctx context.Context, o Options) (*Store, error) {
-	from := db.Options{URL: o.URL, Migrations: Schema(), AllowUnsafe: o.AllowUnsafe}
+	from := db.Options{URL: o.URL, Migrations: Schema(), AllowUnsafe: o.AllowUnsafe, Inspect: o.Inspect}
 	if o.Traces != nil {
 		from.Tracer = o.Traces.Tracer("gongzhi/store")
 	}

@@ -31,6 +31,8 @@ type Options struct {
 	Tracer trace.Tracer
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
+	// Inspect is for a caller that only reads: closing then leaves the log of a killed SQLite as it is, instead of merging it into the file.
+	Inspect bool
 }
 
 // DB is an open database.
@@ -59,6 +61,8 @@ type database struct {
 	kind kind
 	path string // of SQLite
 	dsn  string // of PostgreSQL
+	// keepLog opens SQLite's file read-only. Without a log that would leave an empty one behind.
+	keepLog bool
 }
 
 func parseURL(text string) (database, error) {
@@ -78,8 +82,11 @@ func (d database) sqliteDSN(readOnly bool) string {
 	q := url.Values{"_txlock": {"immediate"}, "_pragma": {
 		"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)",
 	}}
-	if readOnly {
+	if readOnly || d.keepLog {
 		q = url.Values{"_pragma": {"busy_timeout(10000)", "query_only(1)"}}
+	}
+	if d.keepLog {
+		q.Set("mode", "ro")
 	}
 	return "file:" + (&url.URL{Path: d.path}).EscapedPath() + "?" + q.Encode()
 }
@@ -124,6 +131,8 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		if _, err := os.Stat(d.path); errors.Is(err, fs.ErrNotExist) {
 			return nil, unmigrated()
 		}
+		_, err := os.Stat(d.path + "-wal")
+		d.keepLog = o.Inspect && err == nil
 	}
 	if err := d.checkPooler(ctx); err != nil {
 		return nil, err

@@ -255,6 +255,6 @@ func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 	}
 	settings := help(t, "gongzhi-server")
 	for _, s := range regexp.MustCompile(`(?m)^ +(GONGZHI_\w+?)(_FILE)?:`).FindAllStringSubmatch(text, -1) {
-		require.Contains(t, settings, s[1]+"\n")
+		require.Regexp(t, s[1]+"("+s[2]+")?\n", settings) // GONGZHI_SMS_FILE is a setting itself
 	}
 }

@@ -81,7 +81,7 @@ func (r *Housekeeping) repeat(ctx context.Context, c record.Command, s *Swept) e
 	case err == nil:
 		s.Done++
 		return r.Commands.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone})
-	case errors.As(err, &refusal):
+	case errors.As(err, &refusal) && !record.AwaitsRecovery(refusal):
 		s.Refused++
 		end, err := r.refused(ctx, c, refusal)
 		if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/recovery"
 )
 
 // SkippedTime is a virtual clock that the caller advances.
@@ -33,6 +34,8 @@ type InProcess struct {
 	Reseat func(context.Context) error
 	// Detectors are those that a sweep runs.
 	Detectors []ops.Detector
+	// Recovery rebuilds cases from their records.
+	Recovery *recovery.Service
 }
 
 // NewInProcess wires the same packages as New, on the caller's Temporal client and clock. It leaves out the features named in without.
@@ -69,5 +72,6 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeeping(eng), built.batches())
-	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors}, nil
+	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors,
+		Recovery: built.machine.recovery}, nil
 }

@@ -8,6 +8,7 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
@@ -62,8 +63,22 @@ func (k kinds) intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
 	return judges
 }
 
-// carry lets a worker of the cases carry them.
+// workflow returns the workflow that runs a filing, or nil.
+func (k kinds) workflow(f procedure.Filing) workflows.Func {
+	if f.Carrier() == procedure.Interpreter {
+		return workflows.Flow
+	}
+	for _, own := range k.own {
+		if own.Kind == f.Kind {
+			return own.Carry
+		}
+	}
+	return workflows.Catalog()[f.Kind]
+}
+
+// carry lets a worker of the cases run the program's own procedures, and recovered cases of all.
 func (k kinds) carry(w sdkworker.Worker) {
+	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {
 		w.RegisterWorkflowWithOptions(own.Carry, workflow.RegisterOptions{Name: string(own.Kind)})
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
+	"gongzhi/internal/recovery"
 	"gongzhi/procedure"
 	"gongzhi/store"
 )
@@ -19,6 +20,7 @@ type repairer struct {
 	store    *store.Store
 	tell     func(ctx context.Context, numbers []string, signal string, payload any) error
 	features []module.Module // set by assemble
+	recovery *recovery.Service
 }
 
 // Retry retries the unfinished activities of a case at once. The next sweep asks the engine whether they still fail.
@@ -29,51 +31,75 @@ func (m repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 	return m.store.DoubtFaults(ctx, number)
 }
 
-// Reconcile makes engine and event log agree. It rebuilds the case's projections, and closes a case whose workflow ended without recording it,
-// in the name of whoever asked.
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost or
+// out of step.
 func (m repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
-	err := m.store.Refold(ctx, number)
-	var refusal *procedure.Error
-	if errors.As(err, &refusal) && refusal.Code == store.CodeCase {
-		return m.unrecorded(ctx, number, by, refusal)
-	}
+	drift, err := m.recovery.Compare(ctx, number)
 	if err != nil {
 		return err
+	}
+	if drift == record.Unrecorded {
+		return m.fileAgain(ctx, number)
+	}
+	if err := m.store.Refold(ctx, number); err != nil {
+		return err
+	}
+	if drift != record.InStep {
+		batch := m.recovery.Batch(by, false)
+		err := batch.Recover(ctx, number)
+		if why := procedure.AsError(err); why != nil {
+			return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。找回引擎的备份，或者「放弃并终止」以后重新发起。", why.Message)
+		}
+		return errors.Join(err, batch.Finish(ctx))
 	}
 	kase, err := m.store.Case(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil || kase.State.Open() {
+		return err
+	}
+	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // whoever waits for it is told once more
+}
+
+// fileAgain mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
+// the application is sent again. Otherwise the record is an older copy, and form and opinions are gone.
+func (m repairer) fileAgain(ctx context.Context, number string) error {
+	waits, err := m.store.Awaited(ctx, number)
 	if err != nil {
 		return err
 	}
-	if !kase.State.Open() { // whoever waits for it is told once more
-		return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result})
+	if waits {
+		return m.Forget(ctx, number)
 	}
-	in, known, err := m.Inside(ctx, number)
-	if err != nil || known && (in.Status == "Running" || in.Status == "Paused") {
-		return err
-	}
-	return m.close(ctx, number, by)
+	return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
+		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
 }
 
-// unrecorded mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
-// the application is sent again. Otherwise the record is an older copy, and form and opinions are gone: the case is ended.
-func (m repairer) unrecorded(ctx context.Context, number string, by record.RepairRequest, none error) error {
-	in, known, err := m.Inside(ctx, number)
+// Abandon ends a case that its workflow cannot end, in the name of whoever asked. It refuses one whose workflow is sound.
+func (m repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
+	drift, err := m.recovery.Compare(ctx, number)
 	if err != nil {
 		return err
 	}
 	waits, err := m.store.Awaited(ctx, number)
+	if err != nil {
+		return err
+	}
+	if drift == record.InStep || drift == record.Outlived || waits {
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件不必放弃：它已经恢复正常，或者「校正」就能解决。")
+	}
+	in, _, err := m.Inside(ctx, number)
+	if err == nil && in.Running() {
+		err = m.Terminate(ctx, in, by)
+	}
 	switch {
 	case err != nil:
 		return err
-	case waits:
-		return m.Forget(ctx, number)
-	case !known:
-		return none
+	case drift == record.Unrecorded:
+		return m.store.PassOver(ctx, number)
 	}
-	if state, err := m.store.Standing(ctx, number); err != nil || state != "" { // it has begun meanwhile
+	if err := m.store.Refold(ctx, number); err != nil {
 		return err
 	}
-	return errors.Join(m.store.PassOver(ctx, number), m.Terminate(ctx, in, by))
+	return m.close(ctx, number, by)
 }
 
 // passOverLost keeps an older copy of the record from giving numbers again that the engine knows.
@@ -101,7 +127,7 @@ func (m repairer) close(ctx context.Context, number string, by record.RepairRequ
 	if err != nil {
 		return err
 	}
-	const why = "办件在流程引擎中已被结束"
+	const why = "办件在流程引擎中不能继续，由运行监控人员终止"
 	cleanup, err := cleanupOf(ctx, m.store, desk.Case)
 	if err != nil {
 		return err

@@ -89,7 +89,7 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 	if c.periods, err = cfg.periods(); err != nil {
 		return nil, err
 	}
-	c.intakes = a.kinds.intakes(c.judges)
+	c.intakes, c.machine.recovery = a.kinds.intakes(c.judges), c.recovery(eng)
 	return c, nil
 }
 

@@ -40,16 +40,27 @@ func (r *Reader) CountOpen(ctx context.Context) (int64, error) {
 // EachOpenCase iterates over the open cases. Since is when one last changed.
 func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error {
 	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
-		var number string
-		var changed int64
-		err := rows.Scan(&number, &changed)
-		f(record.Opened{Case: number, Since: db.Moment(changed)})
+		o, err := scanOpened(rows)
+		f(o)
 		return err
 	}, "SELECT number, changed_at FROM cases WHERE open = ?", []any{true})
 	if err != nil {
 		return fmt.Errorf("read the open cases: %w", err)
 	}
 	return nil
+}
+
+// LastChanged returns the open cases that changed last, the latest first.
+func (r *Reader) LastChanged(ctx context.Context, limit int) ([]record.Opened, error) {
+	return gatherRows(ctx, r, "the cases that changed last", scanOpened,
+		"SELECT number, changed_at FROM cases WHERE open = ? ORDER BY changed_at DESC, number DESC LIMIT ?", true, limit)
+}
+
+func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
+	var changed int64
+	err = rows.Scan(&o.Case, &changed)
+	o.Since = db.Moment(changed)
+	return o, err
 }
 
 // Standing returns the recorded state of a case, or "".

@@ -177,6 +177,9 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 // mark records a step's name in the workflow history. Activities and timers look alike in every step: without the marker, a replay after steps were
 // reordered would silently give one step's plan and answers to another.
 func (c Case) mark(step string) {
+	if c.player.playing() {
+		return
+	}
 	var recorded string
 	err := workflow.SideEffect(c.ctx, func(workflow.Context) any { return step }).Get(&recorded)
 	if c.fail(err); err == nil && recorded != step {

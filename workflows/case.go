@@ -40,8 +40,11 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	c := Case{ctx: ctx, lane: &lane{name: "1"}, caseState: f}
 	f.move(c.lane)
 	f.signals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
-	f.err = workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handle,
-		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"})
+	if f.player = playerOf(ctx); f.player == nil {
+		c.acceptCommands(ctx)
+	} else {
+		f.player.kase = c
+	}
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		// It does not block in Receive: a jump would be handed to it and be out of sight of the command that comes with it.
 		for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
@@ -61,6 +64,12 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	}
 	f.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command, procedure.Started{Filing: filing, Title: facts.Title})
 	return c
+}
+
+// acceptCommands registers the update handler.
+func (c Case) acceptCommands(ctx workflow.Context) {
+	c.fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handle,
+		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
 }
 
 func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
@@ -89,7 +98,7 @@ func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 // since is the version gate (workflow.GetVersion): it reports whether the case takes the new code path. A case that passed this point on older code
 // keeps the old one. Call it before the first command that differs.
 func (c Case) since(change string) bool {
-	return !c.over() && workflow.GetVersion(c.ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	return !c.over() && c.isNew(c.ctx, change)
 }
 
 // Together runs functions concurrently, each on its own lane, and waits for all of them.
@@ -313,14 +322,17 @@ func (c Case) fail(err error) {
 // time; a jump of the demo's clock resets its timer.
 func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 	for {
+		c.player.step()
 		if c.over() || enough() { // whoever goes on records what happened together with what comes of it
 			return enough()
 		}
+		recorded := c.recorded
 		c.flush(c.ctx)
 		if c.over() || enough() {
 			return enough()
 		}
-		if until != nil && !until.After(c.now(c.ctx)) {
+		// Lanes that have waited for the recorder go on in no fixed order, so a script names it.
+		if until != nil && !until.After(c.now(c.ctx)) && (!c.player.playing() || c.recorded == recorded) {
 			return false
 		}
 		jumps := c.jumps
@@ -328,23 +340,30 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		c.parked[c.lane] = wake
 		c.rest(c.lane)
 		c.index(c.ctx)
-		if until == nil {
-			c.fail(workflow.Await(c.ctx, wake))
-		} else {
-			_, err := workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
+		var fired bool
+		var err error
+		switch {
+		case until == nil:
+			err = workflow.Await(c.ctx, wake)
+		case c.player.playing():
+			fired, err = c.player.sleep(c.ctx, c.lane.name, *until, wake)
+		default:
+			_, err = workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
 				Timeout:      c.clock.Sleep(until.Sub(c.now(c.ctx))),
 				TimerOptions: workflow.TimerOptions{Summary: why},
 			}, wake)
-			c.fail(err)
 		}
+		c.fail(err)
 		delete(c.parked, c.lane)
-		c.move(c.lane)
+		if c.move(c.lane); fired {
+			return false
+		}
 	}
 }
 
 // plan runs the activity that resolves who must act and by when.
 func (c Case) plan(r activities.PlanRequest, summary string) (activities.Plan, bool) {
-	p, err := c.planOn(c.ctx, r, summary)
+	p, err := c.planOn(workflow.WithValue(c.ctx, laneKey{}, c.lane.name), r, summary)
 	c.fail(err)
 	return p, err == nil
 }

@@ -87,7 +87,7 @@ const (
 
 // receiveRoll counts the versions of the roll that are imported.
 func (c consentCase) receiveRoll(ctx workflow.Context) {
-	for imported := workflow.GetSignalChannel(ctx, procedure.RollSignal); ; {
+	for imported := openInbox(ctx, procedure.RollSignal); ; {
 		imported.Receive(ctx, nil)
 		*c.rolls++
 	}

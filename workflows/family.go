@@ -25,7 +25,7 @@ type family struct {
 	early    map[string]procedure.Outcome         // of those that ended before their numbers came back
 	before   *procedure.Outcome                   // of the case that goes before this one; without a state when nobody is left to tell
 	demands  map[procedure.Answer]func(by string) // what a case about this one can demand, with the consequence
-	news     workflow.ReceiveChannel              // of other cases; nil: none is expected
+	news     *inbox                               // of other cases; nil: none is expected
 	vote     *procedure.VoteResult                // for the definition that has opened this case
 	filings  map[string]string                    // by task: the command that brought the form of a child
 }
@@ -112,7 +112,7 @@ func (c Case) Repeat(child *procedure.Child, stage procedure.Stage, by procedure
 
 // tell signals a linked case. One that has ended cannot be told, and need not be.
 func (c Case) tell(number string, news procedure.FamilyNews) {
-	_ = workflow.SignalExternalWorkflow(c.ctx, procedure.WorkflowID(number), "", procedure.FamilySignal, news).Get(c.ctx, nil)
+	_ = signal(c.ctx, number, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
 // previous is the number of the case that goes before this one, opened by the same parent; empty: there is none.
@@ -161,7 +161,7 @@ func (f *caseState) child(key string) *procedure.Child {
 
 // tellOf tells a child how the one before it has ended. It is not waited for: whoever has ended meanwhile need not know.
 func tellOf(ctx workflow.Context, before, next *procedure.Child) {
-	workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(next.Case), "", procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
+	signal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
 }
 
 // receiveFamily starts to receive the signals of a case's parent and children.
@@ -169,7 +169,7 @@ func (c Case) receiveFamily() {
 	if c.news != nil {
 		return
 	}
-	c.news = workflow.GetSignalChannel(c.ctx, procedure.FamilySignal)
+	c.news = openInbox(c.ctx, procedure.FamilySignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		// It does not block in Receive: news would be handed to it and be lost when the case goes on in a new run.
@@ -227,14 +227,14 @@ func (c Case) Join(holds bool) {
 	}
 	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
 		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
-	_ = workflow.SignalExternalWorkflow(c.ctx, procedure.WorkflowID(c.filing.Parent.Case), "", procedure.FamilySignal, news).Get(c.ctx, nil)
+	_ = signal(c.ctx, c.filing.Parent.Case, procedure.FamilySignal, news).Get(c.ctx, nil)
 }
 
 // Demand asks the case that this one is about to act now, where Ask waits for the end of this one. It is ignored if that case has ended.
 func (c Case) Demand(answer procedure.Answer) {
 	if !c.over() && c.filing.Parent != nil {
 		news := procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}}
-		_ = workflow.SignalExternalWorkflow(c.ctx, procedure.WorkflowID(c.filing.Parent.Case), "", procedure.FamilySignal, news).Get(c.ctx, nil)
+		_ = signal(c.ctx, c.filing.Parent.Case, procedure.FamilySignal, news).Get(c.ctx, nil)
 	}
 }
 
@@ -274,7 +274,7 @@ func (c Case) tellFamily(ctx workflow.Context, early bool) {
 	outcome := *c.outcome
 	outcome.Vote = c.vote
 	tell := func(number string) {
-		told = append(told, workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", procedure.FamilySignal,
+		told = append(told, signal(ctx, number, procedure.FamilySignal,
 			procedure.FamilyNews{Case: c.filing.Case, Outcome: outcome}))
 	}
 	if c.filing.Parent != nil {

@@ -18,7 +18,7 @@ type joining struct {
 	lead      string // the case that this one is joined to
 	leadLane  *lane  // that waits for it
 	followers []string
-	joinNews  workflow.ReceiveChannel
+	joinNews  *inbox
 }
 
 // followUp carries out what an answer does beside leading on. before is the form as its stage saw it.
@@ -89,12 +89,12 @@ func (c Case) signalJoin(number string, change procedure.JoinChange) error {
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	news := procedure.JoinNews{Case: c.filing.Case, Event: change}
-	return workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", procedure.JoinSignal, news).Get(ctx, nil)
+	return signal(ctx, number, procedure.JoinSignal, news).Get(ctx, nil)
 }
 
 // receiveJoins starts to receive the signals of joined cases and of the lead case.
 func (c Case) receiveJoins() {
-	c.joinNews = workflow.GetSignalChannel(c.ctx, procedure.JoinSignal)
+	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.over() }) == nil {

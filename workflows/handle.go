@@ -7,6 +7,7 @@ import (
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -23,6 +24,9 @@ func refuse(err error) error {
 func (c Case) validateUpdate(cmd procedure.Command) error {
 	if _, known := c.seen[cmd.ID]; known { // the same command again: the handler repeats its receipt
 		return nil
+	}
+	if cmd.Head > c.seq {
+		return refuse(record.ErrEngineBehind())
 	}
 	return refuse(c.check(cmd))
 }

@@ -23,7 +23,7 @@ type ownDeadline struct {
 
 // countsOwn reports whether deadlines of tasks are counted at this point of a history. Earlier programs counted none.
 func (f *caseState) countsOwn(ctx workflow.Context) bool {
-	return workflow.GetVersion(ctx, fmt.Sprintf("own-deadline#%d", f.seq), workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	return f.isNew(ctx, fmt.Sprintf("own-deadline#%d", f.seq))
 }
 
 // late reports whether the holder of a task is late at a moment.

@@ -13,7 +13,7 @@ import (
 // receiveCalendar computes provisional deadlines anew whenever a year's days off have been loaded. Deadlines that depend on loaded
 // years never move by themselves: that is for an administrator to decide (procedure.ActRedate).
 func (c Case) receiveCalendar(ctx workflow.Context) {
-	loaded := workflow.GetSignalChannel(ctx, procedure.CalendarSignal)
+	loaded := openInbox(ctx, procedure.CalendarSignal)
 	for {
 		var news procedure.CalendarNews
 		loaded.Receive(ctx, &news)

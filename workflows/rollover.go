@@ -20,7 +20,7 @@ const remembered = 300
 func (c Case) shouldContinueAsNew() bool {
 	long := workflow.GetInfo(c.ctx).GetContinueAsNewSuggested() || len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
-	return long && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
+	return long && !c.player.playing() && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
 }
 
 // ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands

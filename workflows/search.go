@@ -21,7 +21,7 @@ const maxListed = 1500
 
 // index upserts the search attributes of an idle case if they have changed.
 func (f *caseState) index(ctx workflow.Context) {
-	if f.moving > 0 || !f.searched {
+	if f.moving > 0 || !f.searched || f.player.playing() {
 		return
 	}
 	var now searchAttributes

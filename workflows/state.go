@@ -30,6 +30,8 @@ type caseState struct {
 	asOf    procedure.AsOf
 	amended int64
 
+	player *player // nil unless the case was rebuilt from its record
+
 	clock   procedure.Clock         // the demo's time mapping; the identity in production
 	jumps   int                     // how often the mapping changed: waits compare it
 	signals workflow.ReceiveChannel // of the clock
@@ -90,7 +92,12 @@ type Facts struct {
 }
 
 // now is the time of the case.
-func (f *caseState) now(ctx workflow.Context) time.Time { return f.clock.Case(workflow.Now(ctx)) }
+func (f *caseState) now(ctx workflow.Context) time.Time {
+	if f.player.playing() {
+		return f.player.blocked.Now
+	}
+	return f.clock.Case(workflow.Now(ctx))
+}
 
 // over reports whether verbs must do nothing any more.
 func (f *caseState) over() bool { return f.err != nil || f.outcome != nil }
@@ -102,6 +109,10 @@ func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by proc
 	f.seq++
 	e.Case, e.Seq = f.filing.Case, f.seq
 	f.pending = append(f.pending, e)
+	if f.player.playing() {
+		f.player.step()
+		f.player.source.Emitted(e)
+	}
 	return f.seq
 }
 
@@ -109,6 +120,7 @@ func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by proc
 // back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
 // timers have no sender, so the workflow records them itself.
 func (f *caseState) flush(ctx workflow.Context) {
+	f.player.step()
 	if f.carriers > 0 && len(f.pending) <= batchSize {
 		return
 	}
@@ -144,7 +156,12 @@ func (f *caseState) record(ctx workflow.Context) {
 			batch = batch[carried:]
 		}
 		missing = false // older histories have no result
-		err := workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch, reserve).Get(ctx, &missing)
+		var err error
+		if f.player.playing() { // all that a script leads to is on record
+			_, err = f.player.call(ctx, do.Record, nil)
+		} else {
+			err = workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch, reserve).Get(ctx, &missing)
+		}
 		f.writing = false
 		if err != nil { // it retries for ever: only a history that contradicts the code comes here
 			f.err = err
@@ -172,6 +189,9 @@ const batchSize = 100
 // readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
 // which retries until the cause is fixed. A failing local activity would be invisible and block the whole workflow.
 func readActivity(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
+	if played, err := playerOf(ctx).call(ctx, activity, result, args...); played {
+		return err
+	}
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
 		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
@@ -186,6 +206,9 @@ func readActivity(ctx workflow.Context, summary string, activity any, result any
 // writeActivity runs an activity with side effects outside the event log (a poll opens). It is a regular one, which operators can see
 // and which retries until the cause is fixed: a local one could run, be lost with its workflow task, and run again at another time.
 func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+	if played, err := playerOf(ctx).call(ctx, activity, result, args...); played {
+		return err
+	}
 	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: budget, Summary: summary,
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},

@@ -77,7 +77,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	case !ofCase(x.Fault) && x.Case != "":
 		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」不属于哪一件办件", x.Title)
 	case x.Fault == Engine && !on:
-		return procedure.Errorf(procedure.Conflict, "fault.final", "在引擎里被结束的办件不能恢复，请在运行监控里校正")
+		return procedure.Errorf(procedure.Conflict, "fault.final", "在引擎里被结束的办件，请在运行监控里校正")
 	case x.Fault == Engine:
 		return f.plant.End(ctx, x.Case)
 	}

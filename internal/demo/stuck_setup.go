@@ -200,7 +200,7 @@ func (s *stuck) makeMachine() error {
 		return s.repair(t, map[string]any{"remedy": "rewind", "reason": "程序已修复"})
 	})
 	s.add("disagree", ended, func(t *trouble) error {
-		return s.remedy(t, map[string]any{"remedy": "reconcile", "reason": "核对后补记结束"})
+		return s.remedy(t, map[string]any{"remedy": "reconcile", "reason": "按记录重建"})
 	})
 	return nil
 }

@@ -52,7 +52,7 @@ func (m *Inspector) Forget(ctx context.Context, number string) error {
 	if err != nil || !known {
 		return err
 	}
-	if in.Status == "Running" || in.Status == "Paused" {
+	if in.Running() {
 		return procedure.Errorf(procedure.Conflict, "machine.running", "引擎里这件办件还在办理，不能重新发起")
 	}
 	_, err = m.client.WorkflowService().DeleteWorkflowExecution(ctx, &workflowservice.DeleteWorkflowExecutionRequest{

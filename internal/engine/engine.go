@@ -26,6 +26,8 @@ type Recorder interface {
 	Append(ctx context.Context, number string, events []procedure.Event) (head int64, err error)
 	// Pinned returns a filing with the text of its definition, if it has one.
 	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
+	// Standing returns the recorded state of a case, or "".
+	Standing(ctx context.Context, number string) (procedure.CaseState, error)
 }
 
 // Engine sends commands through a Temporal client and records the resulting events.
@@ -43,10 +45,12 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 // deduplicates it. After an error that is not a *procedure.Error the result is unknown, and the caller must retry.
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	handle, err := e.deliver(ctx, c)
-	if errors.As(err, new(*serviceerror.NotFound)) { // the engine says the same of a case that has ended
-		if _, err := e.client.DescribeWorkflowExecution(ctx, procedure.WorkflowID(c.Case), ""); errors.As(err, new(*serviceerror.NotFound)) {
-			return procedure.Receipt{}, procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code,
-				"流程引擎里没有这件办件，可能恢复过较早的备份。请运行监控「校正」，然后重新发起。")
+	if errors.As(err, new(*serviceerror.NotFound)) { // a workflow records the end of its case before it ends
+		switch state, err := e.record.Standing(ctx, c.Case); {
+		case err != nil:
+			return procedure.Receipt{}, err
+		case state.Open():
+			return procedure.Receipt{}, record.ErrEngineLost()
 		}
 	}
 	if err != nil {
@@ -65,13 +69,9 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 }
 
 func (e *Engine) deliver(ctx context.Context, c record.Command) (client.WorkflowUpdateHandle, error) {
-	if c.Amended != nil { // the store adds the title to the record
-		amended := *c.Amended
-		amended.Title, c.Amended = "", &amended
-	}
 	update := client.UpdateWorkflowOptions{
 		WorkflowID: procedure.WorkflowID(c.Case), UpdateID: c.ID, UpdateName: procedure.ActUpdate,
-		Args: []any{c.Command}, WaitForStage: client.WorkflowUpdateStageCompleted,
+		Args: []any{c.Delivered()}, WaitForStage: client.WorkflowUpdateStageCompleted,
 	}
 	if c.Filing == nil {
 		return e.client.UpdateWorkflow(ctx, update)
@@ -86,6 +86,19 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE,
 	}, string(filing.Carrier()), filing)
 	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{StartWorkflowOperation: start, UpdateOptions: update})
+}
+
+// Recover starts the workflow of a case from a script that leads to the event head. It terminates any workflow that the case has.
+func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int64, script []byte) error {
+	_, err := e.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
+		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.attributes(filing),
+		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_TERMINATE_EXISTING,
+		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
+	}, record.RecoveredWorkflow, filing, head, script)
+	if err != nil {
+		return fmt.Errorf("start %s from its record: %w", filing.Case, err)
+	}
+	return nil
 }
 
 // translate turns what the engine says into a refusal where it is one.

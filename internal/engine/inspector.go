@@ -14,6 +14,7 @@ import (
 	workflowpb "go.temporal.io/api/workflow/v1"
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/converter"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -24,11 +25,12 @@ import (
 type Inspector struct {
 	client    client.Client
 	namespace string
+	data      converter.DataConverter
 }
 
 // NewInspector returns an Inspector that uses a connected client of a namespace.
 func NewInspector(c client.Client, namespace string) *Inspector {
-	return &Inspector{client: c, namespace: namespace}
+	return &Inspector{client: c, namespace: namespace, data: converter.GetDefaultDataConverter()}
 }
 
 // pageSize is how many workflows one answer of the engine lists at most. An engine whose own limit is lower gives fewer.

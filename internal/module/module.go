@@ -32,6 +32,9 @@ type Module struct {
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
+	// Recall returns what one of those activities may have returned in the past, the likeliest result first, and nothing for other
+	// activities. It writes nothing. An activity with a result needs it, so that its cases can be rebuilt from their records.
+	Recall func(context.Context, record.PastCall) ([]any, error)
 	// Reads are what intakes may read of the module's tables.
 	Reads Reads
 	// Detectors find incidents in the module's data, in every sweep.

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Differing detects cases that are open in the engine but not in the store, or the reverse. With few open cases it
+// Differing detects cases that are open in the engine but not in the store, or the reverse, and those of which one side lacks events. With few open cases it
 // compares them one by one. With many it compares the counts, and the cases too every half hour, because one case
 // lost on each side leaves the counts equal. Cases already on the incident list are rechecked individually and
 // subtracted from the difference, so that one known case does not cause a scan of a hundred thousand.
@@ -34,19 +34,26 @@ type Differing struct {
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
 	// Awaited reports whether a case's filing still waits for a worker. It may be nil.
 	Awaited func(ctx context.Context, number string) (bool, error)
-	Titles  Titles
-	Case    func(engine time.Time) time.Time
+	// Compare compares the last event of a case on both sides, and LastChanged lists the open cases that changed last. Both may be nil.
+	Compare     func(ctx context.Context, number string) (record.Drift, error)
+	LastChanged func(ctx context.Context, limit int) ([]record.Opened, error)
+	Titles      Titles
+	Case        func(engine time.Time) time.Time
 }
 
 // Kind implements Detector.
 func (Differing) Kind() Kind { return Disagree }
 
-// maxDiffering bounds how many cases are looked at one by one in a sweep: where there are more, the first say enough.
+// maxDiffering bounds how many cases get an incident of their own. The others share one.
 const maxDiffering = 50
 
 // Detect implements Detector. What the lists show may be a moment old, so each case in doubt is asked about once more.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
-	found, explained, err := d.follow(ctx)
+	known, err := d.Record.StandingCauses(ctx, Disagree)
+	if err != nil {
+		return nil, err
+	}
+	found, explained, err := d.follow(ctx, known)
 	if err != nil {
 		return nil, err
 	}
@@ -55,6 +62,45 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		return nil, err
 	}
 	found = append(found, unrecorded...)
+	doubts, err := d.oneSided(ctx, now, explained)
+	if err != nil {
+		return nil, err
+	}
+	behind, err := d.behind(ctx, now, len(doubts) > 0 || slices.Contains(known, causeRest))
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range behind {
+		doubts[o.Case] = o.Since.Add(-settling) // both sides were read in an order that leaves no doubt
+	}
+	for _, f := range found {
+		delete(doubts, f.Cause)
+	}
+	var rest []string
+	since := now
+	for _, number := range sorted(doubts) {
+		switch {
+		case now.Sub(doubts[number]) < settling:
+		case len(found) >= maxDiffering:
+			rest, since = append(rest, number), slices.MinFunc([]time.Time{since, doubts[number]}, time.Time.Compare)
+		default:
+			f, _, err := d.compare(ctx, number, doubts[number])
+			if err != nil {
+				return nil, err
+			}
+			found = append(found, f...)
+		}
+	}
+	if len(rest) == 0 {
+		return found, nil
+	}
+	f, err := d.rest(ctx, len(found), rest, since)
+	return append(found, f), err
+}
+
+// oneSided returns the cases that only one side lists as open, with the time of their last change.
+func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64) (map[string]time.Time, error) {
+	doubts := map[string]time.Time{}
 	engine, err := d.Inspector.Open(ctx)
 	if err != nil {
 		return nil, err
@@ -64,61 +110,32 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		return nil, err
 	}
 	if engine-onRecord == explained {
-		compare, err := d.thorough(ctx, onRecord, now)
-		if err != nil {
-			return nil, err
-		}
-		if !compare {
-			return found, nil
+		if compare, err := d.thorough(ctx, onRecord, now); err != nil || !compare {
+			return doubts, err
 		}
 	}
-	doubts := map[string]time.Time{}
 	if err := d.Record.EachOpenCase(ctx, func(o record.Opened) { doubts[o.Case] = o.Since }); err != nil {
 		return nil, err
 	}
-	err = d.Inspector.EachOpen(ctx, func(o record.Opened) {
+	return doubts, d.Inspector.EachOpen(ctx, func(o record.Opened) {
 		if _, both := doubts[o.Case]; both {
 			delete(doubts, o.Case)
 			return
 		}
 		doubts[o.Case] = d.Case(o.Since)
 	})
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range found {
-		delete(doubts, f.Cause)
-	}
-	for _, number := range sorted(doubts) {
-		if len(found) >= maxDiffering {
-			break
-		}
-		f, side, err := d.compare(ctx, number, doubts[number])
-		if err != nil {
-			return nil, err
-		}
-		if side != agreed && now.Sub(f.Since) > settling {
-			found = append(found, f)
-		}
-	}
-	return found, nil
 }
 
 // follow compares the cases that are on the list. explained is by how many more cases the engine has open than the record, for all that
 // is known.
-func (d Differing) follow(ctx context.Context) (found []Finding, explained int64, err error) {
-	known, err := d.Record.StandingCauses(ctx, Disagree)
-	if err != nil {
-		return nil, 0, err
-	}
+func (d Differing) follow(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
+	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest })
 	for _, number := range known[:min(len(known), maxDiffering)] {
 		f, side, err := d.compare(ctx, number, time.Time{})
 		if err != nil {
 			return nil, 0, err
 		}
-		if side != agreed {
-			found, explained = append(found, f), explained+int64(side)
-		}
+		found, explained = append(found, f...), explained+int64(side)
 	}
 	return found, explained, nil
 }
@@ -134,14 +151,8 @@ func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (boo
 	if open <= fewOpen {
 		return true, nil
 	}
-	runs, err := d.Record.Runs(ctx)
-	if err != nil {
-		return false, err
-	}
-	looked := slices.ContainsFunc(runs, func(r Run) bool {
-		return r.Kind == Disagree && r.LastOK != nil && !r.LastOK.Before(now.Truncate(thoroughEvery))
-	})
-	return !looked, nil
+	lastOK, err := d.lastOK(ctx)
+	return lastOK.Before(now.Truncate(thoroughEvery)), err
 }
 
 // FactCase is the key of Finding.Facts that holds the case number. If the case's row is lost, nothing else in the
@@ -163,29 +174,33 @@ const (
 	onlyEngine side = 1
 )
 
-func (d Differing) compare(ctx context.Context, number string, since time.Time) (Finding, side, error) {
+// compare returns a finding if the two sides differ about a case.
+func (d Differing) compare(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {
-		return Finding{}, agreed, err
+		return nil, agreed, err
 	}
 	if d.Awaited != nil { // before the record is asked: it may begin in between
 		if waits, err := d.Awaited(ctx, number); err != nil || waits {
-			return Finding{}, agreed, err
+			return nil, agreed, err
 		}
 	}
 	state, err := d.Record.Standing(ctx, number)
 	if err != nil {
-		return Finding{}, agreed, err
-	}
-	runs := known && (in.Status == "Running" || in.Status == "Paused")
-	if runs == state.Open() {
-		return Finding{}, agreed, nil
+		return nil, agreed, err
 	}
 	says, does, who := "没有这件办件", "办理中", onlyEngine
 	switch {
+	case state.Open() && in.Running() && d.Compare != nil:
+		drift, err := d.Compare(ctx, number)
+		does = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新"}[drift]
+		if says, who = "仍在办理", agreed; err != nil || does == "" {
+			return nil, agreed, err
+		}
+	case state.Open() == in.Running():
+		return nil, agreed, nil
 	case state.Open():
-		who = onlyRecord
-		says, does = "仍在办理", "已"+ended[in.Status]+"结束"
+		says, does, who = "仍在办理", "已"+ended[in.Status]+"结束", onlyRecord
 		if !known {
 			does = "没有这件办件"
 		}
@@ -193,6 +208,6 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 		says = "已经办结"
 	}
 	cases, err := affected(ctx, d.Titles, []string{number})
-	return Finding{Cause: number, Since: since, Court: technicians, Cases: cases, Facts: map[string]string{FactCase: number, "record": says, "engine": does},
-		Sentence: words(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does), procedure.ToneRed)}, who, err
+	return []Finding{{Cause: number, Since: since, Court: technicians, Cases: cases, Facts: map[string]string{FactCase: number, "record": says, "engine": does},
+		Sentence: words(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does), procedure.ToneRed)}}, who, err
 }

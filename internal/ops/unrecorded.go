@@ -23,7 +23,7 @@ func (d Differing) unrecorded(ctx context.Context) ([]Finding, error) {
 		if err != nil {
 			return nil, err
 		}
-		if !known || in.Status == "Running" || in.Status == "Paused" {
+		if !known || in.Running() {
 			continue
 		}
 		state, err := d.Record.Standing(ctx, o.Case)

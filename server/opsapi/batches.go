@@ -91,7 +91,7 @@ func batchable(kind ops.Kind) []ops.Remedy {
 	if kind == "" {
 		return all
 	}
-	all = append(all, ops.Retry, ops.Hold, ops.Rewind, ops.Reconcile, ops.Redeliver)
+	all = append(all, ops.Retry, ops.Hold, ops.Rewind, ops.Reconcile, ops.Abandon, ops.Redeliver)
 	return slices.DeleteFunc(slices.Clone(kind.Remedies()), func(c ops.Remedy) bool { return !slices.Contains(all, c) })
 }
 

@@ -36,7 +36,10 @@ func (s *Service) prepare(ctx context.Context, order RemedyOrder, action procedu
 func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
-		return plan, nil
+		return "按记录校正，不会结束办件。", nil
+	}
+	if remedy == ops.Abandon {
+		return "办件立即终止，不能恢复。", nil
 	}
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
 		return "", err

@@ -130,6 +130,7 @@ type Inspector interface {
 	Hold(ctx context.Context, number string, by record.RepairRequest) error
 	Rewind(ctx context.Context, number string, by record.RepairRequest) error
 	Reconcile(ctx context.Context, number string, by record.RepairRequest) error
+	Abandon(ctx context.Context, number string, by record.RepairRequest) error
 }
 
 // Batches stores batches: fixed sets of cases with a remedy. area is as in Incidents; empty means all.

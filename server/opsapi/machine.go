@@ -23,6 +23,8 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 		return s.Inspector.Rewind(ctx, number, by)
 	case ops.Reconcile:
 		return s.Inspector.Reconcile(ctx, number, by)
+	case ops.Abandon:
+		return s.Inspector.Abandon(ctx, number, by)
 	case ops.Redeliver:
 		return s.redeliver(ctx, number)
 	}

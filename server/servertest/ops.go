@@ -155,6 +155,10 @@ func (m *fakeInspector) Reconcile(_ context.Context, n string, by record.RepairR
 	return m.mend("reconcile", n, by)
 }
 
+func (m *fakeInspector) Abandon(_ context.Context, n string, by record.RepairRequest) error {
+	return m.mend("abandon", n, by)
+}
+
 func (m *fakeInspector) Sweep(ctx context.Context, id string) error {
 	m.mu.Lock()
 	m.Swept = append(m.Swept, id)

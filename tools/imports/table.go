@@ -59,6 +59,8 @@ var Table = []Rule{
 	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/postponement", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
 	// A forecast runs a workflow that it is given. It knows the activities' types, but can call none of them.
 	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
+	// A recovery plays workflows on what the record says. It can call no activity that writes.
+	{Folder: "internal/recovery", Ours: join(pure, []string{"activities", "workflows"}), Never: []string{gin, gorm, server}},
 	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
 
 	// Telemetry is given its data: it reads neither cases nor the database.

@@ -44,8 +44,9 @@ func New(d Deps) module.Module {
 			return secret.People(scope), err
 		},
 	}).Module()
-	m.Activities = []any{countActivities(d, s), &electorate.Activities{Store: s}, postponementActivities(d),
-		&count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	counts, rolls := countActivities(d, s), &electorate.Activities{Store: s}
+	m.Activities = []any{counts, rolls, postponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	m.Recall = recall(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Reads.Electorates = Reads{s.Reader}
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }

@@ -64,7 +64,7 @@ func New(d Deps) module.Module {
 		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()
-	m.Activities = []any{acts}
+	m.Activities, m.Recall = []any{acts}, ballot.Recall(acts)
 	m.Reads.Votes = reads{s.Reader}
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait

@@ -1,0 +1,114 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	commonpb "go.temporal.io/api/common/v1"
+	enumspb "go.temporal.io/api/enums/v1"
+	historypb "go.temporal.io/api/history/v1"
+	"go.temporal.io/api/serviceerror"
+	"go.temporal.io/api/workflowservice/v1"
+	"go.temporal.io/sdk/converter"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Decoding returns an Inspector that decodes payloads with the converter of the program's client.
+func (m *Inspector) Decoding(data converter.DataConverter) *Inspector {
+	return &Inspector{client: m.client, namespace: m.namespace, data: data}
+}
+
+// progressPage is how many events of a history are read at a time. What is looked for is nearly always among the last few.
+const progressPage = 32
+
+// Progress looks for an event of a case in the history of its workflow, from the end. It needs no worker: events leave a workflow only in
+// the reply to an update or as the input of the activity Record.
+func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64) (p record.Progress, err error) {
+	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
+	for token, more := []byte(nil), true; more; more = len(token) > 0 {
+		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: progressPage, NextPageToken: token})
+		if err != nil {
+			return p, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
+		}
+		for _, e := range r.GetHistory().GetEvents() {
+			events, recorded, err := m.carried(e, written)
+			if err != nil {
+				return p, fmt.Errorf("event %d of %s: %w", e.GetEventId(), in.Workflow, err)
+			}
+			p.Recorded = max(p.Recorded, recorded)
+			for _, e := range events {
+				if e.Seq == seq {
+					p.Reached, p.Type, p.At = true, e.Type, e.At
+					return p, nil
+				}
+			}
+			if e.GetEventType() == enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED {
+				p.Reached = recorded >= seq
+			}
+		}
+		token = r.GetNextPageToken()
+	}
+	return p, nil
+}
+
+// carried returns the events of a case that a history event holds, and the last one that it shows to have been on record.
+func (m *Inspector) carried(e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
+	switch e.GetEventType() {
+	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
+		var reply procedure.Reply
+		err = m.data.FromPayloads(e.GetWorkflowExecutionUpdateCompletedEventAttributes().GetOutcome().GetSuccess(), &reply)
+		return reply.Events, 0, err
+	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED:
+		var command procedure.Command
+		err = m.data.FromPayloads(e.GetWorkflowExecutionUpdateAcceptedEventAttributes().GetAcceptedRequest().GetInput().GetArgs(), &command)
+		return nil, command.Head, err
+	case enumspb.EVENT_TYPE_ACTIVITY_TASK_COMPLETED:
+		var missing bool
+		done := e.GetActivityTaskCompletedEventAttributes()
+		written[done.GetScheduledEventId()] = m.data.FromPayloads(done.GetResult(), &missing) == nil && !missing
+	case enumspb.EVENT_TYPE_ACTIVITY_TASK_SCHEDULED:
+		if a := e.GetActivityTaskScheduledEventAttributes(); a.GetActivityType().GetName() == "Record" {
+			err = m.data.FromPayloads(a.GetInput(), new(string), &events)
+		}
+		if len(events) > 0 && written[e.GetEventId()] {
+			recorded = events[len(events)-1].Seq
+		}
+	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED:
+		var filing procedure.Filing
+		err = m.data.FromPayloads(e.GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing, &recorded)
+		if filing.Resume != nil {
+			recorded = filing.Resume.Seq
+		}
+	}
+	return events, recorded, err
+}
+
+// FiledBy returns the id of the command that filed a case, by its workflow. It is empty if the engine does not have the case.
+func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
+	r, err := m.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
+		Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
+	if errors.As(err, new(*serviceerror.NotFound)) {
+		return "", nil
+	}
+	var filing procedure.Filing
+	if events := r.GetHistory().GetEvents(); err == nil && len(events) > 0 {
+		err = m.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing)
+	}
+	if err != nil {
+		return "", fmt.Errorf("read the filing of %s in the engine: %w", number, err)
+	}
+	return filing.Command, nil
+}
+
+// Identity returns the id that the engine gave the namespace. It survives a backup and its restore, and no other namespace has it.
+func (m *Inspector) Identity(ctx context.Context) (string, error) {
+	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
+	if err != nil {
+		return "", fmt.Errorf("describe the namespace %s: %w", m.namespace, err)
+	}
+	return r.GetNamespaceInfo().GetId(), nil
+}

@@ -1,0 +1,57 @@
+package count
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+// RecallCount lists what CountBallot may have returned in the past, the likeliest first. It writes nothing.
+func RecallCount(ctx context.Context, c Activities, call record.PastCall) ([]any, error) {
+	o := call.Args[0].(Opening)
+	c.Store = unsettling{c.Store}
+	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
+	if err != nil {
+		return nil, err
+	}
+	var j Judged
+	if at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N }); at >= 0 && ballots[at].Result != nil {
+		if j, err = c.CountBallot(ctx, o); err != nil {
+			return nil, err
+		}
+		short := j.Short
+		j.Counted, j.Why = ballots[at].Counted(), ""
+		j.Short = j.Short || short
+	}
+	// A result that was published, or that a later count has replaced, is taken from the record.
+	ofBallot := func(counted procedure.Counted) bool { return counted.Ballot == o.N }
+	earlier := slices.Clone(call.Before)
+	slices.Reverse(earlier)
+	published := record.FirstPayload(call.After, procedure.BallotCounted, ofBallot)
+	j.Changed = o.Revised && len(call.After) > 0 && call.After[0].Type == procedure.BallotCounted
+	if o.Revised && !j.Changed && published != nil {
+		published = record.FirstPayload(earlier, procedure.BallotCounted, ofBallot)
+	}
+	if published != nil {
+		j.Counted = *published
+	}
+	vetted, short, failed := j, j, Judged{Why: call.Subject()}
+	vetted.Unvetted, short.Short = 1-min(j.Unvetted, 1), !j.Short
+	return []any{j, failed, vetted, short}, nil
+}
+
+// unsettling is a Store that drops the writes of a count.
+type unsettling struct{ Store }
+
+func (unsettling) SettleBallot(context.Context, string, int, *Result) error { return nil }
+func (unsettling) ReopenSheets(context.Context, string, int, int) error     { return nil }
+
+// RecallMembers lists what CountMembers may have returned in the past. Only whether too few were left shows in the record.
+func RecallMembers(ctx context.Context, c *Activities, call record.PastCall) ([]any, error) {
+	const fullCommittee = 9
+	today, err := c.CountMembers(ctx, call.Args[0].(string))
+	return []any{today, electing.Remaining{Known: true}, electing.Remaining{Known: true, Members: fullCommittee}}, err
+}

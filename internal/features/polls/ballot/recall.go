@@ -1,0 +1,39 @@
+package ballot
+
+import (
+	"context"
+
+	"gongzhi/internal/record"
+)
+
+// Recall implements module.Module.Recall for these activities.
+func Recall(c *Activities) func(context.Context, record.PastCall) ([]any, error) {
+	return func(ctx context.Context, call record.PastCall) (results []any, _ error) {
+		switch call.Activity {
+		case "FreezeRoll":
+			return []any{Frozen{}, Frozen{Why: call.Subject()}}, nil
+		case "FinishPoll":
+			return []any{Finished{}, Finished{Why: call.Subject()}}, nil
+		case "QuoratePoll":
+			return []any{true, false}, nil
+		case "DatePoll":
+			r := call.Args[0].(Dating)
+			for _, cal := range call.Calendars {
+				if d, err := r.Schedule.From(cal, r.Published); err == nil {
+					results = append(results, Dated{Dates: d})
+				}
+			}
+		case "CountPoll": // only the last count is kept, and only the last one decides
+			p, err := c.Store.Poll(ctx, call.Args[0].(string))
+			if err != nil {
+				return nil, err
+			}
+			var t Tally
+			if p.Result != nil {
+				t = p.PublicResult().Tally()
+			}
+			return []any{t, Tally{Why: call.Subject()}}, nil
+		}
+		return results, nil
+	}
+}

@@ -1,0 +1,62 @@
+package ops
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// An engine that was restored from an older backup has its cases open, as the record does, but lacks their latest events. Reading the
+// histories of all cases in every sweep would be too slow. But such an engine has lost the events that were recorded last, so the cases
+// that changed last are compared, and more only if one of them differs.
+const (
+	leastCompared = 10   // whenever they changed
+	usualCompared = 100  // of those that changed since the last sweep
+	mostCompared  = 1000 // when one differs, and every half hour
+)
+
+// behind returns the open cases whose running workflows differ from their records. suspected says that one is known to.
+func (d Differing) behind(ctx context.Context, now time.Time, suspected bool) (found []record.Opened, err error) {
+	if d.Compare == nil {
+		return nil, nil
+	}
+	lastOK, err := d.lastOK(ctx)
+	if err != nil {
+		return nil, err
+	}
+	suspected = suspected || lastOK.Before(now.Truncate(thoroughEvery))
+	recent, err := d.LastChanged(ctx, mostCompared)
+	for i := 0; i < len(recent) && err == nil; i++ {
+		if !suspected && (i >= usualCompared || i >= leastCompared && recent[i].Since.Before(lastOK.Add(-time.Minute))) {
+			break
+		}
+		var drift record.Drift
+		if drift, err = d.Compare(ctx, recent[i].Case); drift == record.Behind || drift == record.Ahead {
+			found, suspected = append(found, recent[i]), true
+		}
+	}
+	return found, err
+}
+
+// lastOK is when this detector last ran to its end; zero: never.
+func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
+	runs, err := d.Record.Runs(ctx)
+	if i := slices.IndexFunc(runs, func(r Run) bool { return r.Kind == Disagree && r.LastOK != nil }); i >= 0 {
+		return *runs[i].LastOK, err
+	}
+	return time.Time{}, err
+}
+
+// causeRest is the cause of the incident that holds the differing cases beyond maxDiffering.
+const causeRest = "*"
+
+// rest is the one finding for the cases that get none of their own.
+func (d Differing) rest(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
+	cases, err := affected(ctx, d.Titles, numbers)
+	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致，其中 %d 件另列。多半是引擎的数据丢了或者恢复过较早的备份：请运维执行 recover 命令，或者成批「校正」。", listed+len(cases), listed)
+	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneRed)}, err
+}

@@ -1,0 +1,102 @@
+package record
+
+import (
+	"encoding/json"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// RecoveredWorkflow is the workflow type of a case that was rebuilt from its record.
+const RecoveredWorkflow = "recovered"
+
+// CodeEngineBehind is the code of ErrEngineBehind.
+const CodeEngineBehind = "engine.behind"
+
+// engineLost is what a user is told about a case that the engine cannot continue.
+const engineLost = "这件办件在流程引擎里的进度丢了，暂时不能办理。记录都在，请联系运行监控「校正」，之后可以接着办。"
+
+// ErrEngineBehind refuses a command because the case's workflow is older than its record.
+func ErrEngineBehind() *procedure.Error {
+	return procedure.Errorf(procedure.Conflict, CodeEngineBehind, engineLost)
+}
+
+// ErrEngineLost refuses a command because the case is open and has no running workflow. Clients know it by the code of a closed case.
+func ErrEngineLost() *procedure.Error {
+	return procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code, engineLost)
+}
+
+// AwaitsRecovery reports whether a refusal is one of these two, which end when the case is rebuilt.
+func AwaitsRecovery(e *procedure.Error) bool { return e.Message == engineLost }
+
+// Drift is how the workflow of a case differs from its record.
+type Drift string
+
+// The drifts.
+const (
+	InStep     Drift = ""
+	Missing    Drift = "missing"    // the case is open, and the engine does not have it
+	Ended      Drift = "ended"      // the case is open, and its workflow has failed or was terminated
+	Behind     Drift = "behind"     // the workflow lacks events of the record
+	Ahead      Drift = "ahead"      // the record lacks events that the workflow has recorded
+	Outlived   Drift = "outlived"   // the case is closed, and an older workflow runs
+	Unrecorded Drift = "unrecorded" // the record has no event of the case
+)
+
+// Text says it in Chinese.
+func (d Drift) Text() string {
+	return map[Drift]string{InStep: "引擎与记录一致", Missing: "引擎里没有", Ended: "引擎里已经结束", Behind: "引擎比记录旧", Ahead: "引擎比记录新",
+		Outlived: "已经办结，引擎里还在运行", Unrecorded: "记录里没有"}[d]
+}
+
+// Running reports whether the workflow is open. One that is paused is.
+func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
+
+// Delivered is the command as its workflow gets it. The store adds the title of a corrected application to the record.
+func (c Command) Delivered() procedure.Command {
+	if c.Amended != nil {
+		amended := *c.Amended
+		amended.Title, c.Amended = "", &amended
+	}
+	return c.Command
+}
+
+// Progress is what the history of a workflow says about one event of its case.
+type Progress struct {
+	// Reached: the workflow has emitted that event. Type and At are then set, unless it began with a later one.
+	Reached bool
+	Type    procedure.EventType
+	At      time.Time
+	// Recorded is the last event that the workflow takes to be on record.
+	Recorded int64
+}
+
+// PastCall is a call of an activity that a case has made in the past.
+type PastCall struct {
+	Activity string
+	Args     []any
+	// Before and After are the case's events before and after the call returned.
+	Before, After []procedure.Event
+	// Calendars may have been in force then, the likeliest first.
+	Calendars []*calendar.Calendar
+}
+
+// Subject is that of the next task, which is where a workflow puts the reason that an activity gave for failing. It is never empty.
+func (c PastCall) Subject() string {
+	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
+		return o.Subject
+	}
+	return "上次没有办成"
+}
+
+// FirstPayload returns the first wanted payload among the events of a type, or nil.
+func FirstPayload[P any](events []procedure.Event, kind procedure.EventType, wanted func(P) bool) *P {
+	for _, e := range events {
+		var payload P
+		if e.Type == kind && json.Unmarshal(e.Data, &payload) == nil && wanted(payload) {
+			return &payload
+		}
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+package recovery
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// attempt is one run of a search. It implements workflows.Source.
+type attempt struct {
+	*search
+	picks   map[string]int // where it departs from the likeliest, by choice
+	choices []choice
+
+	script  workflows.Script
+	sent    []Signal // to other cases
+	matched int      // events reproduced so far
+	failure error
+
+	silent   int // moves since the last event
+	lastCall int
+	given    map[string]bool   // commands, by id
+	heard    map[int]bool      // signals that events show, by the event's index
+	arrived  map[int]bool      // other signals, by their index in incoming
+	lanes    map[string]string // by task
+	seated   map[string][]procedure.Holder
+}
+
+func newAttempt(s *search, picks map[string]int) *attempt {
+	return &attempt{search: s, picks: picks, script: workflows.Script{Start: s.events[0].At}, given: map[string]bool{"": true, s.filing.Command: true},
+		heard: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
+}
+
+func (a *attempt) done() bool { return a.failure == nil && a.matched == len(a.events) }
+
+var (
+	errDiffers = errors.New("the workflow emits another event")
+	errStuck   = errors.New("no input leads to the event")
+)
+
+// Emitted implements workflows.Source.
+func (a *attempt) Emitted(e procedure.Event) {
+	switch {
+	case a.failure != nil:
+	case a.matched == len(a.events) || !matches(a.events[a.matched], e):
+		a.failure = fmt.Errorf("%w: %s %s", errDiffers, e.Type, e.Data)
+	default:
+		a.matched, a.silent = a.matched+1, 0
+		if e.Type == procedure.TaskOpened {
+			o := payload[procedure.Opened](e)
+			a.lanes[o.Task] = o.Lane
+		}
+	}
+}
+
+// IsOld implements workflows.Source.
+func (a *attempt) IsOld(change string) bool {
+	old := a.pick("change "+change, 2, true) == 1
+	if old {
+		a.script.Old = append(a.script.Old, change)
+	}
+	return old
+}
+
+// pick makes a choice among n alternatives.
+func (a *attempt) pick(key string, n int, lasting bool) int {
+	picked := a.picks[key]
+	if picked >= n { // it was made for another course
+		picked = 0
+	}
+	if n > 1 && a.failure == nil {
+		a.choices = append(a.choices, choice{key: key, n: n, picked: picked, lasting: lasting})
+	}
+	return picked
+}
+
+// maxSilent bounds the moves between two events.
+const maxSilent = 2000
+
+// option is a possible move. It is completed only if it is picked; false ends the script.
+type option func(key string) (workflows.Move, bool)
+
+// Next implements workflows.Source.
+func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
+	a.noteSignals(b)
+	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {
+		return workflows.Move{}, false
+	}
+	options := a.options(b)
+	if a.silent++; len(options) == 0 || a.silent > maxSilent {
+		a.failure = errStuck
+		return workflows.Move{}, false
+	}
+	key := fmt.Sprint(a.matched, ".", a.silent)
+	m, ok := options[a.pick(key, len(options), false)](key)
+	if !ok {
+		return m, false
+	}
+	if a.matched < len(a.events) && a.pick(key+" more", 2, false) == 1 {
+		m.More = !m.More
+	}
+	a.script.Moves = append(a.script.Moves, m)
+	return m, true
+}
+
+// options lists the possible moves, the likeliest first: what the next event names, then what takes no time, then what was due.
+func (a *attempt) options(b workflows.Blocked) []option {
+	if a.matched == len(a.events) {
+		return a.lastOptions(b)
+	}
+	next := a.events[a.matched]
+	var opening, records, calls, unlikely []option
+	for _, c := range a.byLikelihood(b.Calls) {
+		switch request, isPlan := planRequest(c); {
+		case activityName(c) == "Record":
+			records = append(records, a.recordOption(c, b.Now))
+		case !isPlan || request.Stage == "":
+			calls = append(calls, a.callOption(c, next.At))
+		case a.likelihood(c) > 0:
+			opening = append(opening, a.callOption(c, next.At))
+		case request.OfEach && a.planToday(request).Merged:
+			calls = append(calls, a.callOption(c, b.Now))
+		default:
+			unlikely = append(unlikely, a.callOption(c, next.At))
+		}
+	}
+	named, due := a.timerOptions(b.Timers, next)
+	shown, early := a.shownSignalOptions()
+	signals, commands := a.signalOptions(b.Now, next.At), a.commandOptions()
+	var last workflows.Move
+	if n := len(a.script.Moves); n > 0 {
+		last = a.script.Moves[n-1]
+	}
+	switch {
+	case last.More && last.Command != nil:
+		return slices.Concat(commands, early, due, named, opening, records, calls, signals, unlikely)
+	case last.More && last.Signal != "":
+		return slices.Concat(early, signals, due, named, opening, records, calls, unlikely)
+	case len(records)+len(calls) > 0:
+		return slices.Concat(shown, opening, named, records, calls, signals, commands, due, early, unlikely)
+	}
+	return slices.Concat(shown, opening, signals, named, due, commands, early, unlikely)
+}
+
+// lastOptions lists what can still happen after the last event. A closed case sends its signals. An open one gets those that it has not
+// shown yet; its calls are left to the engine.
+func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
+	closed := a.events[a.matched-1].Type == procedure.CaseClosed
+	signals := a.signalOptions(b.Now, time.Time{})
+	for _, c := range b.Calls {
+		if closed || len(signals) > 0 && activityName(c) == "Record" {
+			options = append(options, a.callOption(c, b.Now))
+		}
+	}
+	if !closed {
+		options = append(options, signals...)
+	}
+	return append(options, func(string) (workflows.Move, bool) { return workflows.Move{}, false })
+}
+
+// recordOption lets the recorder return. That takes no time, unless the database was away.
+func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
+	return func(key string) (workflows.Move, bool) {
+		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
+			now = next
+		}
+		return workflows.Move{At: now, Call: c.ID}, true
+	}
+}
+
+// timerOptions returns the timers that the next event names, and the others that were due by then.
+func (a *attempt) timerOptions(timers []*workflows.Timer, next procedure.Event) (named, due []option) {
+	names := func(*workflows.Timer) bool { return false }
+	switch {
+	case next.Type == procedure.TaskReminded && next.Command == "":
+		lane := a.lanes[payload[procedure.Reminded](next).Task]
+		names = func(t *workflows.Timer) bool { return t.Lane == lane }
+	case next.Type == procedure.WaitClosed:
+		if until := payload[procedure.Waiting](next).Until; until != nil && !until.After(next.At) {
+			names = func(t *workflows.Timer) bool { return t.Until.Equal(*until) }
+		}
+	}
+	for _, t := range slices.SortedStableFunc(slices.Values(timers), func(a, b *workflows.Timer) int { return a.Until.Compare(b.Until) }) {
+		fire := func(string) (workflows.Move, bool) { return workflows.Move{At: next.At, Timer: t.Lane}, true }
+		switch {
+		case names(t):
+			named = append(named, fire)
+		case !t.Until.After(next.At):
+			due = append(due, fire)
+		}
+	}
+	return named, due
+}
+
+// commandOptions returns the next command of the record, if there is one.
+func (a *attempt) commandOptions() []option {
+	rest := a.events[a.matched:]
+	first := slices.IndexFunc(rest, func(e procedure.Event) bool { return !a.given[e.Command] })
+	if first < 0 {
+		return nil
+	}
+	return []option{func(string) (workflows.Move, bool) {
+		e := rest[first]
+		a.given[e.Command] = true
+		// Commands of one workflow task have the same time, and nothing between their events.
+		after := slices.IndexFunc(rest[first:], func(o procedure.Event) bool { return o.Command != e.Command })
+		more := after > 0 && !a.given[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
+		return workflows.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
+	}}
+}
+
+// byLikelihood sorts calls by how well they explain the next event.
+func (a *attempt) byLikelihood(calls []*workflows.Call) []*workflows.Call {
+	scores := make(map[int]int, len(calls))
+	for _, c := range calls {
+		scores[c.ID] = a.likelihood(c)
+	}
+	return slices.SortedStableFunc(slices.Values(calls), func(x, y *workflows.Call) int { return cmp.Compare(scores[y.ID], scores[x.ID]) })
+}

@@ -1,0 +1,128 @@
+package recovery
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// filedAbout reports whether a child was filed about its parent, as a complaint is, and not opened by it.
+func filedAbout(c procedure.Child) bool { return c.Key == c.Case }
+
+// children returns the linked cases that a record names, each with its outcome if it has ended.
+func children(events []procedure.Event) (list []procedure.Child) {
+	for _, e := range events {
+		switch e.Type {
+		case procedure.ChildOpened:
+			list = append(list, payload[procedure.Child](e))
+		case procedure.ChildEnded:
+			ended := payload[procedure.Child](e)
+			if i := slices.IndexFunc(list, func(c procedure.Child) bool { return c.Case == ended.Case }); i >= 0 {
+				list[i] = ended
+			}
+		}
+	}
+	return list
+}
+
+// mayBeHeld reports whether a case that was filed about this one is still open.
+func mayBeHeld(events []procedure.Event) bool {
+	return slices.ContainsFunc(children(events), func(c procedure.Child) bool { return filedAbout(c) && c.Outcome == nil })
+}
+
+// senders lists the cases from which a case may have got signals. Its own children seldom send one that its record does not show, and
+// there may be hundreds: running and ended say which of them are wanted.
+func senders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
+	for _, e := range events {
+		if e.Type == procedure.CaseJoined {
+			j := payload[procedure.Joined](e)
+			if numbers = slices.DeleteFunc(numbers, func(n string) bool { return n == j.Into+j.Case }); !j.Undone {
+				numbers = append(numbers, j.Into+j.Case)
+			}
+		}
+	}
+	for _, c := range children(events) {
+		if filedAbout(c) || c.Outcome == nil && running || c.Outcome != nil && ended {
+			numbers = append(numbers, c.Case)
+		}
+	}
+	if filing.Parent != nil {
+		numbers = append(numbers, filing.Parent.Case)
+	}
+	return numbers
+}
+
+// implied returns the signals that the record of a case implies. They stand in for those of a case that cannot be replayed, such as one
+// that an operator has closed without its workflow.
+func implied(filing procedure.Filing, events []procedure.Event) (sent []Signal) {
+	opened := children(events)
+	for _, e := range events {
+		tell := func(to, about string, o procedure.Outcome) {
+			news := procedure.FamilyNews{Case: about, Outcome: o}
+			sent = append(sent, Signal{workflows.Outgoing{To: to, Name: procedure.FamilySignal, Payload: news}, e.At})
+		}
+		switch e.Type {
+		case procedure.ChildEnded:
+			ended := payload[procedure.Child](e)
+			for _, next := range opened {
+				if next.After == ended.Key && ended.Outcome != nil {
+					tell(next.Case, ended.Case, *ended.Outcome)
+				}
+			}
+		case procedure.CaseClosed:
+			o := payload[procedure.Closed](e).Outcome
+			if filing.Parent != nil {
+				tell(filing.Parent.Case, filing.Case, o)
+			}
+			for _, child := range opened {
+				if child.Ends && child.Outcome == nil && o.State == procedure.Terminated {
+					tell(child.Case, filing.Case, o)
+				}
+			}
+		}
+	}
+	return sent
+}
+
+// unshown returns those of the signals to a case that leave no event in its record, oldest first. The others are taken from the record,
+// or have not arrived.
+func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event) (list []Signal) {
+	linked, joined := map[string]bool{}, map[string]bool{}
+	for _, c := range children(events) {
+		linked[c.Case] = true
+	}
+	closed := events[len(events)-1].Type == procedure.CaseClosed
+	slices.SortStableFunc(signals, func(a, b Signal) int { return a.At.Compare(b.At) })
+	for _, s := range signals {
+		keep := false
+		switch news := s.Payload.(type) {
+		case procedure.JoinNews:
+			keep = closed && news.Event == procedure.JoinCompleted
+		case procedure.FamilyNews:
+			if parent := filing.Parent; news.Joins == nil {
+				keep = parent != nil && (parent.Case == news.Case || parent.After == news.Case) || s.demands()
+				break
+			}
+			keep, joined[news.Case] = linked[news.Case] && joined[news.Case], true // the first one is the link itself
+		}
+		if keep {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// latest returns the signals of a case that still hold. Sending one of them again changes nothing.
+func latest(sent []Signal, closed bool) (list []Signal) {
+	for i, s := range sent {
+		replaced := slices.ContainsFunc(sent[i+1:], func(o Signal) bool {
+			return o.To == s.To && o.Name == s.Name && o.about() == s.about() && o.demands() == s.demands()
+		})
+		news, joins := s.Payload.(procedure.JoinNews)
+		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) { // whom an open case has released may have joined it again
+			list = append(list, s)
+		}
+	}
+	return list
+}

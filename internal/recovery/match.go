@@ -1,0 +1,50 @@
+package recovery
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// matches reports whether a played workflow has emitted a recorded event. Only what happened is compared: a later release may word an
+// event differently or say more, and a move's time may be off by the duration of an activity.
+func matches(recorded, emitted procedure.Event) bool {
+	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
+		return false
+	}
+	return recorded.Type == procedure.CaseStarted || covers(payload[any](recorded), payload[any](emitted))
+}
+
+// uncompared are the members of payloads that hold words, exact times, or what can change without an event.
+var uncompared = []string{
+	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "name", "unit_name",
+	"role_name", "user_name", "signed", "series", "missing", "ground", "changes",
+	"from", "since", "anchor", "pauses",
+	"lane", "calendar_version", "provisional", "holds",
+}
+
+// required are the members that every release has written if they had a value.
+var required = []string{"due", "to", "recused", "overdue", "deadline"}
+
+// covers reports whether an emitted value has all that a recorded one has.
+func covers(recorded, emitted any) bool {
+	switch recorded := recorded.(type) {
+	case map[string]any:
+		emitted, ok := emitted.(map[string]any)
+		for key, value := range recorded {
+			ok = ok && (slices.Contains(uncompared, key) || covers(value, emitted[key]))
+		}
+		return ok && !slices.ContainsFunc(required, func(key string) bool { return recorded[key] == nil && emitted[key] != nil })
+	case []any:
+		emitted, _ := emitted.([]any)
+		return slices.EqualFunc(recorded, emitted, covers)
+	}
+	return recorded == emitted
+}
+
+// payload decodes the payload of an event. One that cannot be decoded is zero, and matches nothing.
+func payload[P any](e procedure.Event) (p P) {
+	_ = json.Unmarshal(e.Data, &p)
+	return p
+}

@@ -1,0 +1,326 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// What the activity Plan returned in the past. Holders and deadlines are taken from the record, because posts and calendars have
+// changed since. What no event shows yet, such as the superior and the later holders of a stage in turn, is as it would be today.
+
+func planRequest(c *workflows.Call) (r activities.PlanRequest, ok bool) {
+	if len(c.Args) == 1 {
+		r, ok = c.Args[0].(activities.PlanRequest)
+	}
+	return r, ok
+}
+
+// opening is what the record shows of the stage that the next event enters.
+type opening struct {
+	procedure.Entered
+	clock string
+	tasks []procedure.Opened
+}
+
+// nextOpening returns nil if the next event enters no stage.
+func (a *attempt) nextOpening() *opening {
+	return cached(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
+		rest := a.events[a.matched:]
+		if len(rest) == 0 || rest[0].Type != procedure.StageEntered {
+			return nil, nil
+		}
+		o := &opening{Entered: payload[procedure.Entered](rest[0])}
+		for _, e := range rest[1:] {
+			switch {
+			case e.Type == procedure.ClockStarted && o.tasks == nil:
+				o.clock = payload[procedure.Clocked](e).Clock
+			case e.Type == procedure.TaskOpened && e.Command == "":
+				o.tasks = append(o.tasks, payload[procedure.Opened](e))
+			case e.Type != procedure.TaskUnmanned:
+				return o, nil
+			}
+		}
+		return o, nil
+	})
+}
+
+// likelihood says how well a call explains the next event; 0: not at all.
+func (a *attempt) likelihood(c *workflows.Call) (score int) {
+	r, isPlan := planRequest(c)
+	if !isPlan {
+		return 0
+	}
+	if r.Stage == "" {
+		if to := a.addressed(r); r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target || a.nextDeadline(r) != nil {
+			return 1
+		}
+		return 0
+	}
+	o := a.nextOpening()
+	if o == nil || o.Stage != r.Stage || o.Round != r.Round {
+		return 0
+	}
+	if len(o.tasks) > 0 && o.tasks[0].Lane == c.Lane {
+		score++
+	}
+	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || len(o.tasks) > 0 && seatOf(o.tasks[0]).Unit == r.Target) {
+		score += 2
+	}
+	return score + 1
+}
+
+// nextDeadline is the deadline of the next event, if it was computed as a request asks.
+func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
+	rest := a.events[a.matched:]
+	if r.Stage != "" && len(rest) > 0 { // it follows StageEntered
+		rest = rest[1:]
+	}
+	if r.Reckon == nil || len(rest) == 0 || !computesDeadline(rest[0]) {
+		return nil
+	}
+	d := payload[procedure.Clocked](rest[0]).Deadline
+	if on := r.Reckon.On; on.IsZero() && d.Rule == r.Reckon.Rule || !on.IsZero() && d.Day == on {
+		return &d
+	}
+	return nil
+}
+
+// planToday returns the people of a request by today's posts.
+func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
+	if r.Reckon, r.Running = nil, nil; !r.People {
+		return activities.Plan{}
+	}
+	key, _ := json.Marshal(r) // it has passed through Temporal as JSON
+	return cached(a.search, string(key), func() (activities.Plan, error) { return a.Plan(a.ctx, r) })
+}
+
+func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activities.Plan {
+	today, p := a.planToday(r), activities.Plan{}
+	var tasks []procedure.Opened
+	switch o := a.nextOpening(); {
+	case r.Stage != "" && (o == nil || o.Stage != r.Stage || o.Round != r.Round):
+		return activities.Plan{Merged: true} // or the case has ended meanwhile
+	case r.Stage != "":
+		tasks = o.tasks
+		p = a.holders(key, r, lane, tasks, today)
+	case r.Reckon == nil && r.People:
+		candidates := [][]procedure.Holder{a.addressed(r), today.Holders, nil}
+		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
+	}
+	if p.Superior = cmp.Or(a.superior(tasks), today.Superior); r.EscalateTo.Role != "" && a.pick(key+" superior", 2, true) == 1 {
+		if p.Superior != nil {
+			p.Superior = nil
+		} else { // only its existence matters, and only for the past
+			p.Superior = new(procedure.NoPost(r.District, r.EscalateTo.Role))
+		}
+	}
+	calendars := a.calendars()
+	if len(calendars) == 0 || r.Reckon == nil && r.Running == nil {
+		return p
+	}
+	cal := calendars[0]
+	if p.Deadline = cmp.Or(r.Running, a.nextDeadline(r)); p.Deadline == nil {
+		cal = calendars[a.pick(key+" calendar", len(calendars), true)]
+		r.People = false
+		dates, err := (&activities.Activities{Calendars: fixedCalendar{cal}}).Plan(a.ctx, r)
+		if err != nil {
+			a.failure = err
+			return p
+		}
+		p.Deadline = dates.Deadline
+	}
+	p.Alarms = activities.Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
+	if a.pick(key+" alarms", 2, true) == 1 {
+		p.Alarms = a.alarmsOnRecord(p.Alarms)
+	}
+	return p
+}
+
+type fixedCalendar struct{ cal *calendar.Calendar }
+
+func (f fixedCalendar) Calendar(context.Context, string) (*calendar.Calendar, error) {
+	return f.cal, nil
+}
+
+// addressed returns the holders of a request that opens no stage: those who get the next copies, or who opens an amendment.
+func (a *attempt) addressed(r activities.PlanRequest) (holders []procedure.Holder) {
+	for _, e := range a.events[a.matched:] {
+		if e.Type == procedure.AmendmentOpened && holders == nil {
+			return []procedure.Holder{{Unit: e.Actor.Unit}}
+		}
+		if e.Type != procedure.CaseCopied || e.Command != "" {
+			break
+		}
+		to := payload[procedure.Copied](e).To
+		if slices.Contains(holders, to) || to.Role != r.Seat.Role && to.Role != "" || r.Target != "" && len(holders) > 0 && to.Unit != holders[0].Unit {
+			break
+		}
+		holders = append(holders, to)
+	}
+	return holders
+}
+
+// seatOf is the holder that the plan had named for a task.
+func seatOf(t procedure.Opened) procedure.Holder {
+	if t.Recused != nil {
+		return t.Recused.From
+	}
+	return *cmp.Or(t.Seat, &t.Holder)
+}
+
+// holders returns the people of a stage that has opened with some tasks.
+func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan) (p activities.Plan) {
+	rest := a.events[a.matched:]
+	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.Missing()
+	if inTurn {
+		tasks = turns(tasks[0], rest)
+	}
+	var recorded []procedure.Holder
+	for _, t := range tasks {
+		if seat := seatOf(t); !seat.Missing() && !slices.Contains(recorded, seat) {
+			recorded = append(recorded, seat)
+		}
+	}
+	candidates := [][]procedure.Holder{recorded}
+	if inTurn {
+		later := slices.DeleteFunc(slices.Clone(today.Holders), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.Same) })
+		candidates = slices.Insert(candidates, 0, slices.Concat(recorded, later))
+	}
+	// After a decision was taken back, the others of its round stand, and their holders get no new task.
+	round := r.Stage + " " + r.Target + " " + lane
+	if previous := a.seated[round]; a.takenBack(r.Stage) {
+		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.Same) })
+		candidates = slices.Insert(candidates, 0, inOrder(slices.Concat(kept, recorded), previous), previous, today.Holders)
+	}
+	p.Holders = candidates[a.pick(key+" holders", len(candidates), true)]
+	a.seated[round] = p.Holders
+
+	for i, h := range p.Holders {
+		at := slices.IndexFunc(tasks, func(t procedure.Opened) bool { return seatOf(t) == h })
+		if at < 0 {
+			if slices.Contains(today.Unmanned, slices.Index(today.Holders, h)) {
+				p.Unmanned = append(p.Unmanned, i)
+			}
+			p.Recused = append(p.Recused, slices.DeleteFunc(slices.Clone(today.Recused), func(o procedure.Recused) bool { return o.From != h })...)
+			continue
+		}
+		switch unmanned := a.unmanned(tasks[at].Task); {
+		case unmanned != nil && unmanned.Recused && tasks[at].Recused == nil:
+			p.Recused = append(p.Recused, procedure.Recused{From: h})
+		case unmanned != nil:
+			p.Unmanned = append(p.Unmanned, i)
+		}
+		if recused := tasks[at].Recused; recused != nil {
+			p.Recused = append(p.Recused, *recused)
+		}
+	}
+	return p
+}
+
+// inOrder sorts holders as an earlier round had them. New ones come last.
+func inOrder(holders, earlier []procedure.Holder) []procedure.Holder {
+	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.Same)) }
+	slices.SortStableFunc(holders, func(x, y procedure.Holder) int { return cmp.Compare(place(x), place(y)) })
+	return holders
+}
+
+// turns returns the tasks of a round in turn (依次), which open one after the other.
+func turns(first procedure.Opened, rest []procedure.Event) (tasks []procedure.Opened) {
+	for _, e := range rest {
+		if e.Type != procedure.TaskOpened || e.Command != "" {
+			continue
+		}
+		if t := payload[procedure.Opened](e); t.Stage == first.Stage && t.Round == first.Round && t.Lane == first.Lane && t.Added == "" {
+			tasks = append(tasks, t)
+		}
+	}
+	return tasks
+}
+
+// unmanned returns the event that says, directly after a task has opened, that nobody can act on it.
+func (a *attempt) unmanned(task string) *procedure.Tasked {
+	var seq int
+	_, _ = fmt.Sscan(task[strings.LastIndex(task, ".")+1:], &seq) // its id ends with the number of its event
+	next := a.events[min(seq, len(a.events)):min(seq+1, len(a.events))]
+	if len(next) == 0 || next[0].Command != "" {
+		return nil
+	}
+	return record.FirstPayload(next, procedure.TaskUnmanned, func(t procedure.Tasked) bool { return t.Task == task })
+}
+
+// takenBack reports whether a decision of a stage was taken back since the stage was last entered.
+func (a *attempt) takenBack(stage string) bool {
+	undone := map[string]bool{}
+	for _, e := range slices.Backward(a.events[:a.matched]) {
+		switch e.Type {
+		case procedure.TaskClosed:
+			if d := payload[procedure.Dropped](e); d.Why == procedure.WhyTakenBack {
+				undone[d.Task] = true
+			}
+		case procedure.TaskOpened:
+			if len(undone) > 0 {
+				if t := payload[procedure.Opened](e); undone[t.Task] && t.Stage == stage {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// superior is to whom the record shows one of some tasks to be escalated; nil: none is.
+func (a *attempt) superior(tasks []procedure.Opened) *procedure.Holder {
+	if len(tasks) == 0 {
+		return nil
+	}
+	escalated := cached(a.search, "escalations", func() (map[string]*procedure.Holder, error) {
+		to := map[string]*procedure.Holder{}
+		for _, e := range slices.Backward(a.events) {
+			if e.Type == procedure.TaskReminded {
+				p := payload[procedure.Reminded](e)
+				to[p.Task] = cmp.Or(p.To, to[p.Task])
+			}
+		}
+		return to, nil
+	})
+	for _, t := range tasks {
+		if to := escalated[t.Task]; to != nil {
+			return to
+		}
+	}
+	return nil
+}
+
+// alarmsOnRecord replaces the past part of a ladder by the reminders that the next tasks have got: earlier releases had other ladders.
+func (a *attempt) alarmsOnRecord(computed []procedure.Alarm) (alarms []procedure.Alarm) {
+	rest, task := a.events[a.matched:], ""
+	has := func(rung procedure.Rung) bool {
+		return slices.ContainsFunc(alarms, func(o procedure.Alarm) bool { return o.Rung == rung })
+	}
+	for _, e := range rest {
+		switch {
+		case task == "" && (e.Type == procedure.TaskOpened || e.Type == procedure.TaskRedated):
+			task = payload[procedure.Tasked](e).Task
+		case e.Type == procedure.TaskReminded && e.Command == "":
+			if p := payload[procedure.Reminded](e); p.Task == task && !has(p.Rung) {
+				alarms = append(alarms, procedure.Alarm{At: e.At, Rung: p.Rung})
+			}
+		}
+	}
+	for _, alarm := range computed {
+		if alarm.At.After(a.events[len(a.events)-1].At) && !has(alarm.Rung) {
+			alarms = append(alarms, alarm)
+		}
+	}
+	return alarms
+}

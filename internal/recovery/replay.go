@@ -1,0 +1,179 @@
+package recovery
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// CodeUnrecoverable is the code of the refusal that says why a case cannot be rebuilt.
+const CodeUnrecoverable = "recover.impossible"
+
+func unrecoverable(format string, args ...any) error {
+	return procedure.Errorf(procedure.Conflict, CodeUnrecoverable, format, args...)
+}
+
+// maxScript keeps the input of a workflow below Temporal's limit of 2 MiB, beside a filing with its definition.
+const maxScript = 1 << 20
+
+// replayed is the result of the search for one case.
+type replayed struct {
+	filing      procedure.Filing
+	head        int64
+	closed      bool
+	provisional bool // it has had a deadline in a year without published days off
+	heard       int  // signals of other cases that the search was given
+	script      []byte
+	sent        []Signal // as far as the search came
+	why         error    // it cannot be rebuilt
+
+	missed []Signal // to this case; they may have been lost with the engine
+	doubt  error    // a signal to it may be unknown
+}
+
+// replayer replays cases. Some signals leave no event, such as whether a complaint holds a purchase, so it replays their senders too.
+type replayer struct {
+	*Service
+	known map[string]*replayed
+
+	// Of the current round:
+	visited          map[string]bool
+	searched, failed bool
+}
+
+// replay searches for the script of a case. Linked cases depend on each other's signals, so it goes over them again while one fails and
+// another gets further. The error is one of the database.
+func (r *replayer) replay(ctx context.Context, number string) (*replayed, error) {
+	for {
+		r.visited, r.searched, r.failed = map[string]bool{}, false, false
+		out, err := r.visit(ctx, number, true)
+		if err != nil || !r.failed || !r.searched {
+			return out, err
+		}
+	}
+}
+
+// visit replays a case unless nothing has changed for it. It returns nil for one that has led here and has no result yet.
+func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayed, error) {
+	last := r.known[number]
+	if r.visited[number] {
+		return last, nil
+	}
+	r.visited[number] = true
+	if !wanted && last != nil && last.why == nil {
+		if e, err := r.Store.LastEvent(ctx, number); err != nil || e.Seq == last.head {
+			return last, err
+		}
+	}
+	s := &search{Service: r.Service, ctx: ctx, commands: map[string]procedure.Command{}, cache: map[string]any{}}
+	out := &replayed{}
+	err := r.load(s, number)
+	if len(s.events) > 0 {
+		end := s.events[len(s.events)-1]
+		out.filing, out.head, out.closed = s.filing, end.Seq, end.Type == procedure.CaseClosed
+		out.provisional = slices.ContainsFunc(s.events, func(e procedure.Event) bool {
+			return computesDeadline(e) && payload[procedure.Clocked](e).Deadline.Provisional
+		})
+	}
+	if err == nil {
+		failed := last != nil && last.why != nil
+		err = r.listen(s, out, senders(s.filing, s.events, wanted || failed, failed))
+	}
+	switch {
+	case err != nil:
+	case last != nil && last.head == out.head && last.heard >= out.heard:
+		out.heard, out.script, out.sent, out.why = last.heard, last.script, last.sent, last.why
+	default:
+		r.searched = true
+		err = out.solve(s)
+	}
+	if refusal := procedure.AsError(err); refusal != nil {
+		out.why, out.sent, err = unrecoverable("%s", refusal.Message), implied(s.filing, s.events), nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("replay %s: %w", number, err)
+	}
+	r.known[number], r.failed = out, r.failed || out.why != nil
+	return out, nil
+}
+
+func (out *replayed) solve(s *search) error {
+	best, err := s.run()
+	if err != nil {
+		return err
+	}
+	if out.sent = best.sent; !best.done() {
+		e := s.events[min(best.matched, len(s.events)-1)]
+		out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, e.At.In(calendar.Zone).Format("2006-01-02 15:04"), e.Type)
+		out.sent = append(out.sent, implied(s.filing, s.events)...)
+		s.Logger.WarnContext(s.ctx, "a case cannot be replayed", "case", s.filing.Case, "event", e.Seq, "type", e.Type, "attempts", s.attempts, "error", best.failure)
+		return nil
+	}
+	if out.script, err = best.script.Encode(); len(out.script) > maxScript {
+		out.why = unrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, maxScript>>10)
+	}
+	return err
+}
+
+// load reads the record of a case, with the commands that it names.
+func (r *replayer) load(s *search, number string) (err error) {
+	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
+		return err
+	}
+	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
+		return unrecoverable("没有这件办件的立案记录")
+	}
+	filing := payload[procedure.Started](s.events[0]).Filing
+	s.filing = filing
+	for i, e := range s.events {
+		if e.Seq != int64(i+1) || i > 0 && e.Prev != s.events[i-1].Hash {
+			return unrecoverable("记录从第 %d 条起不完整，请用 verify case 核验", i+1)
+		}
+	}
+	if s.filing, err = r.Store.Pinned(s.ctx, filing); err != nil {
+		return unrecoverable("找不到立案时的事项定义（第 %d 版）", filing.Version)
+	}
+	if s.carry = r.Workflow(s.filing); s.carry == nil {
+		return unrecoverable("本程序没有「%s」这类事项", filing.Kind)
+	}
+	for _, e := range s.events {
+		if _, known := s.commands[e.Command]; known || e.Command == "" || e.Command == filing.Command {
+			continue
+		}
+		stored, err := r.Store.Command(s.ctx, e.Command)
+		if procedure.AsError(err) != nil {
+			return unrecoverable("找不到第 %d 条记录的原始操作", e.Seq)
+		}
+		if err != nil {
+			return err
+		}
+		s.commands[e.Command] = stored.Delivered()
+	}
+	return nil
+}
+
+// listen gives a search the signals that some cases have sent to its case.
+func (r *replayer) listen(s *search, out *replayed, senders []string) error {
+	toOthers := func(signal Signal) bool { return signal.To != s.filing.Case }
+	var all []Signal
+	for _, number := range senders {
+		sender, err := r.visit(s.ctx, number, false)
+		if err != nil {
+			return err
+		}
+		if sender == nil {
+			continue
+		}
+		if sender.why != nil && !sender.closed && mayBeHeld(s.events) {
+			out.doubt = unrecoverable("关联办件 %s 不能重建，不知道本件是否因质疑、投诉暂停；先处理那一件", number)
+		}
+		all = append(all, slices.DeleteFunc(slices.Clone(sender.sent), toOthers)...)
+		out.missed = append(out.missed, slices.DeleteFunc(latest(sender.sent, sender.closed), toOthers)...)
+	}
+	s.incoming = unshown(all, s.filing, s.events)
+	out.heard = len(s.incoming)
+	return nil
+}

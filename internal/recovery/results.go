@@ -1,0 +1,138 @@
+package recovery
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// activityName is the name under which Temporal knows the activity of a call. It is empty for a signal.
+func activityName(c *workflows.Call) string {
+	if c.Activity == nil {
+		return ""
+	}
+	name := runtime.FuncForPC(reflect.ValueOf(c.Activity).Pointer()).Name()
+	return strings.TrimSuffix(name[strings.LastIndex(name, ".")+1:], "-fm")
+}
+
+// callOption lets a call return.
+func (a *attempt) callOption(c *workflows.Call, at time.Time) option {
+	return func(key string) (workflows.Move, bool) {
+		m := workflows.Move{At: at, Call: c.ID}
+		var result any
+		if request, isPlan := planRequest(c); isPlan {
+			result = a.plan(key, request, c.Lane)
+		} else if c.Activity == nil {
+			m.Failed = a.pick(key+" failed", 2, false) == 1
+		} else if results := a.results(c); len(results) > 0 {
+			result = results[a.pick(key+" result", len(results), true)]
+		}
+		if result != nil {
+			m.Value, a.failure = json.Marshal(result)
+		}
+		return m, true
+	}
+}
+
+// results lists what an activity may have returned. Without any, it returns its zero value: a precondition of an answer that is on
+// record was met.
+func (a *attempt) results(c *workflows.Call) []any {
+	past := record.PastCall{Activity: activityName(c), Args: c.Args, Before: a.events[:a.matched], After: a.events[a.matched:]}
+	switch past.Activity {
+	case "Record":
+		return nil
+	case "OpenCase":
+		return opened(past)
+	case "RepeatAnswer":
+		return []any{"", past.Subject()}
+	case "NumberList":
+		return listNumber(past)
+	case "FindItems":
+		return removedItems(past)
+	}
+	past.Calendars = a.calendars()
+	return cached(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.Recall(a.ctx, past) })
+}
+
+// opened is the child that the record shows next under the requested key.
+func opened(c record.PastCall) []any {
+	for _, e := range c.After {
+		if e.Type != procedure.ChildOpened && e.Type != procedure.ChildRefused {
+			continue
+		}
+		if child := payload[procedure.Child](e); child.Key == c.Args[0].(procedure.Opening).Key {
+			return []any{child}
+		}
+	}
+	return nil
+}
+
+func nextList(c record.PastCall) *procedure.Published {
+	return record.FirstPayload(c.After, procedure.ListPublished, func(procedure.Published) bool { return true })
+}
+
+func listNumber(c record.PastCall) []any {
+	p := nextList(c)
+	if p == nil {
+		return nil
+	}
+	request, n := c.Args[0].(activities.ListRequest), activities.ListNumber{Version: p.Version, Base: p.Base}
+	if p.District != request.District {
+		n.District = p.District
+	}
+	n.Gone = slices.DeleteFunc(slices.Clone(request.Changed), func(no string) bool {
+		return slices.ContainsFunc(p.Changes, func(change procedure.ListChange) bool { return change.Item.No == no })
+	})
+	return []any{n}
+}
+
+func removedItems(c record.PastCall) []any {
+	var items []procedure.ListItem
+	if p := nextList(c); p != nil {
+		for _, change := range p.Changes {
+			items = append(items, change.Item)
+		}
+	}
+	return []any{items, nil}
+}
+
+// calendars lists those that may have been in force: that of the next deadline on record, that of the previous one, and today's.
+func (a *attempt) calendars() (list []*calendar.Calendar) {
+	var versions []string
+	if next := slices.IndexFunc(a.events[a.matched:], computesDeadline); next >= 0 {
+		versions = append(versions, payload[procedure.Clocked](a.events[a.matched+next]).Deadline.CalendarVersion)
+	}
+	for _, e := range slices.Backward(a.events[:a.matched]) {
+		if computesDeadline(e) {
+			versions = append(versions, payload[procedure.Clocked](e).Deadline.CalendarVersion)
+			break
+		}
+	}
+	for _, version := range append(versions, "") {
+		cal := cached(a.search, "calendar "+version, func() (*calendar.Calendar, error) {
+			cal, err := a.Store.Calendar(a.ctx, version)
+			if procedure.AsError(err) != nil { // it is not kept
+				return nil, nil
+			}
+			return cal, err
+		})
+		if cal != nil && !slices.ContainsFunc(list, func(o *calendar.Calendar) bool { return o.Version() == cal.Version() }) {
+			list = append(list, cal)
+		}
+	}
+	return list
+}
+
+func computesDeadline(e procedure.Event) bool {
+	return e.Type == procedure.ClockStarted || e.Type == procedure.ClockResumed || e.Type == procedure.ClockRedated
+}

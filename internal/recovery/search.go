@@ -1,0 +1,148 @@
+// Package recovery rebuilds the workflows of running cases from their records, after the engine has lost them or was restored from an older
+// backup.
+//
+// The record has a case's commands and events, but not what its activities returned, in which order parallel lanes ran, or which code
+// paths it took. The package searches for inputs (a workflows.Script) with which today's workflow code emits exactly the recorded events. It
+// runs the workflow in memory, takes the likeliest input at each point, and revises its choices when an event differs. The engine then
+// plays the script, which has no side effect, and the case goes on.
+package recovery
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	sdklog "go.temporal.io/sdk/log"
+	"go.temporal.io/sdk/testsuite"
+	"go.temporal.io/sdk/worker"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// search is the search for the script of one case.
+type search struct {
+	*Service
+	ctx      context.Context
+	filing   procedure.Filing
+	carry    workflows.Func
+	events   []procedure.Event
+	commands map[string]procedure.Command
+	incoming []Signal // of which the record has no event, oldest first
+
+	attempts int
+	cache    map[string]any // what was read from the database, by question
+	err      error          // of reading; it ends the search
+}
+
+// Bounds of a search. A wrong choice nearly always shows within a few moves, so only the latest ones are revised in every way.
+const (
+	maxAttempts     = 2000
+	maxSearchTime   = time.Minute
+	recentChoices   = 24
+	pairedChoices   = 9
+	maxAlternatives = 12
+)
+
+// run returns the attempt that reproduces the record, or else the one that gets furthest.
+func (s *search) run() (*attempt, error) {
+	limited, cancel := context.WithTimeout(s.ctx, maxSearchTime)
+	defer cancel()
+	spent := func() bool { return s.err != nil || s.attempts >= maxAttempts || limited.Err() != nil }
+	best := s.try(map[string]int{})
+	for !best.done() && !spent() {
+		better := s.improve(best, spent)
+		if better == nil {
+			break
+		}
+		best = better
+	}
+	return best, errors.Join(s.err, s.ctx.Err())
+}
+
+// improve revises one choice of an attempt, or two recent ones, until the workflow gets further.
+func (s *search) improve(best *attempt, spent func() bool) *attempt {
+	var found *attempt
+	// revise tries the alternatives of some choices, the latest first, and calls then with each attempt that is no better.
+	revise := func(from *attempt, choices []choice, then func(*attempt, choice)) {
+		for _, c := range slices.Backward(choices) {
+			for _, alternative := range c.alternatives(best.matched) {
+				if found != nil || spent() {
+					return
+				}
+				picks := maps.Clone(from.picks)
+				picks[c.key] = alternative
+				switch a := s.try(picks); {
+				case a.done() || a.matched > best.matched:
+					found = a
+				case then != nil:
+					then(a, c)
+				}
+			}
+		}
+	}
+	recent := max(0, len(best.choices)-recentChoices)
+	revise(best, best.choices[recent:], nil)
+	revise(best, slices.DeleteFunc(slices.Clone(best.choices[:recent]), func(c choice) bool { return !c.lasting }), nil)
+	revise(best, best.choices[max(0, len(best.choices)-pairedChoices):], func(a *attempt, first choice) {
+		later := a.choices[slices.IndexFunc(a.choices, func(c choice) bool { return c.key == first.key })+1:]
+		revise(a, later[:min(len(later), pairedChoices)], nil)
+	})
+	return found
+}
+
+// try runs the workflow once, in the SDK's test environment. No activity is registered there.
+func (s *search) try(picks map[string]int) *attempt {
+	s.attempts++
+	a := newAttempt(s, picks)
+	var suite testsuite.WorkflowTestSuite
+	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
+	env := suite.NewTestWorkflowEnvironment()
+	env.SetTestTimeout(maxSearchTime)
+	env.SetWorkflowRunTimeout(0) // its timer would keep the run in memory
+	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: maxSearchTime})
+	env.ExecuteWorkflow(func(ctx workflow.Context) error { return workflows.Play(ctx, s.carry, s.filing, a.script.Start, a) })
+	if err := env.GetWorkflowError(); err != nil && a.failure == nil {
+		a.failure = err
+	}
+	return a
+}
+
+// choice is a point at which an attempt could have gone another way.
+type choice struct {
+	key     string
+	n       int  // alternatives
+	picked  int  // the index of one
+	lasting bool // a wrong pick may show much later
+	delay   bool // the pick is the number of events before which a signal does not arrive
+}
+
+// alternatives are the other picks for an attempt that failed after matching some events.
+func (c choice) alternatives(matched int) (picks []int) {
+	if c.delay {
+		return slices.DeleteFunc([]int{matched + 1, matched, matched - 1}, func(n int) bool { return n <= c.picked })
+	}
+	for n := range min(c.n, maxAlternatives) {
+		if n != c.picked {
+			picks = append(picks, n)
+		}
+	}
+	return picks
+}
+
+// cached reads something once for all attempts.
+func cached[T any](s *search, key string, read func() (T, error)) T {
+	if v, known := s.cache[key].(T); known {
+		return v
+	}
+	v, err := read()
+	if err != nil && s.err == nil {
+		s.err = err
+	}
+	s.cache[key] = v
+	return v
+}

@@ -1,0 +1,157 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// Store reads the record.
+type Store interface {
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	// LastEvent returns the zero event if the case has none.
+	LastEvent(ctx context.Context, number string) (procedure.Event, error)
+	Command(ctx context.Context, id string) (record.Command, error)
+	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
+	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+}
+
+// Engine starts and signals workflows.
+type Engine interface {
+	// Recover starts the workflow of a case from a script, in the place of any that it has.
+	Recover(ctx context.Context, filing procedure.Filing, head int64, script []byte) error
+	Tell(ctx context.Context, numbers []string, signal string, payload any) error
+}
+
+// Inspector reads and terminates workflows.
+type Inspector interface {
+	Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
+	Progress(ctx context.Context, in record.Inside, seq int64) (record.Progress, error)
+	Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error
+}
+
+// Service compares workflows with their records, and rebuilds them.
+type Service struct {
+	Store     Store
+	Engine    Engine
+	Inspector Inspector
+	// Workflow returns the workflow of a filing, or nil.
+	Workflow func(procedure.Filing) workflows.Func
+	// Plan is the activity. Recall answers for all others that have a result: see module.Module.
+	Plan   func(context.Context, activities.PlanRequest) (activities.Plan, error)
+	Recall func(context.Context, record.PastCall) ([]any, error)
+	Clock  func() procedure.Clock
+	Logger *slog.Logger
+}
+
+// Compare says how the workflow of a case differs from its record.
+func (s *Service) Compare(ctx context.Context, number string) (record.Drift, error) {
+	last, err := s.Store.LastEvent(ctx, number) // first: the engine has every event before the record does
+	if err != nil {
+		return record.InStep, err
+	}
+	if last.Seq == 0 {
+		return record.Unrecorded, nil
+	}
+	closed := last.Type == procedure.CaseClosed
+	in, known, err := s.Inspector.Inside(ctx, number)
+	if err != nil {
+		return record.InStep, err
+	}
+	var p record.Progress
+	if in.Running() {
+		if p, err = s.Inspector.Progress(ctx, in, last.Seq); err != nil {
+			return record.InStep, err
+		}
+		if !p.Reached || p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At)) {
+			if closed {
+				return record.Outlived, nil
+			}
+			return record.Behind, nil
+		}
+	}
+	if closed || in.Running() && p.Recorded <= last.Seq {
+		return record.InStep, nil
+	}
+	switch last, err = s.Store.LastEvent(ctx, number); { // the case may have gone on meanwhile
+	case err != nil || last.Type == procedure.CaseClosed || in.Running() && p.Recorded <= last.Seq:
+		return record.InStep, err
+	case in.Running():
+		return record.Ahead, nil
+	case known:
+		return record.Ended, nil
+	}
+	return record.Missing, nil
+}
+
+// Batch recovers cases that may be linked with each other. It is not safe for concurrent use.
+type Batch struct {
+	replayer
+	by      record.RepairRequest
+	dry     bool
+	signals []Signal
+}
+
+// Batch begins a recovery. A dry one only finds out whether cases can be rebuilt.
+func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
+	return &Batch{replayer: replayer{Service: s, known: map[string]*replayed{}}, by: by, dry: dry}
+}
+
+// Recover gives an open case a new workflow that continues after its last event, and terminates that of a closed case. The record does not
+// change. If the case cannot be rebuilt, the error is a *procedure.Error that says why, and its workflow is left as it is.
+func (b *Batch) Recover(ctx context.Context, number string) error {
+	c, err := b.replay(ctx, number)
+	if err != nil {
+		return err
+	}
+	if c.closed {
+		return b.retire(ctx, c)
+	}
+	if why := cmp.Or(c.why, c.doubt); why != nil || b.dry {
+		return why
+	}
+	c.filing.Clock = b.Clock()
+	if err := b.Engine.Recover(ctx, c.filing, c.head, c.script); err != nil {
+		return err
+	}
+	if c.provisional { // that year's days off may have been loaded since
+		cal, err := b.Store.Calendar(ctx, "")
+		if err != nil {
+			return err
+		}
+		news := procedure.CalendarNews{Version: cal.Version()}
+		b.signals = append(b.signals, Signal{Outgoing: workflows.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news}})
+	}
+	b.signals = append(append(b.signals, c.missed...), latest(c.sent, false)...)
+	return nil
+}
+
+func (b *Batch) retire(ctx context.Context, c *replayed) error {
+	if b.dry {
+		return nil
+	}
+	b.signals = append(b.signals, latest(c.sent, true)...)
+	in, _, err := b.Inspector.Inside(ctx, c.filing.Case)
+	if err != nil || !in.Running() {
+		return err
+	}
+	return b.Inspector.Terminate(ctx, in, b.by)
+}
+
+// Finish sends again the signals between linked cases that the engine may have lost. Call it last, when their receivers are back.
+func (b *Batch) Finish(ctx context.Context) error {
+	var errs []error
+	for _, s := range b.signals {
+		errs = append(errs, b.Engine.Tell(ctx, []string{s.To}, s.Name, s.Payload))
+	}
+	b.signals = nil
+	return errors.Join(errs...)
+}

@@ -1,0 +1,146 @@
+package recovery
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// Signal is a signal from one case to another.
+type Signal struct {
+	workflows.Outgoing
+	At time.Time
+}
+
+// about is the case whose news a signal carries.
+func (s Signal) about() string {
+	switch news := s.Payload.(type) {
+	case procedure.FamilyNews:
+		return news.Case
+	case procedure.JoinNews:
+		return news.Case
+	}
+	return ""
+}
+
+// demands reports whether a signal asks its receiver to act while the sender goes on.
+func (s Signal) demands() bool {
+	news, is := s.Payload.(procedure.FamilyNews)
+	return is && news.Joins == nil && news.Outcome.State == ""
+}
+
+// noteSignals collects the signals that the workflow has begun to send.
+func (a *attempt) noteSignals(b workflows.Blocked) {
+	for _, c := range b.Calls {
+		if c.ID > a.lastCall && c.Activity == nil && a.failure == nil {
+			a.sent = append(a.sent, Signal{c.Args[0].(workflows.Outgoing), b.Now})
+		}
+		a.lastCall = max(a.lastCall, c.ID)
+	}
+}
+
+// shownSignal returns the signal that has caused an event. Its payload is one of several; there are none if no signal causes the event.
+func shownSignal(e procedure.Event) (name string, payloads []any) {
+	switch e.Type {
+	case procedure.ChildOpened:
+		if child := payload[procedure.Child](e); filedAbout(child) {
+			return procedure.FamilySignal, []any{procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child, By: e.Actor}}}
+		}
+	case procedure.ChildEnded:
+		if child := payload[procedure.Child](e); child.Outcome != nil {
+			return procedure.FamilySignal, []any{procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome}}
+		}
+	case procedure.CaseJoined:
+		switch j := payload[procedure.Joined](e); {
+		case j.Case != "" && j.Undone:
+			return procedure.JoinSignal, []any{procedure.JoinNews{Case: j.Case, Event: procedure.JoinRemoved}}
+		case j.Case != "":
+			return procedure.JoinSignal, []any{procedure.JoinNews{Case: j.Case, Event: procedure.JoinAdded}}
+		case j.Undone && e.Command == "":
+			return procedure.JoinSignal, []any{procedure.JoinNews{Case: j.Into, Event: procedure.JoinReleased}}
+		}
+	case procedure.WaitClosed:
+		if w := payload[procedure.Waiting](e); w.What == "roll" && w.Until != nil && e.At.Before(*w.Until) {
+			return procedure.RollSignal, []any{nil}
+		}
+	case procedure.ClockRedated:
+		if e.Actor == procedure.SystemSchedule {
+			version := payload[procedure.Clocked](e).Deadline.CalendarVersion
+			return procedure.CalendarSignal, []any{procedure.CalendarNews{Version: version}, procedure.CalendarNews{}}
+		}
+	}
+	return "", nil
+}
+
+// maxEarly is how many events before its own a signal is tried.
+const maxEarly = 100
+
+// shownSignalOptions returns the next signal that an event shows: as now if that is the next event, else as early.
+func (a *attempt) shownSignalOptions() (now, early []option) {
+	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
+		name, payloads := shownSignal(a.events[i])
+		if name == "" || a.heard[i] {
+			continue
+		}
+		deliver := func(key string) (workflows.Move, bool) {
+			a.heard[i] = true
+			m := a.signalMove(name, payloads[a.pick(key+" payload", len(payloads), false)], a.events[a.matched].At)
+			if i+1 < len(a.events) && name != procedure.CalendarSignal {
+				following, _ := shownSignal(a.events[i+1])
+				m.More = following == name && a.events[i+1].At.Equal(a.events[i].At)
+			}
+			return m, true
+		}
+		if i == a.matched {
+			return []option{deliver}, nil
+		}
+		return nil, []option{deliver}
+	}
+	return nil, nil
+}
+
+// signalOptions returns the signals without an event that were sent by a moment; the zero time means ever. Those about one case keep
+// their order.
+func (a *attempt) signalOptions(now, by time.Time) (options []option) {
+	var waiting []string
+	for i, s := range a.incoming {
+		if a.arrived[i] || !by.IsZero() && s.At.After(by) || slices.Contains(waiting, s.about()) {
+			continue
+		}
+		waiting = append(waiting, s.about())
+		delay := fmt.Sprint("signal ", i)
+		if a.matched < a.picks[delay] || a.matched < len(a.events) && a.linksLater(s.about()) {
+			continue
+		}
+		options = append(options, func(string) (workflows.Move, bool) {
+			a.arrived[i] = true
+			a.choices = append(a.choices, choice{key: delay, picked: a.matched, lasting: true, delay: true})
+			return a.signalMove(s.Name, s.Payload, slices.MaxFunc([]time.Time{now, s.At}, time.Time.Compare)), true
+		})
+	}
+	return options
+}
+
+// linksLater reports whether the event that links a case to this one is still to come.
+func (a *attempt) linksLater(number string) bool {
+	linked := cached(a.search, "links", func() (map[string]int, error) {
+		at := map[string]int{}
+		for i, e := range a.events {
+			if e.Type == procedure.ChildOpened {
+				at[payload[procedure.Child](e).Case] = i + 1
+			}
+		}
+		return at, nil
+	})
+	return a.matched < linked[number]
+}
+
+func (a *attempt) signalMove(name string, payload any, at time.Time) workflows.Move {
+	m := workflows.Move{At: at, Signal: name}
+	m.Value, a.failure = json.Marshal(payload)
+	return m
+}

@@ -1,0 +1,226 @@
+package workflows
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// Source supplies the inputs of a workflow that is played: a Script, or the search for one.
+type Source interface {
+	// Next returns the next input, or false at the end. It is called whenever all coroutines are blocked.
+	Next(Blocked) (Move, bool)
+	// IsOld reports whether the case takes the old code path of a change. It is asked once for each change.
+	IsOld(change string) bool
+	// Emitted is called with each event.
+	Emitted(procedure.Event)
+}
+
+// Blocked is what a played workflow waits for.
+type Blocked struct {
+	Now    time.Time
+	Calls  []*Call
+	Timers []*Timer
+}
+
+// Call is an activity, or a signal to another case, that a played workflow has started.
+type Call struct {
+	ID       int // from 1, in the order of starting
+	Activity any // the method; nil for a signal
+	Args     []any
+	Lane     string // of a Plan
+
+	result *Move
+}
+
+// Outgoing is the only argument of a Call that is a signal.
+type Outgoing struct {
+	To, Name string
+	Payload  any
+}
+
+// Timer is a lane that waits for a moment.
+type Timer struct {
+	Lane  string
+	Until time.Time
+
+	fired bool
+}
+
+// Play runs a case's workflow on the inputs of a source, with no side effect, and returns when the source ends. The error is why an input
+// could not be applied, or why the workflow failed.
+func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) error {
+	p := play(ctx, carry, filing, start, source)
+	return errors.Join(p.err, p.failure)
+}
+
+// player stands between a workflow and Temporal while a script is played. All its methods accept a nil receiver, which is what every
+// other workflow has.
+type player struct {
+	source  Source
+	kase    Case
+	live    bool // the script has ended
+	blocked Blocked
+	calls   int
+	signals map[string][]json.RawMessage
+	old     map[string]bool
+	steps   int // counts what coroutines do, to tell when all are blocked
+	err     error
+
+	ended   bool
+	outcome procedure.Outcome
+	failure error
+}
+
+type (
+	playerKey struct{}
+	laneKey   struct{}
+)
+
+func playerOf(ctx workflow.Context) *player {
+	p, _ := ctx.Value(playerKey{}).(*player)
+	return p
+}
+
+func (p *player) playing() bool { return p != nil && !p.live }
+
+func (p *player) step() {
+	if p != nil {
+		p.steps++
+	}
+}
+
+func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) *player {
+	p := &player{source: source, blocked: Blocked{Now: start}, signals: map[string][]json.RawMessage{}, old: map[string]bool{}}
+	ctx = workflow.WithValue(ctx, playerKey{}, p)
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		p.outcome, p.failure = carry(ctx, filing)
+		p.ended = true
+	})
+	ctx, _ = workflow.NewDisconnectedContext(ctx) // a cancellation takes effect after the script
+	for last := (Move{}); ; {
+		if !last.More {
+			p.settle(ctx)
+		}
+		if p.err != nil {
+			return p
+		}
+		m, ok := source.Next(p.blocked)
+		if !ok {
+			return p
+		}
+		if last.More && last.Command != nil && m.Command == nil { // within a task, update handlers run first
+			yield(ctx)
+		}
+		p.apply(ctx, m)
+		last = m
+	}
+}
+
+// yield gives every other coroutine one turn.
+func yield(ctx workflow.Context) {
+	asked := 0
+	_ = workflow.Await(ctx, func() bool { asked++; return asked > 1 })
+}
+
+// quietRounds is how often all coroutines get their turn without a step before they count as blocked.
+const quietRounds = 3
+
+// settle yields until all other coroutines are blocked. The SDK has no call for that within a workflow task.
+func (p *player) settle(ctx workflow.Context) {
+	for quiet := 0; quiet < quietRounds; quiet++ {
+		steps := p.steps
+		if yield(ctx); p.steps != steps {
+			quiet = -1
+		}
+	}
+}
+
+func (p *player) apply(ctx workflow.Context, m Move) {
+	p.blocked.Now = m.At
+	call := slices.IndexFunc(p.blocked.Calls, func(c *Call) bool { return c.ID == m.Call })
+	timer := slices.IndexFunc(p.blocked.Timers, func(t *Timer) bool { return t.Lane == m.Timer })
+	switch {
+	case call >= 0:
+		p.blocked.Calls[call].result = &m
+		p.blocked.Calls = slices.Delete(p.blocked.Calls, call, call+1)
+	case timer >= 0 && m.Timer != "":
+		p.blocked.Timers[timer].fired = true
+		p.blocked.Timers = slices.Delete(p.blocked.Timers, timer, timer+1)
+	case m.Signal != "":
+		p.signals[m.Signal] = append(p.signals[m.Signal], m.Value)
+	case m.Command != nil && p.kase.caseState != nil:
+		workflow.Go(ctx, func(ctx workflow.Context) {
+			if _, err := p.kase.handle(ctx, *m.Command); err != nil {
+				p.err = err
+			}
+			if p.live { // nobody receives the reply
+				p.kase.record(ctx)
+			}
+		})
+	default:
+		p.err = fmt.Errorf("nothing waits for call %d or timer %q", m.Call, m.Timer)
+	}
+}
+
+// goLive hands the workflow over to Temporal. Calls that have not returned are made now, and timers are set.
+func (p *player) goLive(ctx workflow.Context) {
+	p.live = true
+	p.kase.known(p.kase.seq)
+	p.kase.index(ctx)
+	p.kase.acceptCommands(ctx)
+}
+
+// errEnded is the result of a played signal to a case that had ended.
+var errEnded = errors.New("the case has ended")
+
+// call blocks until the script has the result of a call. If played is false, the caller must make the call.
+func (p *player) call(ctx workflow.Context, activity, result any, args ...any) (played bool, err error) {
+	if !p.playing() {
+		return false, nil
+	}
+	p.step()
+	p.calls++
+	c := &Call{ID: p.calls, Activity: activity, Args: args}
+	c.Lane, _ = ctx.Value(laneKey{}).(string)
+	p.blocked.Calls = append(p.blocked.Calls, c)
+	err = workflow.Await(ctx, func() bool { return c.result != nil || p.live })
+	p.step()
+	switch {
+	case c.result == nil:
+		return err != nil, err
+	case c.result.Failed:
+		return true, errEnded
+	case result == nil || len(c.result.Value) == 0:
+		return true, nil
+	}
+	return true, json.Unmarshal(c.result.Value, result)
+}
+
+// sleep blocks until wake holds, the script ends, or it fires the lane's timer, which it reports.
+func (p *player) sleep(ctx workflow.Context, lane string, until time.Time, wake func() bool) (fired bool, err error) {
+	t := &Timer{Lane: lane, Until: until}
+	p.blocked.Timers = append(p.blocked.Timers, t)
+	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
+	p.blocked.Timers = slices.DeleteFunc(p.blocked.Timers, func(o *Timer) bool { return o == t })
+	return t.fired, err
+}
+
+// isNew is workflow.GetVersion for a change with two code paths. A recovered case keeps the paths that its script names.
+func (f *caseState) isNew(ctx workflow.Context, change string) bool {
+	if p := f.player; p != nil {
+		if _, asked := p.old[change]; !asked && !p.live {
+			p.old[change] = p.source.IsOld(change)
+		}
+		if p.old[change] {
+			return false
+		}
+	}
+	return workflow.GetVersion(ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
+}

@@ -1,0 +1,72 @@
+package workflows
+
+import (
+	"encoding/json"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// inbox receives the signals of one name. While a script is played it has those of the script, and Temporal's wait.
+type inbox struct {
+	name    string
+	channel workflow.ReceiveChannel
+	player  *player
+}
+
+func openInbox(ctx workflow.Context, name string) *inbox {
+	return &inbox{name, workflow.GetSignalChannel(ctx, name), playerOf(ctx)}
+}
+
+// Len is the number of signals that can be received.
+func (i *inbox) Len() int {
+	if i.player.playing() {
+		return len(i.player.signals[i.name])
+	}
+	return i.channel.Len()
+}
+
+// ReceiveAsync takes the next signal if there is one.
+func (i *inbox) ReceiveAsync(into any) bool {
+	if !i.player.playing() {
+		return i.channel.ReceiveAsync(into)
+	}
+	queue := i.player.signals[i.name]
+	if len(queue) == 0 {
+		return false
+	}
+	i.player.step()
+	i.player.signals[i.name] = queue[1:]
+	return into == nil || json.Unmarshal(queue[0], into) == nil
+}
+
+// Receive waits for the next signal.
+func (i *inbox) Receive(ctx workflow.Context, into any) {
+	if i.player.playing() {
+		waiting, cancel := workflow.NewDisconnectedContext(ctx) // a channel ignores a cancellation too
+		defer cancel()
+		_ = workflow.Await(waiting, func() bool { return i.Len() > 0 || !i.player.playing() })
+		if i.ReceiveAsync(into) {
+			return
+		}
+	}
+	i.channel.Receive(ctx, into)
+}
+
+// signal sends a signal to another case. The future fails if that case has ended.
+func signal(ctx workflow.Context, number, name string, payload any) workflow.Future {
+	p := playerOf(ctx)
+	if !p.playing() {
+		return workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", name, payload)
+	}
+	future, sent := workflow.NewFuture(ctx)
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		played, err := p.call(ctx, nil, nil, Outgoing{number, name, payload})
+		if !played {
+			err = signal(ctx, number, name, payload).Get(ctx, nil)
+		}
+		sent.Set(nil, err)
+	})
+	return future
+}

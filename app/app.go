@@ -100,22 +100,17 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	}
 	a.followPublished(s)
 
-	cases, err := a.dial(cfg, cfg.TemporalNamespace)
+	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	if err := hasNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
+	if err := bindEngine(ctx, s, machine); err != nil {
 		return err
 	}
-	machine := engine.NewInspector(cases, cfg.TemporalNamespace)
-	if err := checkPayloadKey(ctx, cfg.PayloadKey, s, machine.AnyInput); err != nil {
+	a.watchEngine(s, machine)
+	eng, err := newEngine(ctx, cfg, cases, s)
+	if err != nil {
 		return err
-	}
-	eng := engine.New(cases, s)
-	if cfg.TemporalSearch == "yes" {
-		if err := eng.Search(ctx, cfg.TemporalNamespace); err != nil {
-			return err
-		}
 	}
 	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
 	if p.Demo != nil {

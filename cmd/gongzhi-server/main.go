@@ -2,8 +2,10 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 
@@ -36,6 +38,12 @@ func main() {
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	doctor := program.Doctor(true, nil)
 	root.AddCommand(doctor)
+	root.AddCommand(records.RecoverCommand(func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+		if err := cfg.Check(false, true); err != nil {
+			return err
+		}
+		return app.Recover(ctx, cfg, out, o)
+	}))
 	program.Before(root, func(c *cobra.Command) error {
 		if c == doctor { // it reports wrong settings and goes on
 			return unread

@@ -73,20 +73,18 @@ func (u *up) run(c *cobra.Command) error {
 		logTo = file
 	}
 	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
-	eng, err := embedded.Start(ctx, embedded.Options{Dir: u.data, Logger: log, Beside: map[string]time.Duration{
-		app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+	eng, stopEngine, err := startEngine(ctx, u.data, log)
 	if err != nil {
 		return err
 	}
-	stopEngine := func() error { return eng.Stop() }
 	cfg, parts, err := u.config(ctx, eng, log)
 	if err != nil {
-		return errors.Join(err, stopEngine())
+		return errors.Join(err, stopEngine(true))
 	}
 	app.KeepMemory(ctx)
 	a, err := app.New(ctx, cfg, parts)
 	if err != nil {
-		return errors.Join(err, stopEngine())
+		return errors.Join(err, stopEngine(errors.Is(err, app.ErrWrongEngine)))
 	}
 	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(out, a, time.Since(started)) }
@@ -95,7 +93,7 @@ func (u *up) run(c *cobra.Command) error {
 	} else {
 		announce()
 	}
-	return errors.Join(a.Run(ctx), stopEngine())
+	return errors.Join(a.Run(ctx), stopEngine(false))
 }
 
 func openLog(name string) (*os.File, error) {

@@ -1,0 +1,250 @@
+package app
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/recovery"
+	"gongzhi/procedure"
+)
+
+// RecoverOptions are the flags of the command recover.
+type RecoverOptions struct {
+	DryRun bool
+	// Numbers limits it to some cases.
+	Numbers []string
+}
+
+// ErrUnrecovered is wrapped by the error of a recovery that has done all it could, and has named cases that it cannot rebuild.
+var ErrUnrecovered = errors.New("recover.incomplete")
+
+// Recover rebuilds from the record every open case that the engine has lost or has an older state of, and makes the engine the database's.
+// It needs no worker, and may run beside the programs. An interrupted run is continued by the next.
+func Recover(ctx context.Context, cfg Config, out io.Writer, opt RecoverOptions) (err error) {
+	a := &App{log: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))}
+	defer func() { err = errors.Join(err, a.Close()) }()
+	c, err := a.forRecovery(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	id, err := checkEngine(ctx, c.store, c.machine.Inspector)
+	if errors.Is(err, ErrWrongEngine) {
+		var r relation
+		if r, err = relate(ctx, c.store, c.machine.Inspector); err == nil && r == foreign {
+			err = wrongEngine(r, 0)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	r := &recoveryRun{services: c, out: out, RecoverOptions: opt}
+	if err := r.recoverAll(ctx); err != nil {
+		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
+	}
+	if !opt.DryRun { // last: until then the programs refuse to start
+		if err := r.bind(ctx, id); err != nil {
+			return err
+		}
+	}
+	return r.report()
+}
+
+// forRecovery builds the services of a worker, and starts none.
+func (a *App) forRecovery(ctx context.Context, cfg Config) (*services, error) {
+	s, err := a.openStore(ctx, cfg)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckKeys(ctx, cfg, s, false); err != nil {
+		return nil, err
+	}
+	cases, machine, err := a.connect(ctx, cfg)
+	if err != nil {
+		return nil, err
+	}
+	eng, err := newEngine(ctx, cfg, cases, s)
+	if err != nil {
+		return nil, err
+	}
+	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
+	if text, demo, err := s.Setting(ctx, clockSetting); err != nil || demo && json.Unmarshal([]byte(text), &k.mapping) != nil {
+		return nil, errors.Join(err, fmt.Errorf("setting %s cannot be read", clockSetting))
+	}
+	c, err := a.services(cfg, nil, eng, cases, k, repairer{Inspector: machine, store: s, tell: eng.Tell})
+	if err != nil {
+		return nil, err
+	}
+	return c, a.startModules(ctx, c, features)
+}
+
+// recoveryRun is one run of Recover.
+type recoveryRun struct {
+	*services
+	RecoverOptions
+	out io.Writer
+
+	mu       sync.Mutex
+	total    int
+	done     int
+	shown    time.Time // progress
+	inStep   int
+	rebuilt  []string
+	outlived int
+	failed   []string // lines
+	unknown  []string // numbers that only the engine has
+}
+
+const (
+	// recoverers is how many cases are rebuilt at once. Most of the time goes into waiting for the engine.
+	recoverers = 8
+	// maxListed is up to how many cases each gets a line.
+	maxListed     = 100
+	progressEvery = 2 * time.Second
+)
+
+func (r *recoveryRun) recoverAll(ctx context.Context) error {
+	numbers, err := r.chosen(ctx)
+	if err != nil {
+		return err
+	}
+	r.total, r.shown = len(numbers), time.Now()
+	fmt.Fprintf(r.out, "核对 %d 件办件的记录和流程引擎\n", r.total)
+	by, _ := record.AuditActorOf(ctx)
+	batches := make([]*recovery.Batch, recoverers)
+	g, working := errgroup.WithContext(ctx)
+	for i := range batches {
+		batches[i] = r.machine.recovery.Batch(record.RepairRequest{Actor: by.By, Reason: "按记录重建"}, r.DryRun)
+		g.Go(func() (err error) {
+			for n := i; n < len(numbers) && err == nil; n += recoverers {
+				err = r.recoverOne(working, batches[i], numbers[n])
+			}
+			return err
+		})
+	}
+	err = g.Wait()
+	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute) // the next run does not look at these cases again
+	defer cancel()
+	for _, b := range batches {
+		err = errors.Join(err, b.Finish(finishing))
+	}
+	return err
+}
+
+// chosen returns the cases that were named, or all that are open on either side.
+func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
+	all := map[string]bool{}
+	for _, number := range r.Numbers {
+		number = strings.ToUpper(record.Typed(number))
+		if last, err := r.store.LastEvent(ctx, number); err != nil || last.Seq == 0 {
+			return nil, errors.Join(err, fmt.Errorf("记录里没有办件 %s", number))
+		}
+		all[number] = true
+	}
+	var err error
+	if add := func(o record.Opened) { all[o.Case] = true }; len(all) == 0 {
+		err = errors.Join(r.store.EachOpenCase(ctx, add), r.machine.EachOpen(ctx, add))
+	}
+	return slices.Sorted(maps.Keys(all)), err
+}
+
+func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
+	drift, err := r.machine.recovery.Compare(ctx, number)
+	if err == nil && drift != record.InStep && drift != record.Unrecorded {
+		err = b.Recover(ctx, number)
+	}
+	waits := false
+	if err == nil && drift == record.Unrecorded {
+		waits, err = r.store.Awaited(ctx, number)
+	}
+	why := procedure.AsError(err)
+	if err != nil && why == nil {
+		return err
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	switch r.done++; {
+	case why != nil:
+		r.failed = append(r.failed, fmt.Sprintf("  %s（%s）：%s", number, drift.Text(), why.Message))
+	case drift == record.InStep || waits:
+		r.inStep++
+	case drift == record.Unrecorded:
+		r.unknown = append(r.unknown, number)
+	case drift == record.Outlived:
+		r.outlived++
+	default:
+		r.rebuilt = append(r.rebuilt, fmt.Sprintf("  %s（%s）", number, drift.Text()))
+	}
+	if time.Since(r.shown) >= progressEvery {
+		r.shown = time.Now()
+		fmt.Fprintf(r.out, "  %d / %d\n", r.done, r.total)
+	}
+	return nil
+}
+
+// bind makes the engine the database's, and writes the audit entry.
+func (r *recoveryRun) bind(ctx context.Context, id string) error {
+	former, _, err := r.store.Setting(ctx, engineSetting)
+	if err != nil || former == id && len(r.rebuilt)+r.outlived == 0 {
+		return err
+	}
+	changes := []record.AuditChange{{Name: "重建的办件", After: strconv.Itoa(len(r.rebuilt))}, {Name: "不能重建的办件", After: strconv.Itoa(len(r.failed))}}
+	if former != id {
+		changes = append(changes, record.AuditChange{Name: "流程引擎", Before: former, After: id})
+	}
+	entry := record.AuditEntry{Kind: record.AuditOperation, What: "按记录重建在办的办件", Thing: engineSetting, Name: "流程引擎", Changes: changes}
+	if err := r.store.WriteAudit(ctx, entry); err != nil {
+		return err
+	}
+	return r.store.SaveSetting(ctx, engineSetting, id)
+}
+
+func (r *recoveryRun) report() error {
+	list := func(lines []string, format string) {
+		if len(lines) == 0 {
+			return
+		}
+		fmt.Fprintf(r.out, format+"\n", len(lines))
+		for _, line := range slices.Sorted(slices.Values(lines)) {
+			fmt.Fprintln(r.out, line)
+		}
+	}
+	did, stopped := "已按记录重建", "已经停掉"
+	if r.DryRun {
+		did, stopped = "可以按记录重建", "会停掉"
+	}
+	if len(r.rebuilt) <= maxListed {
+		list(r.rebuilt, did+" %d 件：")
+	}
+	list(r.failed, "不能重建 %d 件，记录原样保留：")
+	for i, number := range r.unknown {
+		r.unknown[i] = "  " + number
+	}
+	list(r.unknown, "只在引擎里、记录里没有的 %d 件，没有动；数据库可能比引擎旧。请在运行监控里处置：")
+	if r.outlived > 0 {
+		fmt.Fprintf(r.out, "%d 件已经办结的办件在引擎里还在运行，%s\n", r.outlived, stopped)
+	}
+	fmt.Fprintf(r.out, "共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n", r.total, r.inStep, len(r.rebuilt), did, len(r.failed))
+	if r.DryRun {
+		fmt.Fprintln(r.out, "这是预演，没有改动。去掉 --dry-run 再执行")
+	} else if len(r.rebuilt) > 0 {
+		fmt.Fprintln(r.out, "程序启动以后这些办件接着办理；这期间到期的提醒随即补发")
+	}
+	if len(r.failed) > 0 {
+		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控的「记录与引擎不一致」里：找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
+	}
+	return nil
+}

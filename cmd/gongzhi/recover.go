@@ -1,0 +1,41 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/app"
+	"gongzhi/cmd/internal/records"
+)
+
+func recoverCommand() *cobra.Command {
+	u := &up{}
+	c := records.RecoverCommand(func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+		if _, err := os.Stat(filepath.Join(u.data, "gongzhi.db")); err != nil {
+			return fmt.Errorf("%s 不是数据目录，里面读不到 gongzhi.db：%w", u.data, err)
+		}
+		if err := app.CheckNotMoved(u.data); err != nil {
+			return err
+		}
+		log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
+		eng, stop, err := startEngine(ctx, u.data, log)
+		if err != nil {
+			return err
+		}
+		cfg, _, err := u.config(ctx, eng, log)
+		if err == nil {
+			err = app.Recover(ctx, cfg, out, o)
+		}
+		return errors.Join(err, stop(o.DryRun))
+	})
+	c.Short += "；程序须先停下"
+	c.Flags().StringVar(&u.data, "data", "./data", "数据目录")
+	return c
+}

@@ -26,6 +26,7 @@ var (
 	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
 	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
 	modelFlag = flag.String("model", "", "play only these models, separated by commas")
+	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
 	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
 )
 
@@ -59,6 +60,19 @@ func onSQLite(ctx context.Context, seed uint64, model Model) (Result, error) {
 		return Result{}, err
 	}
 	return Run(ctx, seed, model, Models(), "sqlite:"+file, dir)
+}
+
+// explore plays a seed, and with -losses plays it again. What that changes is a finding.
+func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
+	undisturbed, err := onSQLite(ctx, seed, model)
+	if model.Losses = *lossFlag; model.Losses == 0 || err != nil || len(undisturbed.Violations) > 0 {
+		return undisturbed, err
+	}
+	r, err := onSQLite(ctx, seed, model)
+	if len(r.Violations) == 0 {
+		r.CompareWith(undisturbed)
+	}
+	return r, err
 }
 
 func chosenModels(t *testing.T) []Model {
@@ -101,7 +115,7 @@ func TestExplore(t *testing.T) {
 			seed := first + batch + uint64(i)
 			slots <- struct{}{}
 			wg.Go(func() {
-				results[i], errs[i] = onSQLite(t.Context(), seed, ModelFor(seed, models))
+				results[i], errs[i] = explore(t.Context(), seed, ModelFor(seed, models))
 				<-slots
 			})
 		}

@@ -17,6 +17,8 @@ type Model struct {
 	Rounds int
 	// MaxCalmSteps bounds the steps that a case may take once the world is calm; 0 means 200.
 	MaxCalmSteps int
+	// Losses is after how many of 100 steps the engine loses its data.
+	Losses int
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
 	// Drive is called once for each case, when it is first seen. It may be nil.

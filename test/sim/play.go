@@ -47,6 +47,7 @@ func (w *World) playUntilClosed(upsetSteps int) {
 		}
 		w.Calm = n >= upsetSteps
 		w.step(open)
+		w.mayLoseEngine()
 	}
 }
 

@@ -17,11 +17,14 @@ type Result struct {
 	Violations []Violation
 	Coverage   Coverage
 	Steps      []string
+	Records    map[string][]string // by case
+	Losses     int                 // of the engine's data
 }
 
 // Run plays one seed with one model, on a migrated and empty database. Files are kept in dir.
 func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
-	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{}}
+	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{},
+		losses: rand.New(rand.NewPCG(seed, 2))}
 	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err := w.open(ctx, databaseURL, dir); err != nil {
@@ -36,7 +39,9 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 		w.play()
 		w.verifyResults(ctx)
 	}()
-	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace}
+	records := w.records(ctx)
+	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.violations, Coverage: w.coverage, Steps: w.trace,
+		Records: records, Losses: w.lost}
 	for _, c := range w.Cases {
 		if c.model.Kinds == nil {
 			r.Cases[c.model.Name]++

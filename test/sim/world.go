@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"path/filepath"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/sim/memengine"
 	"gongzhi/workflows"
@@ -42,6 +44,9 @@ type World struct {
 	racing     bool // a request is made in the middle of another one
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
+	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.
+	losses *rand.Rand
+	lost   int
 }
 
 // Violation is a broken invariant.
@@ -67,10 +72,12 @@ var ballotKey = strings.Repeat("5a", 32)
 
 // open starts the program on a migrated, empty database, and generates the district.
 func (w *World) open(ctx context.Context, databaseURL, dir string) error {
-	carriers := map[string]any{string(procedure.Interpreter): workflows.Flow}
+	carriers := map[string]any{string(procedure.Interpreter): workflows.Func(workflows.Flow)}
 	for kind, fn := range workflows.Catalog() {
 		carriers[string(kind)] = fn
 	}
+	found := maps.Clone(carriers)
+	carriers[record.RecoveredWorkflow] = workflows.Recovered(func(f procedure.Filing) workflows.Func { return found[string(f.Carrier())].(workflows.Func) })
 	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
 	w.engineNow = time.Now()
 	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim"}

@@ -55,6 +55,13 @@ func (c *calls) SignalExternalWorkflow(ctx workflow.Context, id, _, name string,
 	return future
 }
 
+// AwaitWithOptions cancels its timer when the wait ends early. The SDK lets it fire for nothing, and NextTimer would name it.
+func (c *calls) AwaitWithOptions(ctx workflow.Context, o workflow.AwaitOptions, condition func() bool) (bool, error) {
+	ctx, cancel := workflow.WithCancel(ctx)
+	defer cancel()
+	return c.Next.AwaitWithOptions(ctx, o, condition)
+}
+
 func (c *calls) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	return c.execute(ctx, name, args, false)
 }

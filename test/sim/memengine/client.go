@@ -67,13 +67,31 @@ type startOperation struct {
 
 // NewWithStartWorkflowOperation implements client.Client.
 func (e *Engine) NewWithStartWorkflowOperation(o client.StartWorkflowOptions, workflow any, args ...any) client.WithStartWorkflowOperation {
+	return startOperation{id: o.ID, workflow: fmt.Sprint(workflow), args: onRealClock(args)}
+}
+
+// onRealClock makes the engine's time the time of a case, as in production.
+func onRealClock(args []any) []any {
 	for i, arg := range args {
-		if filing, ok := arg.(procedure.Filing); ok { // the engine's time is the time of cases, as in production
+		if filing, ok := arg.(procedure.Filing); ok {
 			filing.Clock = procedure.RealClock()
 			args[i] = filing
 		}
 	}
-	return startOperation{id: o.ID, workflow: fmt.Sprint(workflow), args: args}
+	return args
+}
+
+// ExecuteWorkflow implements client.Client. It terminates a workflow with the same id, and returns no handle.
+func (e *Engine) ExecuteWorkflow(_ context.Context, o client.StartWorkflowOptions, workflow any, args ...any) (client.WorkflowRun, error) {
+	fn := e.workflows[fmt.Sprint(workflow)]
+	if fn == nil {
+		return nil, fmt.Errorf("no workflow %q is registered", workflow)
+	}
+	if r := e.runs[o.ID]; r != nil {
+		r.stop()
+	}
+	e.start(o.ID, fn, onRealClock(args)...)
+	return nil, nil
 }
 
 // UpdateWithStartWorkflow implements client.Client. The workflow takes its first step before the update arrives; if that ends it, the

@@ -139,6 +139,12 @@ func (e *Engine) Faults() []Fault {
 	return faults
 }
 
+// Erase deletes all workflows and the signals that are under way, as the loss of the engine's database does.
+func (e *Engine) Erase() {
+	e.Close()
+	e.runs, e.order, e.signals = map[string]*run{}, nil, nil
+}
+
 // Close ends the workflows that still run.
 func (e *Engine) Close() {
 	for _, r := range e.runs {

@@ -1,0 +1,71 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+
+	"gongzhi/internal/record"
+)
+
+// mayLoseEngine deletes the engine's data at random, and rebuilds the open cases from the record as gongzhi recover does.
+func (w *World) mayLoseEngine() {
+	if w.losses.IntN(100) >= w.model.Losses {
+		return
+	}
+	ctx := context.Background()
+	w.engine.Erase()
+	w.lost++
+	batch := w.program.Recovery.Batch(record.RepairRequest{}, false)
+	for _, i := range w.losses.Perm(len(w.Cases)) {
+		if c := w.Cases[i]; c.Open() {
+			if err := batch.Recover(ctx, c.Number); err != nil {
+				w.Fatalf("recover.failed."+string(c.Case.Kind), c.Number, "%v", err)
+			}
+		}
+	}
+	if err := batch.Finish(ctx); err != nil {
+		w.Fatalf("recover.signals", "", "%v", err)
+	}
+}
+
+// varying matches what differs between two runs of a seed: the random ids of files and posts, and fractions of a second.
+var varying = regexp.MustCompile(`[A-Z2-7]{26}|(:\d\d)\.\d+`)
+
+func steady(line string) string { return varying.ReplaceAllString(line, "$1") }
+
+// records returns the events of all cases as lines, by case.
+func (w *World) records(ctx context.Context) map[string][]string {
+	all := map[string][]string{}
+	for _, c := range w.Cases {
+		events, err := w.program.Store.Events(ctx, c.Number, 0, 0)
+		if err != nil {
+			w.Failf("record.unreadable", c.Number, "%v", err)
+		}
+		for _, e := range events[min(1, len(events)):] { // the filing has the wall clock
+			line := fmt.Sprintf("%d %s %s %s %s", e.Seq, e.At.Format("2006-01-02 15:04:05"), e.Type, e.Actor.Name, e.Data)
+			all[c.Number] = append(all[c.Number], steady(line))
+		}
+	}
+	return all
+}
+
+// CompareWith adds a violation if a case of a run with losses has another record than in a run of the same seed without them.
+func (r *Result) CompareWith(undisturbed Result) {
+	same := 0 // steps
+	for same < min(len(r.Steps), len(undisturbed.Steps)) && steady(r.Steps[same]) == steady(undisturbed.Steps[same]) {
+		same++
+	}
+	for _, number := range slices.Sorted(maps.Keys(r.Records)) {
+		got, want := append(r.Records[number], "the end"), append(undisturbed.Records[number], "the end")
+		for i := range min(len(got), len(want)) {
+			if got[i] != want[i] {
+				r.Violations = append(r.Violations, Violation{Rule: "recover.differs", Seed: r.Seed, Model: r.Model, Case: number,
+					Message: fmt.Sprintf("with the loss of the engine:\n%s\nwithout:\n%s", got[i], want[i]), Steps: r.Steps[:min(same+1, len(r.Steps))]})
+				return
+			}
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"go.temporal.io/api/serviceerror"
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/record"
@@ -28,8 +29,13 @@ func (r running) Get(_ context.Context, result any) error {
 }
 
 type recorder struct {
-	got map[string][]procedure.Event
-	err error
+	got   map[string][]procedure.Event
+	err   error
+	state procedure.CaseState
+}
+
+func (r *recorder) Standing(context.Context, string) (procedure.CaseState, error) {
+	return r.state, nil
 }
 
 func (r *recorder) Pinned(_ context.Context, f procedure.Filing) (procedure.Filing, error) {
@@ -68,4 +74,22 @@ func TestSend_ARecordThatFailsIsNoRefusal(t *testing.T) {
 	require.ErrorContains(t, err, "record.gap")
 	var refusal *procedure.Error
 	require.NotErrorAs(t, err, &refusal)
+}
+
+// gone is an engine without a running workflow.
+type gone struct{ client.Client }
+
+func (gone) UpdateWorkflow(context.Context, client.UpdateWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+	return nil, serviceerror.NewNotFound("workflow not found")
+}
+
+func TestSend_TellsALostCaseFromAClosedOne(t *testing.T) {
+	t.Parallel()
+	for state, lost := range map[procedure.CaseState]bool{procedure.Running: true, procedure.Completed: false} {
+		_, err := New(gone{}, &recorder{state: state}).Send(t.Context(), command())
+
+		refusal := procedure.AsError(err)
+		require.Equal(t, procedure.CaseOver().Code, refusal.Code)
+		require.Equal(t, lost, record.AwaitsRecovery(refusal), state)
+	}
 }

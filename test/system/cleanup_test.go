@@ -2,7 +2,6 @@ package system
 
 import (
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -19,9 +18,9 @@ import (
 
 var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
 
-// TestReconcilingCleansUp: the engine's data is lost, and 校正 ends a vote, an admitted matter and a case of a definition. Each leaves as
+// TestAbandoningCleansUp: the engine's data is lost, and two people end a vote, an admitted matter and a case of a definition. Each leaves as
 // little behind as when its workflow ends it.
-func TestReconcilingCleansUp(t *testing.T) {
+func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
 	data, vote, admitted := filepath.Join(dir, "data"), k.Cases["voting"], k.Cases["progress"]
@@ -36,11 +35,9 @@ func TestReconcilingCleansUp(t *testing.T) {
 		act(t, pairing)
 	}
 	p.stop(t)
-	engine, err := filepath.Glob(filepath.Join(data, "temporal.db*"))
-	require.NoError(t, err)
-	for _, file := range engine {
-		require.NoError(t, os.Remove(file))
-	}
+	loseEngine(t, data)
+	require.Contains(t, must(t, "recover", "--data", data, "--dry-run"), "0 件不能重建", "every case of that release can be rebuilt")
+	must(t, "recover", "--data", data, k.Cases["decision"])
 	w = w.moved(up(t, nil, data, "--demo").url)
 	w.jump(t, w.now(t).AddDate(0, 0, 1))
 
@@ -65,9 +62,11 @@ func TestReconcilingCleansUp(t *testing.T) {
 	for _, number := range []string{vote, admitted, pairing.number()} {
 		i := slices.IndexFunc(lost, func(i opsapi.IncidentView) bool { return i.Facts[ops.FactCase] == number })
 		require.GreaterOrEqual(t, i, 0, number)
-		r := w.remedy(t, lost[i], fields{"remedy": "reconcile"})
+		r := w.abandon(t, lost[i])
 		require.True(t, r.Results[0].Done, "%+v", r)
 		require.Equal(t, procedure.Terminated, w.look(t, number).Case.State)
+		events := w.events(t, number)
+		require.Equal(t, "ops.bai", events[len(events)-1].Actor.User)
 		var v record.Verification
 		w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
 		require.True(t, v.Whole(), "%+v", v)

@@ -142,6 +142,6 @@ func TestDrillClusterRestore(t *testing.T) {
 
 	eventually(t, "a lost case is on the list", sweepLimit, func() bool { return len(behind.stuck(t, ops.Disagree)) > 0 })
 	orphan := behind.stuck(t, ops.Disagree)[0]
-	behind.remedy(t, orphan, map[string]any{"remedy": "reconcile"})
+	behind.abandon(t, orphan)
 	finds(1, "ExecutionStatus = 'Terminated' AND WorkflowId = '"+procedure.WorkflowID(orphan.Cause)+"'")
 }

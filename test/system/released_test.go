@@ -35,12 +35,13 @@ func TestReleasedDataGoesOn(t *testing.T) {
 	for _, release := range releases(t) {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			t.Parallel()
-			goesOn(t, release)
+			goesOn(t, release, func(string) {})
 		})
 	}
 }
 
-func goesOn(t *testing.T, release string) {
+// goesOn starts the program on the data of a release, after prepare has had its folder.
+func goesOn(t *testing.T, release string, prepare func(data string)) {
 	t.Helper()
 	dir, k := openKept(t, filepath.Join(release, "data.tar.gz"))
 	require.Contains(t, must(t, "verify", "vote", filepath.Join(dir, "export.ndjson"), "--key", k.Key), "重新计票的结论：通过")
@@ -61,6 +62,7 @@ func goesOn(t *testing.T, release string) {
 	for _, text := range private {
 		require.Equal(t, filepath.Base(release) == "b10c125", inFolder(t, data, text), "the control: that release alone stored %s unencrypted", text)
 	}
+	prepare(data)
 	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
 	w.script = releasedStories()

@@ -55,6 +55,18 @@ func (w *town) remedy(t *testing.T, i opsapi.IncidentView, order map[string]any)
 	return r
 }
 
+// abandon ends the case of an incident, which takes two people.
+func (w *town) abandon(t *testing.T, i opsapi.IncidentView) (r opsapi.RemedyResult) {
+	t.Helper()
+	proposed := w.remedy(t, i, fields{"remedy": "abandon"})
+	require.Empty(t, proposed.Results)
+	alone := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/remedies/" + proposed.Pending + "/confirm", body: fields{"reason": "同意"}})
+	require.GreaterOrEqual(t, alone.status, http.StatusBadRequest, "%s", alone)
+	got := w.as(t, "dc.hua").post(t, "/remedies/"+proposed.Pending+"/confirm", fields{"reason": "已核对"}, &r)
+	require.Equal(t, http.StatusOK, got.status, "%s", got)
+	return r
+}
+
 // TestStuckWorkIsFoundAndMended plays an operator's morning against the program: each trouble is made for real, is seen with its
 // sentence, is mended from the list, and is gone.
 func TestStuckWorkIsFoundAndMended(t *testing.T) {
@@ -118,8 +130,8 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	require.Equal(t, before.Case.Title, w.look(t, number).Case.Title)
 }
 
-// TestACaseThatTheEngineHasEnded: somebody ends a workflow beside us, with the engine's own tools. The list says so, and reconciling
-// closes the case on record, in the name of whoever asked for it, with a record that stays whole.
+// TestACaseThatTheEngineHasEnded: somebody ends a workflow beside us, with the engine's own tools. The list says so, and after
+// reconciling the case goes on.
 func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour})
@@ -142,18 +154,12 @@ func TestACaseThatTheEngineHasEnded(t *testing.T) {
 		return len(list) == 1
 	})
 	require.Contains(t, lost.Sentence.Text, "引擎显示已被强行结束")
-	r := w.remedy(t, lost, map[string]any{"remedy": "reconcile", "reason": "核对后补记"})
+	before := w.events(t, number)
+	r := w.remedy(t, lost, map[string]any{"remedy": "reconcile"})
 	require.True(t, r.Results[0].Done, "%+v", r)
-	d := w.look(t, number)
-	require.Equal(t, procedure.Terminated, d.Case.State)
-	require.Contains(t, d.Case.Result, "核对后补记")
-	for _, task := range d.Tasks {
-		require.NotContains(t, []record.TaskState{record.TaskOpen, record.TaskBlocked}, task.State)
-	}
-	events := w.events(t, number)
-	last := events[len(events)-1]
-	require.Equal(t, procedure.CaseClosed, last.Type)
-	require.Equal(t, "ops.bai", last.Actor.User)
+	require.Equal(t, before, w.events(t, number))
+	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	w.task(t, number, "street-hearing", "jd01.jin")
 	var v record.Verification
 	w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
 	require.True(t, v.Whole(), "%+v", v)

@@ -1,0 +1,73 @@
+package ops
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// restored is a world of 300 open cases, numbered from the one that changed last, and a detector that finds some of them behind.
+func restored(behind func(n int) bool, compared *int) (*world, Differing) {
+	w := &world{engine: map[string]record.Inside{}, record: map[string]procedure.CaseState{}, runs: []Run{{Kind: Disagree, LastOK: new(morning)}}}
+	var recent []record.Opened
+	drifts := map[string]record.Drift{}
+	for n := range 300 {
+		number := fmt.Sprintf("%03d", n)
+		w.engine[number], w.record[number] = record.Inside{Status: "Running"}, procedure.Running
+		recent = append(recent, record.Opened{Case: number, Since: morning.Add(-time.Duration(n) * time.Hour)})
+		if behind(n) {
+			drifts[number] = record.Behind
+		}
+	}
+	return w, Differing{Inspector: w, Record: w, Titles: w, Case: same,
+		LastChanged: func(context.Context, int) ([]record.Opened, error) { return recent, nil },
+		Compare: func(_ context.Context, number string) (record.Drift, error) {
+			*compared++
+			return drifts[number], nil
+		}}
+}
+
+func TestDiffering_ComparesFewCasesWhileAllAgree(t *testing.T) {
+	t.Parallel()
+	var compared int
+	_, d := restored(func(int) bool { return false }, &compared)
+	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
+	require.NoError(t, err)
+	require.Empty(t, found)
+	require.Equal(t, leastCompared, compared)
+}
+
+func TestDiffering_AnOlderEngine(t *testing.T) {
+	t.Parallel()
+	w, d := restored(func(n int) bool { return n == 3 || n == 250 }, new(int))
+	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
+	require.NoError(t, err)
+	require.Len(t, found, 2, "one that differs has all compared")
+	require.Equal(t, "办件 003：记录显示仍在办理，引擎显示进度比记录旧。", found[0].Sentence.Text)
+
+	w, d = restored(func(n int) bool { return n == 250 }, new(int))
+	w.known = []string{"003", "250"}
+	found, err = d.Detect(t.Context(), morning.Add(time.Minute))
+	require.NoError(t, err)
+	require.Len(t, found, 1, "the one that was mended is gone, and the other is followed")
+}
+
+func TestDiffering_StatesTheTrueCount(t *testing.T) {
+	t.Parallel()
+	w, d := restored(func(n int) bool { return n < 100 }, new(int))
+	for n := 126; n < 300; n++ {
+		delete(w.engine, fmt.Sprintf("%03d", n))
+	}
+	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
+	require.NoError(t, err)
+	require.Len(t, found, maxDiffering+1)
+	rest := found[maxDiffering]
+	require.Contains(t, rest.Sentence.Text, "共有 274 件")
+	require.Len(t, rest.Cases, 274-maxDiffering)
+}

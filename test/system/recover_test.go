@@ -1,0 +1,122 @@
+package system
+
+import (
+	"database/sql"
+	"net/http"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/demo"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// loseEngine deletes the engine's data in a folder.
+func loseEngine(t *testing.T, data string) {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(data, "temporal.db*"))
+	require.NoError(t, err)
+	for _, file := range files {
+		require.NoError(t, os.Remove(file))
+	}
+}
+
+// copyEngine puts the engine's data of a stopped folder in the place of another's.
+func copyEngine(t *testing.T, from, to string) {
+	t.Helper()
+	loseEngine(t, to)
+	for _, name := range []string{"temporal.db", "temporal.db-wal"} {
+		if content, err := os.ReadFile(filepath.Join(from, name)); !os.IsNotExist(err) {
+			require.NoError(t, err)
+			require.NoError(t, os.WriteFile(filepath.Join(to, name), content, 0o600))
+		}
+	}
+}
+
+func refusesToStart(t *testing.T, data, why string) {
+	t.Helper()
+	out, code := runs(t, "", "up", "--demo", "--data", data, "--listen", "127.0.0.1:0")
+	require.NotZero(t, code)
+	require.Contains(t, out, why)
+}
+
+// TestAnEngineOfAnotherTime follows one folder through an older engine, an empty one and a foreign one.
+func TestAnEngineOfAnotherTime(t *testing.T) {
+	t.Parallel()
+	data, older := t.TempDir(), t.TempDir()
+	p := up(t, nil, data, "--demo")
+	w := newTown(p.url, demo.Password)
+	file := func(title string) string {
+		number := w.file(t, "tjj.sun", admission.Kind, application(title, "0101"))
+		w.task(t, number, "formal-review", "office.qian")
+		return number
+	}
+	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
+	p.stop(t)
+	copyEngine(t, data, older)
+	p = up(t, nil, data, "--demo")
+	w = w.moved(p.url)
+	w.answer(t, "office.qian", answered, "formal-review", procedure.Accept, "")
+	w.answer(t, "office.qian", damaged, "formal-review", procedure.Accept, "")
+	w.onCase(t, "tjj.sun", withdrawn, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
+	hearing := w.task(t, answered, "street-hearing", "jd01.jin")
+	p.stop(t)
+	db, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(data, "gongzhi.db")))
+	require.NoError(t, err)
+	_, err = db.ExecContext(t.Context(), `DELETE FROM commands WHERE case_number = ? AND body LIKE '%"answer"%'`, damaged)
+	require.NoError(t, err)
+	require.NoError(t, db.Close())
+
+	// Each case that the older engine lacks events of is listed, says so to its holder, and goes on after 校正.
+	copyEngine(t, older, data)
+	p = up(t, nil, data, "--demo")
+	w = w.moved(p.url)
+	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
+	w.jump(t, w.now(t).Add(settleLimit))
+	mended := map[string]bool{}
+	for _, i := range w.stuck(t, ops.Disagree) {
+		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions
+			if now.ID == i.ID {
+				mended[i.Cause] = w.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done
+			}
+		}
+	}
+	require.Equal(t, map[string]bool{answered: true, withdrawn: true, damaged: false}, mended)
+	require.True(t, w.look(t, damaged).Case.State.Open(), "校正 ends no case")
+	w.answer(t, "jd01.jin", answered, "street-hearing", procedure.Agree, "")
+	recorded := w.events(t, answered)
+	p.stop(t)
+
+	// An empty engine is refused, and leaves no file. The one case that cannot be rebuilt is named.
+	loseEngine(t, data)
+	refusesToStart(t, data, "流程引擎是空的")
+	for _, flags := range [][]string{{"--dry-run"}, nil} {
+		require.NoFileExists(t, filepath.Join(data, "temporal.db"))
+		out, code := runs(t, "", append([]string{"recover", "--data", data}, flags...)...)
+		require.Equal(t, 1, code, out)
+		require.Contains(t, out, damaged+"（引擎里没有）：找不到")
+		require.Regexp(t, "共 3 件：0 件本来就一致，2 件.*重建，1 件不能重建", out)
+	}
+	require.Contains(t, must(t, "recover", "--data", data, untouched, answered), "2 件本来就一致")
+	p = up(t, nil, data, "--demo")
+	w = w.moved(p.url)
+	require.Equal(t, recorded, w.events(t, answered))
+	w.answer(t, "sq0101.tao", answered, "community-hearing", procedure.Agree, "")
+	w.task(t, answered, "joint-review", "czj.zhang")
+	p.stop(t)
+
+	// The former engine is not taken back unasked, and another database's not at all.
+	other := t.TempDir()
+	copyEngine(t, data, other)
+	refusesToStart(t, other, "别的数据库的办件")
+	out, code := runs(t, "", "recover", "--data", other)
+	require.NotZero(t, code)
+	require.Contains(t, out, "别的数据库的办件")
+	copyEngine(t, older, data)
+	refusesToStart(t, data, "以前用的那个")
+}

@@ -10,11 +10,14 @@ import (
 
 func main() {
 	root := &cobra.Command{Use: "gongzhi", Short: "共治：社区治理事项的流程平台"}
-	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand(), backupCommand(), restoreCommand(), recoverCommand())...)
+	root.AddCommand(append(records.Commands(""), upCommand(), demoCommand(), backupCommand(), restoreCommand(), moveCommand(), recoverCommand())...)
 	root.AddCommand(program.Doctor(true, onFolder))
 	program.Before(root, func(c *cobra.Command) error {
 		if demo, _ := c.Flags().GetBool("demo"); demo { // a demonstration must not use the installation's keys, mail server and witnesses
 			return program.ReadNamedSettings()
+		}
+		if c.Name() == "move" { // its target is what a server uses
+			return program.ReadSettings("server.env")
 		}
 		return program.ReadSettings()
 	})

@@ -1,0 +1,326 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/url"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"gongzhi/internal/backup"
+	"gongzhi/internal/engine"
+	"gongzhi/internal/features/polls"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+)
+
+// moveSetting holds the id of the move that has filled a database. It is committed with the rows.
+const moveSetting = "move.id"
+
+// MoveOptions configures Move.
+type MoveOptions struct {
+	Dir    string // the data folder; the caller holds its lock
+	DryRun bool   // check everything, and change neither side
+	Demo   bool   // the folder is a demonstration, and stays one
+	AsIs   bool   // move a folder that fails verification
+}
+
+// move is one run of Move.
+type move struct {
+	MoveOptions
+	cfg    Config
+	out    io.Writer
+	app    *App // owns what the run opens
+	engine *engine.Inspector
+	mark   moveMark
+}
+
+// Move moves a one-machine data folder to the database, file store and engine of cfg, verifies the result, and marks the folder. The audit
+// log names the actor of ctx. The folder's own files are only read: the work is done on a copy of its database.
+//
+// The commit of the tables divides it in two. Before, the target's database is empty, and another run starts over. After, another run only
+// verifies and brings the running cases into the engine.
+func Move(ctx context.Context, cfg Config, out io.Writer, o MoveOptions) (err error) {
+	if o.Dir, err = filepath.Abs(o.Dir); err != nil {
+		return err
+	}
+	m := &move{MoveOptions: o, cfg: cfg, out: out, app: &App{log: slog.New(slog.DiscardHandler)}}
+	defer func() { err = errors.Join(err, m.app.Close()) }()
+	if m.mark, err = readMark(m.Dir); err != nil {
+		return err
+	}
+	if err := m.checkSettings(); err != nil {
+		return err
+	}
+	copied, err := m.isCopied(ctx)
+	switch {
+	case err != nil:
+		return err
+	case copied && m.mark.Done:
+		m.say("这个目录已经搬到 %s，没有要做的", m.mark.To)
+		return nil
+	case !copied && m.mark.ID != "" && (m.mark.Done || m.mark.To != m.target()): // two clusters would have the same cases
+		return m.mark.refusal(m.Dir)
+	}
+	cases, err := m.app.dial(cfg, cfg.TemporalNamespace)
+	if err != nil {
+		return fmt.Errorf("连不上集群的 Temporal（GONGZHI_TEMPORAL_ADDRESS）：%w", err)
+	}
+	if err := hasNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
+		return err
+	}
+	m.engine = engine.NewInspector(cases, cfg.TemporalNamespace)
+	work, err := backup.NewScratch(m.Dir) // personal data stays in the folder; the copy that a killed run has left is removed
+	if err != nil {
+		return err
+	}
+	defer work.Remove()
+	if copied {
+		m.say("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
+	} else if err := m.copy(ctx, work.Dir); err != nil {
+		return fmt.Errorf("没有搬迁：%w", err)
+	}
+	if m.DryRun {
+		return nil
+	}
+	switch err := m.finish(ctx); {
+	case errors.Is(err, ErrUnrecovered):
+		return fmt.Errorf("%w\n其余的都已经搬好，可以启动集群。也可以回到单机办完这几件再搬。"+wayBack, err, markPath(m.Dir))
+	case err != nil:
+		return fmt.Errorf("没有搬完：%w\n记录已经在集群的数据库里。排除原因后再执行一次，会接着做。"+wayBack, err, markPath(m.Dir))
+	}
+	return nil
+}
+
+func (m *move) say(format string, args ...any) { fmt.Fprintf(m.out, format+"\n", args...) }
+
+// target names the cluster's database without credentials.
+func (m *move) target() string {
+	u, err := url.Parse(m.cfg.DatabaseURL)
+	if err != nil {
+		return "PostgreSQL"
+	}
+	return u.Host + u.Path
+}
+
+// isCopied tells whether the target has this folder's rows from an earlier run.
+func (m *move) isCopied(ctx context.Context) (bool, error) {
+	if m.mark.ID == "" {
+		return false, nil
+	}
+	s, err := store.Open(ctx, store.Options{URL: m.cfg.DatabaseURL})
+	if err != nil { // the mark is written after the migration, so this is another database or none
+		return false, fmt.Errorf("%w\nGONGZHI_DATABASE_URL：%w", m.mark.refusal(m.Dir), err)
+	}
+	id, _, err := s.Setting(ctx, moveSetting)
+	return id == m.mark.ID, errors.Join(err, s.Close())
+}
+
+// source is a checked copy of the folder's database, and what lies beside it.
+type source struct {
+	url     string
+	store   *store.Store
+	files   []string
+	ledgers polls.Ledgers
+	whole   bool
+}
+
+// copy checks both sides, and then copies files, checkpoints and tables, in this order: a row must not name what is not there.
+func (m *move) copy(ctx context.Context, work string) error {
+	if err := m.checkTarget(ctx); err != nil {
+		return err
+	}
+	bucket, err := openBucket(ctx, m.cfg.BlobURL)
+	if err == nil {
+		defer bucket.Close()
+		err = tryBucket(ctx, bucket)
+	}
+	if err != nil {
+		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", err)
+	}
+	reader := &App{log: m.app.log}
+	defer reader.Close()
+	from, err := m.read(ctx, reader, filepath.Join(work, recordFile))
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(hasOnlyFiles(ctx, bucket, from.files), m.checkCheckpointDir(from.ledgers)); err != nil {
+		return err
+	}
+	if m.DryRun {
+		return m.rehearse(ctx, from)
+	}
+
+	m.say("复制 %d 个文件", len(from.files))
+	if err := copyFolderFiles(ctx, filepath.Join(m.Dir, filesFolder), from.files, bucket); err != nil {
+		return err
+	}
+	if m.cfg.CheckpointDir != "" {
+		if err := from.ledgers.Keep(m.cfg.CheckpointDir); err != nil {
+			return fmt.Errorf("GONGZHI_CHECKPOINT_DIR：%w", err)
+		}
+	}
+	m.mark = moveMark{ID: rand.Text(), To: m.target(), At: time.Now().Truncate(time.Second), AsIs: !from.whole}
+	if err := m.record(ctx, from); err != nil {
+		return err
+	}
+	m.say("复制数据库到 %s，每张表读回来核对行数和摘要", m.mark.To)
+	var sums []store.TableSum
+	err = store.Copy(ctx, from.url, m.cfg.DatabaseURL, store.CopyHooks{
+		Copied: func(t store.TableSum) {
+			if sums = append(sums, t); t.Rows > 0 {
+				m.say("  %-28s %9d 行  %.16s", t.Name, t.Rows, t.Digest())
+			}
+		},
+		BeforeCommit: func() error { return m.mark.write(m.Dir) }, // at no moment can both sides be started
+	})
+	if err == nil {
+		m.say("%d 张表的 %d 行，两边相同", len(sums), allRows(sums))
+	}
+	return err
+}
+
+func allRows(sums []store.TableSum) (n int64) {
+	for _, t := range sums {
+		n += t.Rows
+	}
+	return n
+}
+
+// read copies the folder's database to a file, upgrades the copy as a start would, and verifies it.
+func (m *move) read(ctx context.Context, a *App, file string) (from source, err error) {
+	m.say("核验数据目录 %s", m.Dir)
+	if err := store.CopyFile(ctx, filepath.Join(m.Dir, recordFile), file); err != nil {
+		return from, fmt.Errorf("gongzhi.db 读不出来，或者数据目录所在的磁盘放不下它的一个副本：%w", err)
+	}
+	from.url = "sqlite:" + file
+	cfg := m.cfg
+	cfg.DatabaseURL = from.url
+	if from.store, err = a.openStore(ctx, cfg); err != nil {
+		return from, err
+	}
+	if err := m.checkClock(ctx, from.store); err != nil {
+		return from, err
+	}
+	if err := m.checkKeys(ctx, from.store); err != nil {
+		return from, err
+	}
+	if err := m.seal(ctx, from.store); err != nil {
+		return from, err
+	}
+	files := filepath.Join(m.Dir, filesFolder)
+	from.ledgers, from.whole, err = m.verify(ctx, from.store, (&url.URL{Scheme: "file", Path: files}).String(), filepath.Join(m.Dir, "checkpoints"))
+	if err != nil {
+		return from, err
+	}
+	var changed []string
+	if from.files, changed, err = folderFiles(ctx, files); err != nil {
+		return from, err
+	}
+	for _, key := range changed {
+		m.say("  文件 files/%s 的内容与摘要不符", key)
+	}
+	if from.whole = from.whole && changed == nil; !from.whole && !m.AsIs {
+		return from, errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
+	}
+	return from, nil
+}
+
+// seal encrypts what earlier releases stored in plain text, so that it never reaches the cluster's disks and logs.
+func (m *move) seal(ctx context.Context, s *store.Store) error {
+	c := &services{store: s, judges: &applying{}}
+	if err := c.assemble(features); err != nil { // the features' stores say what has to be encrypted
+		return err
+	}
+	ring, err := ballotSecret(ctx, m.cfg, s)
+	if err != nil {
+		return err
+	}
+	if err := s.SealWithRing(ctx, ring); err != nil {
+		return err
+	}
+	return s.WipeFormer(ctx)
+}
+
+// checkCheckpointDir keeps an open vote from losing the checkpoint by which a restored, older database is noticed.
+func (m *move) checkCheckpointDir(l polls.Ledgers) error {
+	if m.cfg.CheckpointDir == "" && l.Open > 0 {
+		return fmt.Errorf("有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群只在那里另存检查点（move.checkpoints）", l.Open)
+	}
+	return nil
+}
+
+// record writes the move into the copy, so that it is committed with the rows. The folder's backups do not count as the cluster's. The
+// engine is set to one that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
+func (m *move) record(ctx context.Context, from source) error {
+	for name, value := range map[string]string{moveSetting: m.mark.ID, engineSetting: "单机", goodBackupSetting: "", failedBackupSetting: "",
+		firstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
+		if err := from.store.SaveSetting(ctx, name, value); err != nil {
+			return err
+		}
+	}
+	result := "通过"
+	if !from.whole {
+		result = "没有通过，照原样搬迁"
+	}
+	changes := []record.AuditChange{
+		{Name: "数据库", Before: m.Dir, After: m.mark.To}, {Name: "文件数", After: strconv.Itoa(len(from.files))}, {Name: "搬迁前的核验", After: result},
+		{Name: "程序版本", After: Version()}}
+	return from.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: "从单机搬到集群", Thing: m.mark.ID, Name: "全部数据", Changes: changes})
+}
+
+// rehearse reads every row as the copy would, and tries to rebuild the running cases.
+func (m *move) rehearse(ctx context.Context, from source) error {
+	sums, err := store.Sums(ctx, from.url)
+	if err != nil {
+		return err
+	}
+	m.say("要搬到 %s：%d 张表的 %d 行，%d 个文件", m.target(), len(sums), allRows(sums), len(from.files))
+	cfg := m.cfg
+	cfg.DatabaseURL = from.url
+	return Recover(ctx, cfg, m.out, RecoverOptions{DryRun: true})
+}
+
+// finish verifies the cluster's copy, and rebuilds the running cases in its engine.
+func (m *move) finish(ctx context.Context) error {
+	s, err := m.app.openStore(ctx, m.cfg)
+	if err != nil {
+		return err
+	}
+	if err := m.checkKeys(ctx, s); err != nil {
+		return err
+	}
+	if _, err := Unlock(ctx, s, m.cfg); err != nil {
+		return err
+	}
+	m.say("核验集群里的数据")
+	if _, whole, err := m.verify(ctx, s, m.cfg.BlobURL); err != nil {
+		return err
+	} else if !whole && !m.mark.AsIs {
+		return errors.New("集群里的数据没有通过核验，问题列在上面")
+	}
+	m.say("在 Temporal 里重建在办的办件")
+	running, err := 0, Recover(ctx, m.cfg, m.out, RecoverOptions{})
+	if err == nil {
+		running, err = m.checkRunning(ctx, s)
+	}
+	if m.mark.Done = err == nil || errors.Is(err, ErrUnrecovered); m.mark.Done { // another run would rebuild no more
+		err = cmp.Or(m.mark.write(m.Dir), err)
+	}
+	if err != nil {
+		return err
+	}
+	m.say("%d 件在办的办件都在流程引擎里", running)
+	if m.Demo {
+		m.say("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动", markPath(m.Dir))
+		return nil
+	}
+	m.say("搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+wayBack, markPath(m.Dir))
+	return nil
+}

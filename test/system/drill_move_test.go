@@ -1,0 +1,185 @@
+//go:build drill
+
+package system
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app"
+	"gongzhi/internal/backup"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/store"
+	"gongzhi/test/pgtest"
+)
+
+// demonstrate runs server and worker on the cluster in this process. Released data is a demonstration, which the cluster's programs refuse.
+func (c *cluster) demonstrate(t *testing.T) *town {
+	t.Helper()
+	cfg, err := app.Load(c.setting)
+	require.NoError(t, err)
+	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
+		Demo: &app.Demo{Speed: 1, Password: demo.Password, Seed: func(context.Context, *store.Store) error { return nil }}})
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, a.Close()) })
+	return newTown("http://"+a.Addr, demo.Password)
+}
+
+func releasedFolder(t *testing.T, release string) (data string, k kept) {
+	t.Helper()
+	dir, k := openKept(t, filepath.Join("testdata", "released", release, "data.tar.gz"))
+	return filepath.Join(dir, "data"), k
+}
+
+func hasNoScratch(t *testing.T, data string) {
+	t.Helper()
+	left, err := filepath.Glob(filepath.Join(data, backup.ScratchPrefix+"*", "*"))
+	require.NoError(t, err)
+	require.Empty(t, left)
+}
+
+// TestDrillMoveReleased moves the folder of each release as that release left it, and plays its cases to their ends on the cluster.
+func TestDrillMoveReleased(t *testing.T) {
+	for _, release := range releases(t) {
+		t.Run(filepath.Base(release), func(t *testing.T) {
+			data, k := releasedFolder(t, filepath.Base(release))
+			c, untouched := emptyCluster(t, data), folderDigests(t, data)
+			c.move(t, data, true, "这是预演", "--demo", "--dry-run")
+			db := c.open(t)
+			require.Equal(t, "0", count(t, db, "pg_tables WHERE schemaname = current_schema()"))
+			require.NoFileExists(t, filepath.Join(data, "moved.json"))
+			t.Log(c.move(t, data, true, "搬迁完成", "--demo"))
+			require.Equal(t, untouched, folderDigests(t, data))
+			require.Equal(t, "0", count(t, db, "unsealed_rolls"), "plain text has reached the cluster")
+			require.FileExists(t, filepath.Join(c.setting("GONGZHI_CHECKPOINT_DIR"), k.Cases["voting"]+".txt"))
+			old := openFile(t, filepath.Join(data, "gongzhi.db"))
+			for _, query := range []string{"SELECT id || name FROM users", "SELECT number || state FROM cases", "SELECT id || sha256 FROM attachments",
+				"SELECT id || state FROM tasks", "SELECT case_number || hash FROM chains"} {
+				require.ElementsMatch(t, column(t, old, query), column(t, db, query), query)
+			}
+
+			w := c.demonstrate(t)
+			w.script = releasedStories()
+			w.script.resume(k.Stories, k.At)
+			for _, id := range column(t, db, "SELECT min(id) FROM attachments WHERE case_number = $1", k.Cases["works"]) {
+				require.Equal(t, voucher, w.as(t, organiser).do(t, request{method: "GET", path: "/attachments/" + id}).body)
+			}
+			for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
+				w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
+			}
+			w.task(t, k.Cases["joint-review"], "decision", "lxh.zhao")
+			w.answer(t, "sq0101.tao", k.Cases["progress"], "progress", procedure.Report, "已走访 40 户。")
+			w.answer(t, "swj.zhou", k.Cases["department-knows"], "department-knows", procedure.Known, "")
+			w.answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
+			w.answer(t, "office.xu", k.Cases["decision"], "publication", procedure.Publish, "")
+			w.ends(t, k.Cases["decision"], procedure.Completed)
+			w.answer(t, organiser, k.Cases["works"], "works", consent.Disclose, "已完成一半。")
+
+			vote := k.Cases["voting"]
+			earlier := w.poll(t, vote).Leaves
+			require.Positive(t, earlier)
+			for _, code := range k.Codes {
+				w.cast(t, code, ballot.Yes)
+			}
+			require.EqualValues(t, len(k.Codes), w.poll(t, vote).Leaves-earlier)
+			w.pass(t, vote, "voting")
+			w.settle(t, vote)
+			w.script.play(t, w, k.At.AddDate(1, 0, 0))
+			export := stranger(w.base).do(t, request{method: "GET", path: "/public/polls/" + vote + "/export"})
+			require.Equal(t, http.StatusOK, export.status)
+			file := filepath.Join(t.TempDir(), "export.ndjson")
+			require.NoError(t, os.WriteFile(file, export.body, 0o644))
+			require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
+			require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
+		})
+	}
+}
+
+// TestDrillMoveRefuses: each refusal leaves the folder usable and the target empty.
+func TestDrillMoveRefuses(t *testing.T) {
+	data, k := releasedFolder(t, "b10c125")
+	c := emptyCluster(t, data)
+	refuses := func(c *cluster, says string) {
+		t.Helper()
+		c.move(t, data, false, says, "--demo")
+		require.NoFileExists(t, filepath.Join(data, "moved.json"))
+		hasNoScratch(t, data)
+	}
+	c.move(t, data, false, "move.demo")
+	used, others := pgtest.Schema(t), t.TempDir()
+	clusterOn(t, used, c.engine.HostPort())
+	require.NoError(t, os.WriteFile(filepath.Join(others, strings.Repeat("ab", 32)), nil, 0o600))
+	for setting, says := range map[string]string{
+		"GONGZHI_BALLOT_KEY=":                        "move.ballot_key",
+		"GONGZHI_CHECKPOINT_DIR=":                    "move.checkpoints",
+		"GONGZHI_DATABASE_URL=":                      "PostgreSQL",
+		"GONGZHI_DATABASE_URL=" + used:               "move.not_empty",
+		"GONGZHI_TEMPORAL_NAMESPACE=none":            "namespace.missing",
+		"GONGZHI_BLOB_URL=file://" + others:          "move.files_not_empty",
+		"GONGZHI_BLOB_URL=file://" + data + "/files": "不能在数据目录里面",
+		"GONGZHI_BLOB_URL=file://" + others + "/no":  "不能存放附件",
+	} {
+		refuses(c.changed(setting), says)
+	}
+
+	db := openFile(t, filepath.Join(data, "gongzhi.db"))
+	exec := func(statement string, args ...any) {
+		_, err := db.Exec(statement, args...)
+		require.NoError(t, err)
+	}
+	exec("INSERT INTO settings VALUES ('payload.key', 'of another key')")
+	refuses(c, "move.payload_key")
+	exec("DELETE FROM settings WHERE id = 'payload.key'")
+
+	vote, file := k.Cases["voting"], column(t, db, "SELECT min(sha256) FROM attachments WHERE case_number <> ''")[0]
+	exec("DELETE FROM poll_leaves WHERE poll = $1 AND idx >= 4", vote) // as in an older backup
+	exec("DELETE FROM poll_checkpoints WHERE poll = $1", vote)
+	exec("UPDATE polls SET leaves = 4 WHERE number = $1", vote)
+	refuses(c, "缺少表决记录第 5 条")
+	require.NoError(t, os.WriteFile(filepath.Join(data, "files", file), []byte("另一张凭证"), 0o600))
+	refuses(c, "被改动过")
+	require.Equal(t, "0", count(t, c.open(t), "pg_tables WHERE schemaname = current_schema()"))
+
+	c.move(t, data, true, "搬迁完成", "--demo", "--as-is")
+	require.Equal(t, "1", count(t, c.open(t), "deeds WHERE changes LIKE '%照原样搬迁%'"))
+	require.True(t, c.demonstrate(t).poll(t, vote).Held, "the cluster has the checkpoint that shows the gap")
+
+	// Neither a second cluster, nor a second district in the same engine.
+	second := c.changed("GONGZHI_DATABASE_URL=" + pgtest.Schema(t))
+	second.move(t, data, false, "move.marked", "--demo")
+	require.NoError(t, os.Remove(filepath.Join(data, "moved.json")))
+	refuses(second, "move.engine_not_empty")
+}
+
+// TestDrillMoveInterrupted kills the move in each of its steps, and then goes back to the folder.
+func TestDrillMoveInterrupted(t *testing.T) {
+	data, k := releasedFolder(t, "b10c125")
+	c := emptyCluster(t, data)
+	for _, step := range []string{"核验数据目录", "个文件\n", "复制数据库", "  events ", "核验集群里的数据", "在 Temporal 里"} {
+		p := launch(t, c.env, "gongzhi", "move", "--data", data, "--demo")
+		eventually(t, "the move reaches "+step, sweepLimit, func() bool {
+			return strings.Contains(p.out.String(), step) || strings.Contains(p.out.String(), "上一次") && !strings.Contains(step, "Temporal")
+		})
+		p.kill()
+	}
+	require.Contains(t, mustFail(t, "up", "--data", data, "--demo", "--listen", "127.0.0.1:0"), "move.marked")
+	c.move(t, data, true, "", "--demo")
+	c.move(t, data, true, "没有要做的", "--demo")
+	require.Equal(t, "1", count(t, c.open(t), "deeds WHERE what = '从单机搬到集群'"))
+	hasNoScratch(t, data)
+	c.demonstrate(t).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
+
+	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
+	require.NoError(t, os.Remove(filepath.Join(data, "moved.json")))
+	newTown(up(t, nil, data, "--demo").url, demo.Password).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
+}

@@ -1,0 +1,164 @@
+package system
+
+import (
+	"crypto/sha256"
+	"database/sql"
+	"io/fs"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/embedded"
+	"gongzhi/internal/table"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/server/auth"
+	"gongzhi/store"
+	"gongzhi/test/pgtest"
+)
+
+// emptyCluster is a cluster that has never run, with the ballot key of a data folder.
+func emptyCluster(t *testing.T, data string) *cluster {
+	t.Helper()
+	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler),
+		Beside: map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
+	require.NoError(t, err)
+	c := &cluster{engine: eng, dsn: pgtest.Schema(t)}
+	c.env = append(engineAccess(eng.Credential()), "GONGZHI_DATABASE_URL="+c.dsn, "GONGZHI_TEMPORAL_ADDRESS="+eng.HostPort(),
+		"GONGZHI_LISTEN=127.0.0.1:0", "GONGZHI_BLOB_URL=file://"+t.TempDir(), "GONGZHI_CHECKPOINT_DIR="+t.TempDir(),
+		"GONGZHI_BALLOT_KEY="+strings.TrimSpace(string(key)), "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	return c
+}
+
+func (c *cluster) setting(name string) (value string) {
+	for _, e := range c.env {
+		if v, ok := strings.CutPrefix(e, name+"="); ok {
+			value = v
+		}
+	}
+	return value
+}
+
+// changed is the same cluster with other settings.
+func (c *cluster) changed(settings ...string) *cluster {
+	other := *c
+	other.env = slices.Concat(c.env, settings)
+	return &other
+}
+
+// move runs gongzhi move, which must say a text, succeed or fail as told, and show no key.
+func (c *cluster) move(t *testing.T, data string, succeeds bool, says string, flags ...string) string {
+	t.Helper()
+	raw, err := command(t.Context(), c.env, "gongzhi", append([]string{"move", "--data", data}, flags...)...).CombinedOutput()
+	out := string(raw)
+	require.Equal(t, succeeds, err == nil, out)
+	require.Contains(t, out, says)
+	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
+	require.NoError(t, err)
+	require.NotContains(t, out, string(key[:16]))
+	return out
+}
+
+// folderDigests are those of the files that hold a folder's data.
+func folderDigests(t *testing.T, data string) map[string][32]byte {
+	t.Helper()
+	all := map[string][32]byte{}
+	require.NoError(t, fs.WalkDir(os.DirFS(data), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || name == "moved.json" || strings.HasSuffix(name, "-shm") {
+			return err
+		}
+		content, err := os.ReadFile(filepath.Join(data, name))
+		if len(content) > 0 {
+			all[name] = sha256.Sum256(content)
+		}
+		return err
+	}))
+	return all
+}
+
+// realFolder returns a data folder that is no demonstration, with the people of 星梧区.
+func realFolder(t *testing.T, password string) string {
+	t.Helper()
+	data := t.TempDir()
+	address := "sqlite:" + filepath.Join(data, "gongzhi.db")
+	require.NoError(t, store.Migrate(t.Context(), address))
+	s, err := store.Open(t.Context(), store.Options{URL: address})
+	require.NoError(t, err)
+	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(password) })
+	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))
+	require.NoError(t, s.Close())
+	return data
+}
+
+// TestMove takes a killed one-machine installation to a cluster, whose own programs go on with the same sessions, files, imported register
+// rows and running case.
+func TestMove(t *testing.T) {
+	t.Parallel()
+	const password = "Real-move-2026-1a"
+	data := realFolder(t, password)
+	p := up(t, nil, data)
+	c, w := emptyCluster(t, data), newTown(p.url, password)
+	number, file := w.file(t, "tjj.sun", admission.Kind, soon("搬到集群")), w.attach(t, "office.qian")
+	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", file)
+	task := w.task(t, number, "street-hearing", "jd01.jin")
+	register := "?register=" + url.QueryEscape("驻区单位")
+	clerk, err := demo.SignIn(t.Context(), p.url, "sq0101.jing", password)
+	require.NoError(t, err)
+	rows, answers := []byte("单位名称,单位类别\n示例小学,事业单位\n示例银行,国有企业\n"), map[string]string{}
+	var report struct{ Questions []table.Question }
+	require.NoError(t, clerk.Upload(t.Context(), "/registers/check"+register, "旧账.csv", rows, nil, &report))
+	for _, q := range report.Questions {
+		answers[q.ID] = q.Choices[0].Value
+	}
+	require.NoError(t, clerk.Upload(t.Context(), "/registers/imports"+register, "旧账.csv", rows,
+		map[string]string{"accept": "true", "answers": string(mustJSON(t, answers))}, nil), "%+v", report)
+	served := func(w *town) (all []string) {
+		for _, ask := range [][2]string{{"sq0101.jing", "/registers/rows" + register}, {"sq0101.jing", "/registers/imports" + register}, {"office.qian", "/attachments/" + file}} {
+			r := w.as(t, ask[0]).do(t, request{method: "GET", path: ask[1]})
+			require.Equal(t, http.StatusOK, r.status, "%s", r)
+			all = append(all, string(r.body))
+		}
+		return all
+	}
+	before := served(w)
+	require.Contains(t, before[0], "示例小学")
+	c.move(t, data, false, "正被另一个进程使用")
+	p.kill()
+
+	untouched := folderDigests(t, data)
+	c.changed("GONGZHI_BALLOT_KEY="+strings.Repeat("0b", 32)).move(t, data, false, filepath.Join(data, "ballot.key"))
+	out := c.move(t, data, true, "搬迁完成")
+	require.Equal(t, untouched, folderDigests(t, data))
+	db := c.open(t)
+	require.Contains(t, out, count(t, db, "pg_tables WHERE schemaname = current_schema() AND tablename <> 'gongzhi_schema'")+" 张表")
+	require.Equal(t, "1", count(t, db, "deeds WHERE what = '从单机搬到集群' AND by_name LIKE '命令行%'"))
+	require.Contains(t, mustFail(t, "up", "--data", data, "--listen", "127.0.0.1:0"), "move.marked")
+	require.Contains(t, mustFail(t, "rebuild", "--data", data), "move.marked")
+
+	c.worker(t)
+	w = w.moved(c.server(t).url)
+	require.Equal(t, before, served(w))
+	again := w.task(t, number, "street-hearing", "jd01.jin")
+	require.Equal(t, task, again)
+	w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+	require.Greater(t, w.file(t, "tjj.sun", admission.Kind, soon("搬迁以后")), number)
+}
+
+func count(t *testing.T, db *sql.DB, from string) string {
+	t.Helper()
+	return column(t, db, "SELECT count(*) FROM "+from)[0]
+}

@@ -153,7 +153,7 @@ DRILL ?= .
 KILLS ?= 40
 
 .PHONY: drill
-drill: need-postgres web $(PGSTART) bin/former/$(FORMER) ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Bench, and as root Disk; DRILL=Kills KILLS=1000 chooses
+drill: need-postgres web $(PGSTART) bin/former/$(FORMER) ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Move, Bench, and as root Disk; DRILL=Kills KILLS=1000 chooses
 	$(PGSTART) -- $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v ./test/system -run '^TestDrill($(DRILL))' -args -kills=$(KILLS)
 	$(PGSTART) -- $(GO_TEST) -tags=nomsgpack,drill -count=1 -v ./test/bench -run '^TestDrill($(DRILL))'
 

@@ -179,7 +179,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	defer a.Close()
 	switch {
 	case a.Has(recordDump):
-		return fmt.Errorf("没有恢复：%s 是集群的备份，请用 gongzhi-server restore", from)
+		return fmt.Errorf("没有恢复：%s 是集群的备份，不能恢复成单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from)
 	case !a.Has(recordFile):
 		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, recordFile)
 	}

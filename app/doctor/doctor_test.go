@@ -32,7 +32,7 @@ func TestRunGoesOnAfterAFailureAndAHang(t *testing.T) {
 }
 
 func FuzzAddress(f *testing.F) {
-	for _, seed := range []string{"", "a", "/", "#", "?", "@", "%", " ", "1/", "1?", "1#", "@h/", "@h?"} {
+	for _, seed := range []string{"", "a", "/", "#", "?", "@", "%", " ", "1/", "1?", "1#", "@h/", "@h?", "@/"} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, part string) { // of a password that nobody has escaped

@@ -47,7 +47,7 @@ func Address(text string) (public string, secrets []string, ok bool) {
 	if err != nil || u.Opaque != "" || u.Scheme == "" {
 		return "", nil, false
 	}
-	misplaced := strings.Contains(u.Path+u.Fragment, "@") && u.Host != ""
+	misplaced := strings.Contains(u.Path+u.Fragment, "@") && u.Scheme != "file"
 	for parameter := range strings.SplitSeq(u.RawQuery, "&") {
 		name, _, _ := strings.Cut(parameter, "=")
 		misplaced = misplaced || strings.Contains(name, "@") || u.Path == "" && strings.Contains(parameter, "@")

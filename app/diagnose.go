@@ -28,8 +28,10 @@ type Diagnosis struct {
 	Server  bool     // the program serves the API, and so uses the file store and the identity provider
 	// Folder is the data folder of a single machine. Its engine is not running if Config has no address for it.
 	Folder string
-	MailTo string // who gets a test mail; empty: nobody
-	Limit  time.Duration
+	// StoredEngine reads the identity of that engine from its file.
+	StoredEngine func(context.Context) (string, error)
+	MailTo       string // who gets a test mail; empty: nobody
+	Limit        time.Duration
 }
 
 // examination is one run of a Diagnosis. The checks run at once and share two connections, each made by the first that needs it.

@@ -42,8 +42,17 @@ func (e *examination) engineChecks() []doctor.Check {
 			return doctor.Say(doctor.Skipped, "先要连得上流程引擎")
 		}}
 	}
+	identity := connected("引擎与数据库", e.identity)
+	if running := identity.Run; e.StoredEngine != nil {
+		identity.Run = func(ctx context.Context) doctor.Finding {
+			if _, err := e.engine(); err != nil {
+				return e.storedIdentity(ctx)
+			}
+			return running(ctx)
+		}
+	}
 	return []doctor.Check{{Name: "流程引擎", Target: e.Config.TemporalAddress, Settings: e.named(engineAddress), Run: e.engineAnswers},
-		connected("命名空间", e.namespaces), connected("办理程序", e.workers)}
+		connected("命名空间", e.namespaces), identity, connected("办理程序", e.workers)}
 }
 
 func (e *examination) engineAnswers(ctx context.Context) doctor.Finding {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -26,6 +27,7 @@ func onFolder(d *app.Diagnosis) error {
 	}
 	cfg := &d.Config
 	d.Folder = dir
+	d.StoredEngine = func(ctx context.Context) (string, error) { return embedded.StoredIdentity(ctx, dir) }
 	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, "gongzhi.db"), filepath.Join(dir, "ballot.key")
 	cfg.BlobURL = (&url.URL{Scheme: "file", Path: filepath.Join(dir, "files")}).String()
 	address, credential, _ := strings.Cut(string(pem), "\n")

@@ -54,7 +54,8 @@ func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
 }
 
 func TestCommandsWithoutSettings(t *testing.T) {
-	root, verify, archive, all := &cobra.Command{Use: "gongzhi"}, &cobra.Command{Use: "verify"}, &cobra.Command{Use: "archive FILE"}, &cobra.Command{Use: "all"}
+	named := func(use string) *cobra.Command { return &cobra.Command{Use: use} }
+	root, verify, archive, all := named("gongzhi"), named("verify"), named("archive FILE"), named("all")
 	root.AddCommand(verify)
 	verify.AddCommand(archive, all)
 	require.True(t, usesSettings(root))

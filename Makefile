@@ -169,8 +169,8 @@ browser: need-chromium build ## the console in Chromium
 SIMTIME ?= 1h
 
 .PHONY: sim
-sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election and SEED=17 choose
-	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0)
+sim: need-go ## simulate cases with fresh seeds for an hour; SIMTIME=5m, MODEL=election, SEED=17 and LOSSES=10 choose
+	tools/scripts/in-memory $(GO_TEST) -timeout 0 -count=1 -v ./test/sim -run '^TestExplore$$' -args -for=$(SIMTIME) -model='$(MODEL)' -seed=$(or $(SEED),0) -losses=$(or $(LOSSES),0)
 
 FUZZTIME ?= 1m
 

@@ -106,7 +106,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} 件记录与引擎不一致"
-          description: 在运行监控里校正。
+          description: 在运行监控里校正；件数多的，执行 recover 命令按记录重建。
 
       - alert: 消息没有分发
         expr: max(gongzhi_outbox_age_seconds) > 120

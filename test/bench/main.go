@@ -40,6 +40,7 @@ type options struct {
 	deadlines int
 	faults    int
 	reports   int
+	lost      int
 	rest      time.Duration
 	seed      uint64
 	binary    string
@@ -65,6 +66,7 @@ func parse(args []string) (options, error) {
 	f.IntVar(&o.deadlines, "deadlines", 10_000, "deadlines in the same moment")
 	f.IntVar(&o.faults, "faults", 3, "rounds of injected faults")
 	f.IntVar(&o.reports, "reports", 5_000, "reports of residents")
+	f.IntVar(&o.lost, "lost", 10_000, "running cases to rebuild from the record")
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
 	f.StringVar(&o.binary, "binary", "", "the program gongzhi (default: built from this checkout)")
@@ -77,7 +79,7 @@ func parse(args []string) (options, error) {
 		given := map[string]bool{}
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 		for name, value := range map[string]string{"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s",
-			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4"} {
+			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4", "lost": "20"} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
 					return o, err
@@ -86,7 +88,7 @@ func parse(args []string) (options, error) {
 		}
 	}
 	if o.cases < 1 || o.decisions < rounds || o.clients < 1 || o.seconds < 1 || o.open < 1 || o.starts < 1 ||
-		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 {
+		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 || o.lost < 1 {
 		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10", rounds)
 	}
 	if !slices.Contains([]string{"", "sqlite", "postgresql"}, o.database) {
@@ -130,6 +132,7 @@ func figures() []figure {
 		{"timers", "As many timers of bare workflows", timers},
 		{"faults", "How long an injected fault stays unseen", faults},
 		{"scale", "What one more server, worker or shard brings to a cluster", scale},
+		{"recover", "Rebuilding the running cases after the loss of the engine", recovery},
 		{"up", "gongzhi up on an existing folder", ups},
 	}
 }

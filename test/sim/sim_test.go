@@ -26,7 +26,8 @@ func requireSound(t *testing.T, r Result, err error) {
 // quickSeeds replace seed 1 where that takes more than half a minute.
 var quickSeeds = map[string]uint64{"purchase": 4}
 
-// TestFixedSeeds plays one seed of every model on each database. TestExplore plays more.
+// TestFixedSeeds plays one seed of every model on SQLite. It plays its first round again on PostgreSQL, where the engine loses its data at
+// random moments: the cases must end as they do without that. TestExplore plays more.
 func TestFixedSeeds(t *testing.T) {
 	t.Parallel()
 	postgres := pgtest.Copies(t, store.Migrate)
@@ -34,17 +35,27 @@ func TestFixedSeeds(t *testing.T) {
 		if m.Weight == 0 {
 			continue
 		}
-		t.Run(m.Name+"/SQLite", func(t *testing.T) {
+		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
-			r, err := onSQLite(t.Context(), cmp.Or(quickSeeds[m.Name], 1), m)
+			seed := cmp.Or(quickSeeds[m.Name], 1)
+			undisturbed, err := onSQLite(t.Context(), seed, m)
+			requireSound(t, undisturbed, err)
+
+			m.Rounds, m.Losses = 1, 10
+			r, err := Run(t.Context(), seed, m, Models(), postgres(t), t.TempDir())
+			r.CompareWith(undisturbed)
 			requireSound(t, r, err)
+			require.Positive(t, r.Losses)
 		})
-		t.Run(m.Name+"/PostgreSQL", func(t *testing.T) {
-			t.Parallel()
-			m.Rounds = 1
-			r, err := Run(t.Context(), 1000, m, Models(), postgres(t), t.TempDir())
-			requireSound(t, r, err)
-		})
+	}
+}
+
+func TestARecordThatDiffersAfterALossIsReported(t *testing.T) {
+	t.Parallel()
+	for _, lines := range [][]string{{"opened"}, {"opened", "reminded"}, {"opened", "closed", "closed"}} {
+		r := Result{Records: map[string][]string{"a": lines}}
+		r.CompareWith(Result{Records: map[string][]string{"a": {"opened", "closed"}}})
+		require.Len(t, r.Violations, 1, lines)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -77,7 +78,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	p = up(t, nil, data, "--demo")
 	w = w.moved(p.url)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
-	w.jump(t, w.now(t).Add(settleLimit))
+	w.jump(t, w.now(t).Add(time.Hour))
 	mended := map[string]bool{}
 	for _, i := range w.stuck(t, ops.Disagree) {
 		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions

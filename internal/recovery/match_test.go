@@ -1,0 +1,36 @@
+package recovery
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestMatches(t *testing.T) {
+	t.Parallel()
+	const recorded = `{"task":"a.4","title":"形式审查","holder":{"unit":"0101","unit_name":"槐荫社区"},"day":"2026-09-10","returns":["x"]}`
+	for emitted, want := range map[string]bool{
+		recorded: true,
+		`{"task":"a.4","title":"审查","holder":{"unit":"0101","unit_name":"新名"},"day":"2026-09-10","returns":["x"]}`: true,
+		`{"task":"a.4","holder":{"unit":"0101"},"day":"2026-09-10","returns":["x"],"sign":"any"}`:                  true,
+		`{"task":"a.5","holder":{"unit":"0101"},"day":"2026-09-10","returns":["x"]}`:                               false,
+		`{"task":"a.4","holder":{"unit":"0102"},"day":"2026-09-10","returns":["x"]}`:                               false,
+		`{"task":"a.4","holder":{"unit":"0101"},"day":"2026-09-11","returns":["x"]}`:                               false,
+		`{"task":"a.4","holder":{"unit":"0101"},"day":"2026-09-10","returns":["x","y"]}`:                           false,
+		`{"task":"a.4","holder":{"unit":"0101"},"day":"2026-09-10","returns":["x"],"recused":{}}`:                  false,
+		`{"task":"a.4","day":"2026-09-10","returns":["x"]}`:                                                        false,
+	} {
+		event := func(data string) procedure.Event {
+			return procedure.Event{Type: procedure.TaskOpened, Data: json.RawMessage(data)}
+		}
+		require.Equal(t, want, matches(event(recorded), event(emitted)), emitted)
+	}
+	e := procedure.Event{Type: procedure.TaskRead, Command: "c", Actor: procedure.Actor{User: "u"}}
+	require.True(t, matches(e, e))
+	for _, other := range []procedure.Event{{Type: procedure.TaskUrged, Command: "c", Actor: e.Actor}, {Type: e.Type, Actor: e.Actor}, {Type: e.Type, Command: "c"}} {
+		require.False(t, matches(e, other), other)
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"gongzhi/app/doctor"
 	"gongzhi/internal/backup"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/features/polls"
@@ -135,6 +136,9 @@ type source struct {
 func (m *move) copy(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err
+	}
+	if err := doctor.WritableFolder(m.cfg.CheckpointDir, true); m.cfg.CheckpointDir != "" && err != nil {
+		return fmt.Errorf("GONGZHI_CHECKPOINT_DIR 指的地方不能存放检查点：%w", err)
 	}
 	bucket, err := openBucket(ctx, m.cfg.BlobURL)
 	if err == nil {

@@ -122,6 +122,7 @@ func TestDrillMoveRefuses(t *testing.T) {
 	for setting, says := range map[string]string{
 		"GONGZHI_BALLOT_KEY=":                        "move.ballot_key",
 		"GONGZHI_CHECKPOINT_DIR=":                    "move.checkpoints",
+		"GONGZHI_CHECKPOINT_DIR=/dev/null/no":        "不能存放检查点",
 		"GONGZHI_DATABASE_URL=":                      "PostgreSQL",
 		"GONGZHI_DATABASE_URL=" + used:               "move.not_empty",
 		"GONGZHI_TEMPORAL_NAMESPACE=none":            "namespace.missing",
@@ -179,7 +180,6 @@ func TestDrillMoveInterrupted(t *testing.T) {
 	hasNoScratch(t, data)
 	c.demonstrate(t).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
 
-	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
 	require.NoError(t, os.Remove(filepath.Join(data, "moved.json")))
 	newTown(up(t, nil, data, "--demo").url, demo.Password).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
 }

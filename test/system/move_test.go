@@ -148,6 +148,7 @@ func TestMove(t *testing.T) {
 	require.Equal(t, "1", count(t, db, "deeds WHERE what = '从单机搬到集群' AND by_name LIKE '命令行%'"))
 	require.Contains(t, mustFail(t, "up", "--data", data, "--listen", "127.0.0.1:0"), "move.marked")
 	require.Contains(t, mustFail(t, "rebuild", "--data", data), "move.marked")
+	must(t, "verify", "case", number, "--data", data)
 
 	c.worker(t)
 	w = w.moved(c.server(t).url)

@@ -15,9 +15,10 @@ import (
 
 // UserIdentity says how an account is matched at the identity provider (统一身份认证).
 type UserIdentity struct {
-	On       bool   `json:"on" doc:"an identity provider is configured"`
-	Login    string `json:"login" doc:"the one that an administrator has bound; empty: the name of the account is matched"`
-	SignedIn bool   `json:"signed_in" doc:"somebody has signed in that way, and from then on only he can"`
+	On        bool   `json:"on" doc:"an identity provider is configured"`
+	Login     string `json:"login" doc:"the one that an administrator has bound; empty: the name of the account is matched"`
+	SignedIn  bool   `json:"signed_in" doc:"somebody has signed in that way, and from then on only he can"`
+	NameTaken bool   `json:"name_taken" doc:"the name of the account is bound to another account as its login, so it does not match this one"`
 }
 
 // IdentityBinding names the login at the identity provider that may sign in as an account.
@@ -36,7 +37,11 @@ func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Repl
 		return nil, err
 	}
 	login, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
-	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn}), err
+	if err != nil {
+		return nil, err
+	}
+	other, err := s.Auth.Logins.AssignedUser(ctx, u.ID)
+	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn, NameTaken: other != "" && other != u.ID}), err
 }
 
 // bindIdentity lets somebody sign in as an account, so it has the rules of a password reset. It ends the account's sessions, except those
@@ -90,9 +95,30 @@ func (s *Service) checkBinding(ctx context.Context, u record.User, login string)
 		}
 		return err
 	}
+	return s.checkLoginFree(ctx, u, login)
+}
+
+// checkLoginFree refuses a login that matches another account, by a binding or by its name.
+func (s *Service) checkLoginFree(ctx context.Context, u record.User, login string) error {
 	other, err := s.Auth.Logins.AssignedUser(ctx, login)
-	if err == nil && other != "" && other != u.ID {
-		err = rest.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除。", login)
+	switch {
+	case err != nil || other == u.ID:
+		return err
+	case other != "":
+		if holder, err := s.userInArea(ctx, other); err == nil {
+			return rest.Conflict("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。", login, holder.Name, holder.ID)
+		}
+		return rest.Conflict("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。", login)
+	case login == u.ID:
+		return nil
+	}
+	named, err := s.Reader.Users(ctx, record.UserFilter{ID: login, Day: s.Clock.Today()})
+	if err != nil || len(named) == 0 || named[0].Disabled {
+		return err
+	}
+	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
+	if err == nil && bound == "" {
+		err = rest.Conflict("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Name)
 	}
 	return err
 }

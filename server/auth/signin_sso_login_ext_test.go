@@ -64,3 +64,14 @@ func TestBindingAnOfficerWaitsForAnother(t *testing.T) {
 	require.Equal(t, 401, former.Do(http.MethodGet, "/session", nil).Code)
 	require.Equal(t, "operator", servertest.Read[auth.Me](t, vouched(w.Client(), "1,a,ops@example.cn", "")).User.ID)
 }
+
+func TestALoginMatchesOneAccount(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	servertest.RefusedWith(t, bind(w, "clerk", "Street2"), 409, "identity.taken")
+	require.Equal(t, 200, bind(w, "street2", "other@example.cn").Code)
+	require.Contains(t, bind(w, "clerk", "other@example.cn").Body.String(), "账号 street2")
+	require.Equal(t, 200, bind(w, "clerk", "street2").Code)
+	require.Equal(t, 200, bind(w, "street2", "").Code)
+	require.True(t, servertest.Read[admin.UserIdentity](t, w.As("admin").Do(http.MethodGet, "/users/street2/identity", nil)).NameTaken)
+}

@@ -5407,7 +5407,7 @@ export interface components {
             incidents?: components["schemas"]["BatchIncidents"];
             reason: string;
             /** @enum {string} */
-            remedy: "urge" | "reassign" | "escalate" | "extend" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
+            remedy: "urge" | "reassign" | "escalate" | "extend" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "retry" | "hold" | "rewind" | "reconcile" | "abandon" | "redeliver";
             target?: components["schemas"]["Target"];
         };
         BatchRights: {
@@ -5432,7 +5432,7 @@ export interface components {
             may: components["schemas"]["BatchRights"];
             reason: string;
             /** @enum {string} */
-            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
+            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "abandon" | "redeliver";
             runner?: string;
             runner_name?: string;
             second: boolean;
@@ -10908,7 +10908,7 @@ export interface components {
             opinion?: string;
             reason: string;
             /** @enum {string} */
-            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
+            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "abandon" | "redeliver";
             second?: string;
             second_name?: string;
             sentence: string;
@@ -11325,7 +11325,7 @@ export interface components {
             needs: components["schemas"]["Needs"];
             next: string;
             /** @enum {string} */
-            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
+            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "abandon" | "redeliver";
             second: boolean;
             why_not?: string;
         };
@@ -11342,7 +11342,7 @@ export interface components {
             notice?: string;
             reason: string;
             /** @enum {string} */
-            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "redeliver";
+            remedy: "urge" | "reassign" | "escalate" | "extend" | "send_back" | "resume" | "copy" | "terminate" | "suspend" | "continue" | "republish" | "retry" | "hold" | "rewind" | "reconcile" | "abandon" | "redeliver";
             return_to?: string;
             target?: components["schemas"]["Target"];
             /** Format: int64 */
@@ -12643,6 +12643,8 @@ export interface components {
         UserIdentity: {
             /** @description the one that an administrator has bound; empty: the name of the account is matched */
             login: string;
+            /** @description the name of the account is bound to another account as its login, so it does not match this one */
+            name_taken: boolean;
             /** @description an identity provider is configured */
             on: boolean;
             /** @description somebody has signed in that way, and from then on only he can */

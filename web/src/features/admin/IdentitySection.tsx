@@ -33,12 +33,13 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
   if (!identity.data?.on) {
     return null;
   }
-  const { login, signed_in: signedIn } = identity.data;
+  const { login, signed_in: signedIn, name_taken: nameTaken } = identity.data;
+  const unbound = nameTaken ? `登录名 ${user} 已经绑定在另一个账号上，这个账号要另外绑定` : `按账号名 ${user} 对应`;
   return (
     <section className="stack">
       <h3>统一身份认证</h3>
       <p className="muted" style={{ overflowWrap: "anywhere" }}>
-        {login ? `已绑定登录名 ${login}` : `按账号名 ${user} 对应`}，{signedIn ? "已经登录过" : "还没有登录过"}。
+        {login ? `已绑定登录名 ${login}` : unbound}，{signedIn ? "已经登录过" : "还没有登录过"}。
       </p>
       <Form form={form} name="identity" layout="inline" onFinish={(v: Binding) => bind.mutate(v)}>
         <Form.Item

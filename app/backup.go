@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/url"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -24,12 +26,29 @@ const (
 )
 
 // dumped is a database of a cluster, and its file in a backup.
-type dumped struct{ file, setting, address string }
+type dumped struct {
+	file, setting, address string
+	table                  string // one by which the database is recognised
+}
 
 // databases are in the order of their snapshots: what lists workflows may be ahead of them, never behind.
 func (c Config) databases() []dumped {
-	return []dumped{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL},
-		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}, {recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL}}
+	return []dumped{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL, "shards"},
+		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL, "executions_visibility"},
+		{recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL, "cases"}}
+}
+
+// try connects to a database and, if it should be filled, looks for its table. An error names the setting.
+func (d dumped) try(ctx context.Context, cfg Config, filled bool) error {
+	db, err := sql.Open("pgx", d.address)
+	if err == nil {
+		defer db.Close()
+		err = db.PingContext(ctx)
+	}
+	if err == nil && filled {
+		_, err = db.ExecContext(ctx, "SELECT 1 FROM "+d.table+" LIMIT 0")
+	}
+	return cfg.explained(err, d.setting, d.address)
 }
 
 // Backup writes the databases and files of a working cluster into one file, with or without those of the engine, and checks the snapshots
@@ -48,6 +67,9 @@ func Backup(ctx context.Context, out io.Writer, cfg Config, to string, recordOnl
 		return err
 	}
 	defer bucket.Close()
+	if err := cfg.checkBackupPlace(filepath.Dir(to)); err != nil {
+		return notWritten(ctx, err)
+	}
 	var moment dump.Moment
 	defer moment.Close()
 	m, err := backup.Write(ctx, to, cfg.Backup.Passphrase, func(w *backup.Writer) error {
@@ -80,6 +102,15 @@ func Backup(ctx context.Context, out io.Writer, cfg Config, to string, recordOnl
 	}
 	db, err := sql.Open("pgx", cfg.DatabaseURL)
 	noteGoodBackup(ctx, out, db, err)
+	return nil
+}
+
+// checkBackupPlace refuses a folder among the attachments: every later backup would contain the earlier ones, and whoever may read
+// attachments would get the keys.
+func (c Config) checkBackupPlace(dir string) error {
+	if u, err := url.Parse(c.BlobURL); err == nil && u.Scheme == "file" && isInside(u.Path, dir) {
+		return fmt.Errorf("备份不能放在附件目录 %s 里面，请换一个目录", u.Path)
+	}
 	return nil
 }
 
@@ -136,16 +167,21 @@ func (c Config) clusterFiles(ctx context.Context) (*blob.Bucket, error) {
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") || c.BlobURL == "" {
 		return nil, errors.New("要设置 GONGZHI_DATABASE_URL（postgres://…）和 GONGZHI_BLOB_URL")
 	}
-	return openBucket(ctx, c.BlobURL)
+	bucket, err := openBucket(ctx, c.BlobURL)
+	return bucket, c.explained(err, "GONGZHI_BLOB_URL", c.BlobURL)
 }
 
 // addDumps takes the snapshots, which moment keeps, and adds their dumps.
 func addDumps(ctx context.Context, w *backup.Writer, cfg Config, moment *dump.Moment) error {
 	var addresses, files []string
 	for _, d := range cfg.databases() {
-		if d.address != "" {
-			addresses, files = append(addresses, d.address), append(files, d.file)
+		if d.address == "" {
+			continue
 		}
+		if err := d.try(ctx, cfg, true); err != nil {
+			return err
+		}
+		addresses, files = append(addresses, d.address), append(files, d.file)
 	}
 	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
 		return err
@@ -228,7 +264,7 @@ func Restore(ctx context.Context, out io.Writer, cfg Config, from string) error 
 	if err != nil {
 		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
 	}
-	if err := c.verdict(ctx, "备份没有通过核验，装入的数据不能直接使用"); err != nil {
+	if err := c.restored(ctx, "装入的数据", "先删掉装入的这几个库，再新建空库"); err != nil {
 		return err
 	}
 	c.say("已恢复，以上核验都通过")
@@ -247,10 +283,15 @@ func targets(ctx context.Context, out io.Writer, cfg Config, a *backup.Archive) 
 	for _, d := range cfg.databases() {
 		switch {
 		case !a.Has(d.file):
-			fmt.Fprintf(out, "备份里没有 %s\n", d.file)
+			if a.Has(engineDump) { // of a backup of the record alone, the check says what is left to do
+				fmt.Fprintln(out, "引擎的 visibility 库当时没有单独备份，不用恢复")
+			}
 		case d.address == "":
 			return nil, fmt.Errorf("备份里有 %s，请用 %s 说明恢复到哪里", d.file, d.setting)
 		default:
+			if err := d.try(ctx, cfg, false); err != nil {
+				return nil, err
+			}
 			if err := dump.Empty(ctx, d.address); err != nil {
 				return nil, err
 			}

@@ -22,6 +22,7 @@ type backupCheck struct {
 	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
 	keysOptional bool
 	faults       []error
+	keyFaults    int // how many of them the right keys would remove
 }
 
 func (c *backupCheck) say(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
@@ -39,6 +40,14 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.faults...))
 	}
 	return nil
+}
+
+// restored is the verdict on a restored backup. again says how to prepare for another run.
+func (c *backupCheck) restored(ctx context.Context, data, again string) error {
+	if len(c.faults) == c.keyFaults {
+		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
+	}
+	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
 
 // manifest reports what backup.Open has compared.
@@ -105,15 +114,27 @@ func (c *backupCheck) keys(ctx context.Context, s fingerprints) {
 			c.say("%s：这份数据不需要", kind.title)
 		case kept.lacking(given) == nil:
 			c.say("%s：与数据库记下的指纹相符", kind.title)
+		case given != nil && kind.setting == ballotSetting && kept.lacking(c.keysOfFile()) == nil:
+			c.keyFaults++
+			c.fault("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
+				kind.title, setting, keyFile)
 		case given != nil:
+			c.keyFaults++
 			c.fault("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
 				kind.title, len(kept.required()), len(kept.lacking(given)), setting)
 		case c.keysOptional:
 			c.say("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.title, setting)
 		default:
+			c.keyFaults++
 			c.fault("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.title, setting)
 		}
 	}
+}
+
+// keysOfFile returns the fingerprints of the backup's own key file, whatever the settings say.
+func (c *backupCheck) keysOfFile() []string {
+	own, _ := ballotPrints(Config{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
+	return own
 }
 
 // withoutEngine reports what a backup of the record alone needs.
@@ -130,21 +151,25 @@ func (c *backupCheck) remedy() string {
 	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
 }
 
-// engine looks for every open case in the engine's tables, and decrypts its input.
+// engine reads the history of every open case from the engine's tables, and decrypts its input.
 func (c *backupCheck) engine(ctx context.Context, record, engine backup.Tables) {
 	open, err := backup.OpenCases(ctx, record)
 	if err != nil {
 		c.fault("记录读不出来：%w", err)
 		return
 	}
-	var missing, locked []string
+	var missing, damaged, locked []string
 	sealed := 0
 	e, err := backup.ReadEngine(ctx, engine, c.cfg.TemporalNamespace)
 	for i := 0; i < len(open) && err == nil; i++ {
-		input, found, reading := e.Find(ctx, procedure.WorkflowID(open[i]))
-		if err = reading; !found {
+		switch input, reading := e.Find(ctx, procedure.WorkflowID(open[i])); {
+		case errors.Is(reading, backup.ErrNotRunning):
 			missing = append(missing, open[i])
-		} else if isSealed(input) {
+		case errors.Is(reading, backup.ErrDamaged):
+			damaged = append(damaged, open[i])
+		case reading != nil:
+			err = reading
+		case isSealed(input):
 			if sealed++; opens(c.cfg.PayloadKey, input) != nil {
 				locked = append(locked, open[i])
 			}
@@ -156,12 +181,18 @@ func (c *backupCheck) engine(ctx context.Context, record, engine backup.Tables) 
 		return
 	case len(missing) > 0:
 		c.fault("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), firstOf(missing), c.remedy())
-	default:
-		c.say("流程引擎：%d 件在办的办件都在它的数据里", len(open))
+	case len(damaged) == 0:
+		c.say("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
+	}
+	if len(damaged) > 0 {
+		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), firstOf(damaged), c.remedy())
 	}
 	switch {
 	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
 	case len(locked) > 0:
+		if c.keyFaults > 0 { // otherwise the key is right, and the content is damaged
+			c.keyFaults++
+		}
 		c.fault("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), firstOf(locked))
 	default:
 		c.say("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)

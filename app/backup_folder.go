@@ -35,6 +35,10 @@ type Folder struct {
 	hasKeys bool // Config is that of the running program
 }
 
+func (f Folder) filesURL() string {
+	return (&url.URL{Scheme: "file", Path: filepath.Join(f.Dir, filesFolder)}).String()
+}
+
 // Backup writes the folder into one file, whether or not its program runs, and checks the result.
 func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if _, err := os.Stat(filepath.Join(f.Dir, recordFile)); err != nil {
@@ -51,6 +55,9 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if err := f.Config.Backup.checkPassphrase(); err != nil {
 		return err
+	}
+	if err := (Config{BlobURL: f.filesURL()}).checkBackupPlace(filepath.Dir(to)); err != nil {
+		return notWritten(ctx, err)
 	}
 	databases := []string{filepath.Join(f.Dir, recordFile), filepath.Join(f.Dir, engineFile)}
 	if recordOnly {
@@ -145,13 +152,18 @@ func (f Folder) addFiles(ctx context.Context, w *backup.Writer) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
-		case d != nil && d.IsDir() && (d.Name() == "lost+found" || strings.HasPrefix(d.Name(), backup.ScratchPrefix)):
+		case d != nil && isNoData(d):
 			return fs.SkipDir
 		case err != nil || d.IsDir() || w.Has(name) || isTransient(d.Name()):
 			return err
 		}
 		return addFile(ctx, w, folder, name)
 	})
+}
+
+// isNoData recognises the folder that a file system has at its root, and unfinished work.
+func isNoData(d fs.DirEntry) bool {
+	return d.IsDir() && (d.Name() == "lost+found" || strings.HasPrefix(d.Name(), backup.ScratchPrefix))
 }
 
 // addFile adds a file, unless it is absent.
@@ -166,11 +178,17 @@ func addFile(ctx context.Context, w *backup.Writer, folder fs.FS, name string) e
 	return errors.Join(w.Copy(ctx, name, file), file.Close())
 }
 
-// Restore makes the folder, which must not exist, from a backup, in the schema of this program, and checks it. A folder that fails the check
-// stays, because its record may still be of use.
+// Restore fills the folder, which must be absent or empty, from a backup, in the schema of this program, and checks it. A folder that fails
+// the check stays, because its record may still be of use.
 func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
-	if _, err := os.Lstat(f.Dir); err == nil {
-		return fmt.Errorf("%s 已经存在。恢复不覆盖任何东西：请先把它改名，或者换一个目录", f.Dir)
+	_, err := os.Lstat(f.Dir)
+	exists := err == nil
+	if exists {
+		if entries, err := os.ReadDir(f.Dir); err != nil {
+			return fmt.Errorf("%s 已经存在，但不是读得了的目录：%w", f.Dir, errors.Unwrap(err))
+		} else if entries = slices.DeleteFunc(entries, isNoData); len(entries) > 0 {
+			return fmt.Errorf("%s 已经存在，里面有 %s。恢复不覆盖任何东西：请先把里面的东西移走，或者换一个目录", f.Dir, entries[0].Name())
+		}
 	}
 	a, err := backup.Open(ctx, from, f.Config.Backup.Passphrase)
 	if err != nil {
@@ -183,26 +201,31 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	case !a.Has(recordFile):
 		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, recordFile)
 	}
-	if err := f.unpack(ctx, a); err != nil {
+	if err := f.unpack(ctx, a, exists); err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
 	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.manifest(a.Manifest)
 	c.folder(ctx, f.Dir, a.Manifest, func(s *store.Store, _ backup.Tables) {
-		if err := VerifyAll(ctx, out, s, (&url.URL{Scheme: "file", Path: filepath.Join(f.Dir, filesFolder)}).String()); err != nil {
+		if err := VerifyAll(ctx, out, s, f.filesURL()); err != nil {
 			c.fault("记录和附件：%w", err)
 		}
 	})
-	if err := c.verdict(ctx, "备份没有通过核验，解开在 "+f.Dir+" 的数据不能直接使用"); err != nil {
+	if err := c.restored(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
 	c.say("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
 	return nil
 }
 
-// unpack makes the folder, which gets its name when it is complete. Backups of earlier releases also have the databases' logs.
-func (f Folder) unpack(ctx context.Context, a *backup.Archive) error {
-	scratch, err := backup.NewScratch(filepath.Dir(f.Dir))
+// unpack makes the folder, which gets its name when it is complete. One that exists may be a mount point, so it is filled from within.
+// Backups of earlier releases also have the databases' logs.
+func (f Folder) unpack(ctx context.Context, a *backup.Archive, exists bool) error {
+	parent := filepath.Dir(f.Dir)
+	if exists {
+		parent = f.Dir
+	}
+	scratch, err := backup.NewScratch(parent)
 	if err != nil {
 		return err
 	}
@@ -225,7 +248,15 @@ func (f Folder) unpack(ctx context.Context, a *backup.Archive) error {
 	if err := errors.Join(err, os.MkdirAll(filepath.Join(scratch.Dir, filesFolder), 0o700)); err != nil {
 		return err
 	}
-	return backup.Publish(scratch.Dir, f.Dir)
+	if !exists {
+		return backup.Publish(scratch.Dir, f.Dir)
+	}
+	for _, name := range []string{filesFolder, keyFile, engineFile + "-wal", engineFile, recordFile + "-wal", recordFile} { // the record is last
+		if err := backup.Publish(filepath.Join(scratch.Dir, name), filepath.Join(f.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
 }
 
 // check begins the check of a copy of the folder in dir.

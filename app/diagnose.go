@@ -94,7 +94,8 @@ func (d Diagnosis) named(setting string) string {
 func (e *examination) ownChecks() []doctor.Check {
 	checks := []doctor.Check{{Name: "设置", Run: e.settings}}
 	if e.Folder != "" {
-		checks = append(checks, doctor.Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.folder})
+		checks = append(checks, doctor.Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.folder},
+			doctor.Check{Name: "数据文件", Settings: "--data", Run: e.dataFiles})
 	}
 	return append(checks, atAddress("数据库", e.Config.DatabaseURL, e.named("GONGZHI_DATABASE_URL"), e.database),
 		doctor.Check{Name: "密钥", Settings: e.named("GONGZHI_DATABASE_URL"), Run: e.keys})
@@ -110,11 +111,27 @@ func atAddress(name, address, setting string, run func(context.Context) doctor.F
 		run = func(context.Context) doctor.Finding { return doctor.Say(doctor.Failed, "没有设置 %s", setting) }
 	case !ok:
 		run = func(context.Context) doctor.Finding {
-			return doctor.Finding{Level: doctor.Failed, Text: "地址的写法不对",
-				Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
+			return malformedAddress(setting)
 		}
 	}
 	return doctor.Check{Name: name, Target: public, Settings: setting, Run: run}
+}
+
+func malformedAddress(setting string) doctor.Finding {
+	return doctor.Finding{Level: doctor.Failed, Text: "地址的写法不对",
+		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
+}
+
+// explained gives another command the doctor's words for an error of the thing at an address. Nil stays nil.
+func (c Config) explained(err error, setting, address string) error {
+	if err == nil {
+		return nil
+	}
+	f := doctor.Explain(err, setting)
+	if _, _, ok := doctor.Address(address); !ok {
+		f = malformedAddress(setting)
+	}
+	return errors.New(f.Describe(Diagnosis{Config: c}.secrets()))
 }
 
 func (e *examination) settings(context.Context) doctor.Finding {
@@ -140,8 +157,11 @@ func (e *examination) folder(context.Context) doctor.Finding {
 	if err != nil {
 		return doctor.Explain(err, "--data")
 	}
+	if err := CheckNotMoved(e.Folder); err != nil {
+		return doctor.Say(doctor.Failed, "%v", err)
+	}
 	owner := ownerOf(e.Folder)
-	for _, entry := range entries {
+	for _, entry := range slices.DeleteFunc(entries, isNoData) {
 		if o := ownerOf(filepath.Join(e.Folder, entry.Name())); owner > 0 && o >= 0 && o != owner {
 			return doctor.Finding{Level: doctor.Failed, Text: entry.Name() + " 不属于目录的所有者，服务可能打不开", Advice: "用 chown -R 把整个目录交给运行程序的账号"}
 		}

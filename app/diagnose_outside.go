@@ -49,7 +49,9 @@ func (e *examination) outsideChecks() (checks []doctor.Check) {
 		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return doctor.WritableFile(c.SMSFile) })
 	}
 	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return doctor.WritableFolder(c.CheckpointDir, true) })
-	path("备份目录", c.Backup.Dir, "GONGZHI_BACKUP_DIR", func() error { return doctor.WritableFolder(c.Backup.Dir, true) })
+	path("备份目录", c.Backup.Dir, "GONGZHI_BACKUP_DIR", func() error {
+		return errors.Join(c.checkBackupPlace(c.Backup.Dir), doctor.WritableFolder(c.Backup.Dir, true))
+	})
 	for witness := range strings.SplitSeq(c.Witnesses, ",") {
 		if dir := strings.TrimSpace(witness); filepath.IsAbs(dir) {
 			path("见证目录", dir, "GONGZHI_WITNESSES", func() error { return doctor.WritableFolder(dir, true) })
@@ -82,6 +84,9 @@ func (e *examination) files(ctx context.Context) doctor.Finding {
 	setting := e.named("GONGZHI_BLOB_URL")
 	if u, err := url.Parse(e.Config.BlobURL); err == nil && u.Scheme == "file" && (e.Folder != "" || u.Query().Has("create_dir")) {
 		if _, err := os.Stat(u.Path); errors.Is(err, fs.ErrNotExist) {
+			if f, failed := e.lostAttachments(ctx, nil); failed {
+				return f
+			}
 			return doctor.Say(doctor.Warning, "还没有这个目录，启动时建立。已经有过附件的，请从备份恢复")
 		}
 	}
@@ -90,7 +95,9 @@ func (e *examination) files(ctx context.Context) doctor.Finding {
 		return doctor.Explain(err, setting)
 	}
 	defer bucket.Close()
+	ctx, withCause := netfault.Trace(ctx)
 	failed := func(step string, err error) doctor.Finding {
+		err = withCause(err)
 		f := doctor.Explain(err, setting)
 		f.Text = step + "：" + f.Text
 		if netfault.Of(err) == netfault.DNS {
@@ -111,6 +118,9 @@ func (e *examination) files(ctx context.Context) doctor.Finding {
 		return doctor.Finding{Level: doctor.Failed, Text: "读出来的和写进去的不一样", Advice: setting + "：endpoint 是不是对象存储的接口"}
 	case undeleted != nil:
 		return failed("删不掉试写的 "+key, undeleted)
+	}
+	if f, failed := e.lostAttachments(ctx, bucket); failed {
+		return f
 	}
 	return doctor.Say(doctor.OK, "写入、读出、删除都可以")
 }

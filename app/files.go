@@ -24,6 +24,7 @@ import (
 	_ "gocloud.dev/blob/s3blob"   // s3://…
 	"gocloud.dev/gcerrors"
 
+	"gongzhi/internal/netfault"
 	"gongzhi/procedure"
 )
 
@@ -33,6 +34,9 @@ func openBucket(ctx context.Context, address string) (*blob.Bucket, error) {
 	u, err := url.Parse(address)
 	if err != nil {
 		return nil, fmt.Errorf("GONGZHI_BLOB_URL：%w", err)
+	}
+	if u.Scheme == "" {
+		return nil, errors.New("GONGZHI_BLOB_URL 的开头要有 file:// 或 s3://，目录写作 file:///var/lib/…")
 	}
 	q := u.Query()
 	unlessSaid := func(name, value string) {
@@ -65,9 +69,10 @@ func needsPathStyle(endpoint string) bool {
 func tryBucket(ctx context.Context, b *blob.Bucket) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
+	ctx, withCause := netfault.Trace(ctx)
 	key := "trial-" + rand.Text()
 	if err := b.WriteAll(ctx, key, []byte(key), nil); err != nil {
-		return err
+		return withCause(err)
 	}
 	_, err := b.ReadAll(ctx, key)
 	return errors.Join(err, b.Delete(ctx, key))

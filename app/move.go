@@ -117,7 +117,7 @@ func (m *move) isCopied(ctx context.Context) (bool, error) {
 	}
 	s, err := store.Open(ctx, store.Options{URL: m.cfg.DatabaseURL})
 	if err != nil { // the mark is written after the migration, so this is another database or none
-		return false, fmt.Errorf("%w\nGONGZHI_DATABASE_URL：%w", m.mark.refusal(m.Dir), err)
+		return false, fmt.Errorf("%w\n集群的数据库：%w", m.mark.refusal(m.Dir), m.cfg.explained(err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
 	id, _, err := s.Setting(ctx, moveSetting)
 	return id == m.mark.ID, errors.Join(err, s.Close())
@@ -146,7 +146,7 @@ func (m *move) copy(ctx context.Context, work string) error {
 		err = tryBucket(ctx, bucket)
 	}
 	if err != nil {
-		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", err)
+		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", m.cfg.explained(err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
 	}
 	reader := &App{log: m.app.log}
 	defer reader.Close()

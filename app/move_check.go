@@ -118,7 +118,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 	if err := store.CheckEmpty(ctx, m.cfg.DatabaseURL); errors.As(err, &refusal) && refusal.Code == store.CodeNotEmpty {
 		return fmt.Errorf("%s。搬迁不合并也不覆盖数据：请新建一个空库，搬完以前不要对它启动 server 和 worker（move.not_empty）", refusal.Message)
 	} else if err != nil {
-		return fmt.Errorf("GONGZHI_DATABASE_URL：%w", err)
+		return fmt.Errorf("集群的数据库：%w", m.cfg.explained(err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
 	numbers, err := m.engine.BegunSince(ctx, time.Unix(0, 0))
 	if err != nil {

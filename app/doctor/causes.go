@@ -48,6 +48,8 @@ func ofPostgres(err error) (text, advice string) {
 		return "没有这个数据库", "地址里的库名"
 	case "42501":
 		return "这个账号没有权限", "数据库和表须属于这个账号"
+	case "42P01":
+		return "这个库里没有该有的表", "地址里的库名，是不是写成了别的库"
 	case "53300":
 		return "数据库的连接已经用完", "对方的 max_connections"
 	case "57P03":

@@ -89,12 +89,18 @@ func (f Finding) format(c Check, secrets []string) string {
 	if c.Target != "" {
 		text += "（" + c.Target + "）"
 	}
-	text += "：" + f.Text
+	text += "：" + f.Describe(secrets)
+	return strings.ReplaceAll(withoutCredentials(text), "\n", "\n       ") + "\n"
+}
+
+// Describe returns the cause, the advice and the error, each on a line.
+func (f Finding) Describe(secrets []string) string {
+	text := f.Text
 	if f.Advice != "" {
 		text += "\n请检查：" + f.Advice
 	}
 	if f.Err != nil {
 		text += "\n原始错误：" + detail(f.Err, secrets)
 	}
-	return strings.ReplaceAll(withoutCredentials(text), "\n", "\n       ") + "\n"
+	return text
 }

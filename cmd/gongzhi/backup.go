@@ -37,7 +37,7 @@ func restoreCommand() *cobra.Command {
 			}
 			return f.Restore(c.Context(), c.OutOrStdout(), args[0])
 		}}
-	c.Flags().StringVar(&data, "data", "./data", "恢复到哪里：一个还不存在的目录")
+	c.Flags().StringVar(&data, "data", "./data", "恢复到哪里：一个还不存在的目录，或者空目录")
 	return c
 }
 

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"os"
 	"path/filepath"
 	"strings"
 
 	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
 )
 
 // OpenSQLite opens an existing file with one connection. It waits up to half a minute for another writer.
@@ -106,5 +108,34 @@ func Intact(ctx context.Context, db *sql.DB) error {
 	if err := db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&finding); err != nil || finding == "ok" {
 		return err
 	}
-	return errors.New(strings.Join(strings.Fields(finding), " "))
+	return damage(strings.Join(strings.Fields(finding), " "))
+}
+
+type damage string
+
+func (d damage) Error() string { return string(d) }
+
+// IsDamage tells whether an error of Intact is about the file's content, and not about access to it.
+func IsDamage(err error) bool {
+	var refused *sqlite.Error
+	if errors.As(err, &refused) {
+		return refused.Code()&0xff == sqlite3.SQLITE_CORRUPT || refused.Code() == sqlite3.SQLITE_NOTADB
+	}
+	return errors.As(err, new(damage))
+}
+
+// IntactFile is Intact for a file that nobody is writing to. It changes neither the file nor its log.
+func IntactFile(ctx context.Context, file string) error {
+	if _, err := os.Stat(file); err != nil {
+		return err
+	}
+	mode := "?mode=ro"
+	if _, err := os.Stat(file + "-wal"); err != nil { // reading would leave an empty log behind
+		mode = "?immutable=1"
+	}
+	db, err := sql.Open("sqlite", fileURI(file)+mode)
+	if err != nil {
+		return err
+	}
+	return errors.Join(Intact(ctx, db), db.Close())
 }

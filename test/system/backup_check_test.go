@@ -40,7 +40,7 @@ func TestUnusableBackupsFail(t *testing.T) {
 	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), []byte(strings.Repeat("1e", 32)), 0o600))
-	bothFail("lacking", "有 2 件不在流程引擎的数据里", k.Cases["voting"], k.Cases["decision"], "gongzhi recover", "表决密钥不对")
+	bothFail("lacking", "有 1 件不在流程引擎的数据里："+k.Cases["voting"], "残缺或者读不出来："+k.Cases["decision"], "gongzhi recover", "表决密钥不对")
 
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), key, 0o600))
 	content, err := os.ReadFile(engine)

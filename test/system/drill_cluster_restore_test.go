@@ -121,7 +121,7 @@ func TestDrillClusterRestore(t *testing.T) {
 	programs[2].stop(t)
 
 	older := c.with(pgtest.Schema(t), "GONGZHI_TEMPORAL_DATABASE_URL=")
-	require.Contains(t, older.command(t, "", "restore", alone), "备份里没有 temporal.dump")
+	require.Contains(t, older.command(t, "", "restore", alone), "流程引擎：不在备份里")
 	older.worker(t)
 	behind := newTown(older.server(t).url, c.password)
 	require.NotContains(t, given, behind.fileAtLength(t, "恢复以后的"))

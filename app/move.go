@@ -160,6 +160,9 @@ func (m *move) copy(ctx context.Context, work string) error {
 	if m.DryRun {
 		return m.rehearse(ctx, from)
 	}
+	if err := m.checkRecoverable(ctx, from); err != nil {
+		return err
+	}
 
 	m.say("复制 %d 个文件", len(from.files))
 	if err := copyFolderFiles(ctx, filepath.Join(m.Dir, filesFolder), from.files, bucket); err != nil {
@@ -286,9 +289,26 @@ func (m *move) rehearse(ctx context.Context, from source) error {
 		return err
 	}
 	m.say("要搬到 %s：%d 张表的 %d 行，%d 个文件", m.target(), len(sums), allRows(sums), len(from.files))
+	return m.tryRecovery(ctx, from, m.out)
+}
+
+func (m *move) tryRecovery(ctx context.Context, from source, out io.Writer) error {
 	cfg := m.cfg
 	cfg.DatabaseURL = from.url
-	return Recover(ctx, cfg, m.out, RecoverOptions{DryRun: true})
+	return Recover(ctx, cfg, out, RecoverOptions{DryRun: true})
+}
+
+// checkRecoverable refuses to move a case that runs on the one machine and would not on the cluster.
+func (m *move) checkRecoverable(ctx context.Context, from source) error {
+	if m.AsIs {
+		return nil
+	}
+	m.say("试着重建在办的办件")
+	err := m.tryRecovery(ctx, from, io.Discard)
+	if errors.Is(err, ErrUnrecovered) {
+		return errors.New("有在办的办件搬过去不能继续，加 --dry-run 看是哪几件。先在单机上办完它们；不要了的，加 --as-is（move.unrecoverable）")
+	}
+	return err
 }
 
 // finish verifies the cluster's copy, and rebuilds the running cases in its engine.

@@ -251,7 +251,9 @@ func (a *electionAudit) counted(e procedure.Event) {
 	if a.pending != nil {
 		a.pending(&result)
 	}
-	a.seated, a.pending, a.ruled = result.Seated, nil, false
+	// A count that was made before somebody left is published as it is. The next one takes that into account.
+	a.ruled = slices.ContainsFunc(result.Seated, func(s committeeSeat) bool { return a.form.seatless(s.Name) })
+	a.seated, a.pending = result.Seated, nil
 }
 
 // checkBallot: only open seats are voted on, among people who were vetted for them or had votes before, and more of them than seats (art. 18).

@@ -10,10 +10,9 @@ import (
 	"gongzhi/internal/record"
 )
 
-// mayLoseEngine deletes the engine's data after the first step and then at random, and rebuilds the open cases from the record as gongzhi recover does.
+// mayLoseEngine deletes the engine's data before the first step and then at random, and rebuilds the open cases from the record as gongzhi recover does.
 func (w *World) mayLoseEngine() {
-	open := slices.ContainsFunc(w.Cases, (*Case).Open)
-	if chance := w.losses.IntN(100); !open || w.model.Losses == 0 || w.lost > 0 && chance >= w.model.Losses {
+	if chance := w.losses.IntN(100); w.model.Losses == 0 || w.lost > 0 && chance >= w.model.Losses {
 		return
 	}
 	ctx := context.Background()

@@ -46,8 +46,8 @@ func (w *World) playUntilClosed(upsetSteps int) {
 			open[0].deadEnd()
 		}
 		w.Calm = n >= upsetSteps
-		w.step(open)
 		w.mayLoseEngine()
+		w.step(open)
 	}
 }
 

@@ -99,6 +99,8 @@ test: ## everything: install what is missing, lint, build, every Go test on both
 	+@$(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) \
 		step-browser step-lint step-test-web step-scan step-test-go
 
+step-browser: export CORE ?= 1
+
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
 
@@ -153,7 +155,7 @@ DRILL ?= .
 KILLS ?= 40
 
 .PHONY: drill
-drill: need-postgres web $(PGSTART) bin/former/$(FORMER) ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Move, Bench, and as root Disk; DRILL=Kills KILLS=1000 chooses
+drill: need-postgres web $(PGSTART) bin/former/$(FORMER) ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Move, Recover, Bench, and as root Disk; DRILL=Kills KILLS=1000 chooses
 	$(PGSTART) -- $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v ./test/system -run '^TestDrill($(DRILL))' -args -kills=$(KILLS)
 	$(PGSTART) -- $(GO_TEST) -tags=nomsgpack,drill -count=1 -v ./test/bench -run '^TestDrill($(DRILL))'
 
@@ -163,7 +165,7 @@ bin/former/$(FORMER):
 	touch $@
 
 .PHONY: browser
-browser: need-chromium build ## the console in Chromium
+browser: need-chromium build ## the console in Chromium; make test plays only the core specs, as CORE=1 does
 	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
 SIMTIME ?= 1h

@@ -12,7 +12,7 @@ import (
 
 // mayLoseEngine deletes the engine's data before the first step and then at random, and rebuilds the open cases from the record as gongzhi recover does.
 func (w *World) mayLoseEngine() {
-	if chance := w.losses.IntN(100); w.model.Losses == 0 || w.lost > 0 && chance >= w.model.Losses {
+	if w.model.Losses == 0 || w.lost > 0 && w.losses.IntN(100) >= w.model.Losses {
 		return
 	}
 	ctx := context.Background()

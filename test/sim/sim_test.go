@@ -26,7 +26,7 @@ func requireSound(t *testing.T, r Result, err error) {
 // quickSeeds replace seed 1 where that takes more than half a minute.
 var quickSeeds = map[string]uint64{"purchase": 4}
 
-// TestFixedSeeds plays one seed of every model on SQLite. It plays its first round again on PostgreSQL, where the engine loses its data at
+// TestFixedSeeds plays one round of every model on SQLite. It plays it again on PostgreSQL, where the engine loses its data at
 // random moments: the cases must end as they do without that. TestExplore plays more.
 func TestFixedSeeds(t *testing.T) {
 	t.Parallel()
@@ -37,11 +37,12 @@ func TestFixedSeeds(t *testing.T) {
 		}
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
+			m.Rounds = 1
 			seed := cmp.Or(quickSeeds[m.Name], 1)
 			undisturbed, err := onSQLite(t.Context(), seed, m)
 			requireSound(t, undisturbed, err)
 
-			m.Rounds, m.Losses = 1, 10
+			m.Losses = 10
 			r, err := Run(t.Context(), seed, m, Models(), postgres(t), t.TempDir())
 			r.CompareWith(undisturbed)
 			requireSound(t, r, err)

@@ -59,8 +59,12 @@ func (c *calls) SignalExternalWorkflow(ctx workflow.Context, id, _, name string,
 func (c *calls) AwaitWithOptions(ctx workflow.Context, o workflow.AwaitOptions, condition func() bool) (bool, error) {
 	ctx, cancel := workflow.WithCancel(ctx)
 	defer cancel()
+	o.Timeout = max(o.Timeout-c.Next.Now(ctx).Sub(c.Now(ctx)), time.Nanosecond)
 	return c.Next.AwaitWithOptions(ctx, o, condition)
 }
+
+// Now hides the nanoseconds that each step of a run takes, so that its time does not depend on how many it has made.
+func (c *calls) Now(ctx workflow.Context) time.Time { return c.Next.Now(ctx).Truncate(time.Millisecond) }
 
 func (c *calls) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	return c.execute(ctx, name, args, false)

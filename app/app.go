@@ -104,10 +104,10 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := bindEngine(ctx, s, machine); err != nil {
+	if err := bindEngine(ctx, cfg, s, machine); err != nil {
 		return err
 	}
-	a.watchEngine(s, machine)
+	a.watchEngine(cfg, s, machine)
 	eng, err := newEngine(ctx, cfg, cases, s)
 	if err != nil {
 		return err
@@ -133,10 +133,8 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	m := repairer{Inspector: machine, store: s, tell: eng.Tell}
-	if p.Demo == nil { // its cases have a time of their own
-		if err := m.passOverLost(ctx); err != nil {
-			a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
-		}
+	if err := m.passOverLost(ctx, p.Demo != nil); err != nil {
+		a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 	}
 	c, err := a.services(cfg, p.Demo, eng, sweeps, k, m)
 	if err != nil {

@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 
+	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/engine"
@@ -32,5 +33,13 @@ func (a *App) connect(ctx context.Context, cfg Config) (client.Client, *engine.I
 		return nil, nil, err
 	}
 	machine := engine.NewInspector(cases, cfg.TemporalNamespace).Decoding(data)
-	return cases, machine, checkPayloadKey(ctx, cfg.PayloadKey, a.Store, machine.AnyInput)
+	sample := machine.AnyInput
+	_, bound, err := a.Store.Setting(ctx, engineSetting)
+	if err != nil {
+		return nil, nil, err
+	}
+	if bound { // every key that has written since has left its fingerprint
+		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
+	}
+	return cases, machine, checkPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
 }

@@ -1,20 +1,28 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"gongzhi/internal/engine"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/store"
 )
 
 // engineSetting keeps the identity of the engine that runs the database's cases.
 const engineSetting = "engine.id"
+
+// recoveringSetting keeps the identity of the engine into which cases were last rebuilt. It is written before they are.
+const recoveringSetting = "engine.recovering"
+
+// movingEngine is the value of engineSetting from the copy of a moved folder until its cases are rebuilt.
+const movingEngine = "单机"
 
 // ErrWrongEngine is wrapped by the refusal of an engine that is empty or belongs to another database.
 var ErrWrongEngine = errors.New("engine.wrong")
@@ -23,10 +31,12 @@ var ErrWrongEngine = errors.New("engine.wrong")
 type relation int
 
 const (
-	unused  relation = iota // neither has one
-	own                     // they have one in common
-	empty                   // only the database has some
-	foreign                 // the engine has some that the database has not filed
+	unused        relation = iota // neither has one
+	own                           // they have one in common
+	empty                         // only the database has some
+	foreign                       // the engine has some that the database has not filed
+	halfRecovered                 // recover has begun on it
+	halfMoved                     // move has
 )
 
 // sampled is how many open cases of each side are looked up on the other.
@@ -49,11 +59,8 @@ func relate(ctx context.Context, s *store.Store, m *engine.Inspector) (relation,
 		if id == "" {
 			continue
 		}
-		switch filed, err := s.Command(ctx, id); {
-		case err == nil && filed.Case == o.Case:
-			return own, nil
-		case err != nil && procedure.AsError(err) == nil:
-			return unused, err
+		if number, err := s.CaseOfCommand(ctx, id); err != nil || number == o.Case {
+			return own, err
 		}
 	}
 	switch {
@@ -66,7 +73,7 @@ func relate(ctx context.Context, s *store.Store, m *engine.Inspector) (relation,
 }
 
 // checkEngine refuses an engine that is not the database's. It returns the engine's identity, and changes nothing.
-func checkEngine(ctx context.Context, s *store.Store, m *engine.Inspector) (id string, err error) {
+func checkEngine(ctx context.Context, cfg Config, s *store.Store, m *engine.Inspector) (id string, err error) {
 	if id, err = m.Identity(ctx); err != nil {
 		return "", err
 	}
@@ -78,45 +85,68 @@ func checkEngine(ctx context.Context, s *store.Store, m *engine.Inspector) (id s
 	if err != nil || !bound && (r == unused || r == own) { // a new database, or one of an earlier release
 		return id, err
 	}
-	open, err := s.CountOpen(ctx)
-	return id, errors.Join(err, wrongEngine(r, open))
+	return id, refuseEngine(ctx, cfg, s, id, r)
+}
+
+// refuseEngine says why the engine id, which is not the database's, cannot be used.
+func refuseEngine(ctx context.Context, cfg Config, s *store.Store, id string, r relation) error {
+	kept, _, err := s.Setting(ctx, engineSetting)
+	recovering, _, err2 := s.Setting(ctx, recoveringSetting)
+	open, err3 := s.CountOpen(ctx)
+	switch {
+	case r == foreign:
+	case kept == movingEngine:
+		r = halfMoved
+	case id == recovering:
+		r = halfRecovered
+	}
+	return cmp.Or(err, err2, err3, wrongEngine(cfg, r, open))
 }
 
 // bindEngine is checkEngine for a program that starts. A database that has no engine yet gets this one.
-func bindEngine(ctx context.Context, s *store.Store, m *engine.Inspector) error {
-	id, err := checkEngine(ctx, s, m)
+func bindEngine(ctx context.Context, cfg Config, s *store.Store, m *engine.Inspector) error {
+	id, err := checkEngine(ctx, cfg, s, m)
 	if err != nil {
 		return err
 	}
 	if kept, err := s.KeepSetting(ctx, engineSetting, id); err != nil || kept == id {
 		return err
 	}
-	_, err = checkEngine(ctx, s, m) // a program with another engine was faster
+	_, err = checkEngine(ctx, cfg, s, m) // a program with another engine was faster
 	return err
 }
 
-func wrongEngine(r relation, open int64) error {
-	const check = "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE；单机的，核对数据目录里的 temporal.db 是不是原来那个。"
-	const rebuild = "先执行 gongzhi-server recover --dry-run（单机：gongzhi recover --data 数据目录 --dry-run），再去掉 --dry-run 执行，在办的办件就按记录重建，接着办理。"
+func wrongEngine(cfg Config, r relation, open int64) error {
+	check, replace, command := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。", "换一个空的命名空间", "gongzhi-server recover"
+	if file, folder := strings.CutPrefix(cfg.DatabaseURL, "sqlite:"); folder {
+		dir := filepath.Dir(file)
+		check, replace, command = "先看 "+filepath.Join(dir, "temporal.db")+" 是不是被移走或者换掉了。", "把现在的 temporal.db 移走", "gongzhi recover --data "+dir
+	}
+	rebuild := "执行 " + command + "（先加 --dry-run 看一遍），在办的办件就按记录重建，接着办理。"
+	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s", open, check, rebuild)
 	switch r {
 	case foreign:
-		return fmt.Errorf("这个流程引擎里是别的数据库的办件，程序不启动。%s原来的引擎确实丢了的，换一个空的命名空间（单机：把 temporal.db 移走），%s（%w）", check, rebuild, ErrWrongEngine)
+		text = "这个流程引擎里是别的数据库的办件，程序不启动。" + check + "原来的引擎确实丢了的，" + replace + "，再" + rebuild
 	case own:
-		return fmt.Errorf("这个数据库后来换过流程引擎，现在连的是以前用的那个，里面的进度已经过时，程序不启动。%s确实要换回这一个的，%s（%w）", check, rebuild, ErrWrongEngine)
+		text = "这个数据库后来换过流程引擎，现在连的是以前用的那个，里面的进度已经过时，程序不启动。" + check + "确实要换回这一个的，" + rebuild
+	case halfRecovered:
+		text = "上一次按记录重建没有做完，程序不启动。请再执行一次 " + command + "，做过的不会重做。"
+	case halfMoved:
+		text = "从单机搬过来还没有搬完，程序不启动。请在原来的机器上用原来的设置再执行一次 gongzhi move。"
 	}
-	return fmt.Errorf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s（%w）", open, check, rebuild, ErrWrongEngine)
+	return fmt.Errorf("%s（%w）", text, ErrWrongEngine)
 }
 
 // engineCheckEvery is how often a running program makes sure that it still has the database's engine.
 const engineCheckEvery = 10 * time.Second
 
 // watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
-func (a *App) watchEngine(s *store.Store, m *engine.Inspector) {
+func (a *App) watchEngine(cfg Config, s *store.Store, m *engine.Inspector) {
 	a.background("engine identity", func(ctx context.Context) error {
 		return module.Every(ctx, engineCheckEvery, func(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
 			defer cancel()
-			if _, err := checkEngine(ctx, s, m); errors.Is(err, ErrWrongEngine) { // 系统健康 tells of one that is away
+			if _, err := checkEngine(ctx, cfg, s, m); errors.Is(err, ErrWrongEngine) { // 系统健康 tells of one that is away
 				a.fail(err)
 			}
 		})

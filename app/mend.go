@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"gongzhi/internal/engine"
@@ -34,7 +35,7 @@ func (m repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 // Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost or
 // out of step.
 func (m repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
-	drift, err := m.recovery.Compare(ctx, number)
+	drift, err := m.recovery.Examine(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -73,18 +74,36 @@ func (m repairer) fileAgain(ctx context.Context, number string) error {
 		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
 }
 
-// Abandon ends a case that its workflow cannot end, in the name of whoever asked. It refuses one whose workflow is sound.
+// MayAbandon refuses a case that is sound, or that Reconcile would mend. One whose workflow has failed may fail again after that.
+func (m repairer) MayAbandon(ctx context.Context, number string) error {
+	drift, err := m.recovery.Examine(ctx, number)
+	waits, err2 := m.store.Awaited(ctx, number)
+	in, _, err3 := m.Inside(ctx, number)
+	switch err := errors.Join(err, err2, err3); {
+	case err != nil:
+		return err
+	case drift == record.InStep:
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的记录与引擎已经一致，不必放弃。")
+	case drift == record.Unrecorded && !waits, drift == record.Ended && in.Status == "Failed":
+		return nil
+	case !waits && drift != record.Outlived:
+		if err := m.recovery.Batch(record.RepairRequest{}, true).Recover(ctx, number); procedure.AsError(err) != nil {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
+}
+
+// Abandon ends a case that its workflow cannot end, in the name of whoever asked.
 func (m repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
-	drift, err := m.recovery.Compare(ctx, number)
-	if err != nil {
+	if err := m.MayAbandon(ctx, number); err != nil {
 		return err
 	}
-	waits, err := m.store.Awaited(ctx, number)
+	last, err := m.store.LastEvent(ctx, number)
 	if err != nil {
 		return err
-	}
-	if drift == record.InStep || drift == record.Outlived || waits {
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件不必放弃：它已经恢复正常，或者「校正」就能解决。")
 	}
 	in, _, err := m.Inside(ctx, number)
 	if err == nil && in.Running() {
@@ -93,7 +112,7 @@ func (m repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	switch {
 	case err != nil:
 		return err
-	case drift == record.Unrecorded:
+	case last.Seq == 0:
 		return m.store.PassOver(ctx, number)
 	}
 	if err := m.store.Refold(ctx, number); err != nil {
@@ -102,16 +121,27 @@ func (m repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	return m.close(ctx, number, by)
 }
 
-// passOverLost keeps an older copy of the record from giving numbers again that the engine knows.
-func (m repairer) passOverLost(ctx context.Context) error {
+// passOverLost keeps an older copy of the record from giving numbers again that the engine knows. The times of a demo's
+// cases say nothing about the engine's.
+func (m repairer) passOverLost(ctx context.Context, demo bool) error {
 	ctx, cancel := context.WithTimeout(ctx, namespaceLimit)
 	defer cancel()
 	last, err := m.store.LastStart(ctx)
 	if err != nil {
 		return err
 	}
+	if demo {
+		last = time.Unix(1, 0)
+	}
 	numbers, err := m.BegunSince(ctx, last.Add(-time.Second))
+	highest := map[string]string{} // by counter
 	for _, number := range numbers {
+		counter := number[:strings.LastIndex(number, "-")+1]
+		if other := highest[counter]; cmp.Or(cmp.Compare(len(number), len(other)), cmp.Compare(number, other)) > 0 {
+			highest[counter] = number
+		}
+	}
+	for _, number := range highest {
 		err = cmp.Or(err, m.store.PassOver(ctx, number))
 	}
 	return err

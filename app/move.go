@@ -266,7 +266,7 @@ func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 // record writes the move into the copy, so that it is committed with the rows. The folder's backups do not count as the cluster's. The
 // engine is set to one that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
 func (m *move) record(ctx context.Context, from source) error {
-	for name, value := range map[string]string{moveSetting: m.mark.ID, engineSetting: "单机", goodBackupSetting: "", failedBackupSetting: "",
+	for name, value := range map[string]string{moveSetting: m.mark.ID, engineSetting: movingEngine, goodBackupSetting: "", failedBackupSetting: "",
 		firstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
 		if err := from.store.SaveSetting(ctx, name, value); err != nil {
 			return err

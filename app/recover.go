@@ -41,18 +41,26 @@ func Recover(ctx context.Context, cfg Config, out io.Writer, opt RecoverOptions)
 	if err != nil {
 		return err
 	}
-	id, err := checkEngine(ctx, c.store, c.machine.Inspector)
+	id, err := checkEngine(ctx, cfg, c.store, c.machine.Inspector)
 	if errors.Is(err, ErrWrongEngine) {
 		var r relation
 		if r, err = relate(ctx, c.store, c.machine.Inspector); err == nil && r == foreign {
-			err = wrongEngine(r, 0)
+			err = wrongEngine(cfg, r, 0)
 		}
 	}
 	if err != nil {
 		return err
 	}
 	r := &recoveryRun{services: c, out: out, RecoverOptions: opt}
-	if err := r.recoverAll(ctx); err != nil {
+	if !opt.DryRun {
+		if err := c.store.SaveSetting(ctx, recoveringSetting, id); err != nil {
+			return err
+		}
+	}
+	switch err := r.recoverAll(ctx); {
+	case ctx.Err() != nil:
+		return errors.New("中断了。再执行一次就接着做，做过的不会重做")
+	case err != nil:
 		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
 	}
 	if !opt.DryRun { // last: until then the programs refuse to start
@@ -102,6 +110,7 @@ type recoveryRun struct {
 	done     int
 	shown    time.Time // progress
 	inStep   int
+	others   int // open cases that were not named
 	rebuilt  []string
 	outlived int
 	failed   []string // lines
@@ -157,18 +166,26 @@ func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
 	var err error
 	if add := func(o record.Opened) { all[o.Case] = true }; len(all) == 0 {
 		err = errors.Join(r.store.EachOpenCase(ctx, add), r.machine.EachOpen(ctx, add))
+	} else {
+		err = r.store.EachOpenCase(ctx, func(o record.Opened) {
+			if !all[o.Case] {
+				r.others++
+			}
+		})
 	}
 	return slices.Sorted(maps.Keys(all)), err
 }
 
 func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
-	drift, err := r.machine.recovery.Compare(ctx, number)
+	drift, err := r.machine.recovery.Examine(ctx, number)
 	if err == nil && drift != record.InStep && drift != record.Unrecorded {
 		err = b.Recover(ctx, number)
 	}
 	waits := false
 	if err == nil && drift == record.Unrecorded {
-		waits, err = r.store.Awaited(ctx, number)
+		if waits, err = r.store.Awaited(ctx, number); err == nil && !r.DryRun {
+			err = r.store.PassOver(ctx, number)
+		}
 	}
 	why := procedure.AsError(err)
 	if err != nil && why == nil {
@@ -237,7 +254,10 @@ func (r *recoveryRun) report() error {
 	if r.outlived > 0 {
 		fmt.Fprintf(r.out, "%d 件已经办结的办件在引擎里还在运行，%s\n", r.outlived, stopped)
 	}
-	fmt.Fprintf(r.out, "共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n", r.total, r.inStep, len(r.rebuilt), did, len(r.failed))
+	fmt.Fprintf(r.out, "在办的共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n", r.inStep+len(r.rebuilt)+len(r.failed), r.inStep, len(r.rebuilt), did, len(r.failed))
+	if r.others > 0 {
+		fmt.Fprintf(r.out, "另有 %d 件在办的办件没有核对，也没有重建。不写编号再执行一次，就是全部\n", r.others)
+	}
 	if r.DryRun {
 		fmt.Fprintln(r.out, "这是预演，没有改动。去掉 --dry-run 再执行")
 	} else if len(r.rebuilt) > 0 {

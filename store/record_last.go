@@ -2,6 +2,8 @@ package store
 
 import (
 	"context"
+	"database/sql"
+	"errors"
 	"fmt"
 
 	"gongzhi/procedure"
@@ -17,4 +19,13 @@ func (r *Reader) LastEvent(ctx context.Context, number string) (procedure.Event,
 		return procedure.Event{}, nil
 	}
 	return rows[0].event()
+}
+
+// CaseOfCommand returns the number of a command's case, or "" if there is no such command. It needs no key.
+func (r *Reader) CaseOfCommand(ctx context.Context, id string) (string, error) {
+	row, err := findCommand(r.db.Read(ctx), id)
+	if err != nil && !errors.Is(err, sql.ErrNoRows) {
+		return "", fmt.Errorf("read the command: %w", err)
+	}
+	return row.CaseNumber, nil
 }

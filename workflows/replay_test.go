@@ -12,19 +12,22 @@ import (
 	"go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/revision"
 )
 
 // Recorded histories of a real engine replay on today's code: a running case survives the next release. They are recorded by
-// record_test.go.
+// record_test.go, except those named recovered-*: they are cases of the demonstration after gongzhi recover.
 
 func replay(file string, catalog map[procedure.Kind]Func) error {
 	r := worker.NewWorkflowReplayer()
 	for kind, carry := range catalog {
 		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(carry), workflow.RegisterOptions{Name: string(kind)})
 	}
+	find := func(f procedure.Filing) Func { return catalog[f.Carrier()] }
+	r.RegisterWorkflowWithOptions(Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	return r.ReplayWorkflowHistoryFromJSONFile(log.NewStructuredLogger(slog.New(slog.DiscardHandler)), file)
 }
 

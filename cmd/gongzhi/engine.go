@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"log/slog"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"gongzhi/app"
+	"gongzhi/internal/backup"
 	"gongzhi/internal/embedded"
 )
 
@@ -30,4 +32,17 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 		}
 		return err
 	}, err
+}
+
+// checkEngineFile refuses a folder whose engine's file is damaged, and says how to go on. It reads the whole file.
+func checkEngineFile(ctx context.Context, dir string) error {
+	file := filepath.Join(dir, "temporal.db")
+	err := backup.IntactFile(ctx, file)
+	if info, failure := os.Stat(file); failure == nil && info.Size() == 0 {
+		err = errors.New("文件是空的")
+	} else if !backup.IsDamage(err) { // opening it will say what else is wrong
+		return nil
+	}
+	return fmt.Errorf("流程引擎的文件 %s 损坏了（%.200v）。办件的记录不在里面：把它连同 temporal.db-wal、temporal.db-shm 移到别处，"+
+		"再执行 gongzhi recover --data %s，在办的办件就按记录重建（engine.damaged）", file, err, dir)
 }

@@ -24,6 +24,9 @@ func recoverCommand() *cobra.Command {
 		if err := app.CheckNotMoved(u.data); err != nil {
 			return err
 		}
+		if err := checkEngineFile(ctx, u.data); err != nil {
+			return err
+		}
 		log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
 		eng, stop, err := startEngine(ctx, u.data, log)
 		if err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -75,7 +76,7 @@ func (u *up) run(c *cobra.Command) error {
 	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	eng, stopEngine, err := startEngine(ctx, u.data, log)
 	if err != nil {
-		return err
+		return cmp.Or(checkEngineFile(ctx, u.data), err)
 	}
 	cfg, parts, err := u.config(ctx, eng, log)
 	if err != nil {
@@ -84,7 +85,8 @@ func (u *up) run(c *cobra.Command) error {
 	app.KeepMemory(ctx)
 	a, err := app.New(ctx, cfg, parts)
 	if err != nil {
-		return errors.Join(err, stopEngine(errors.Is(err, app.ErrWrongEngine)))
+		err = errors.Join(err, stopEngine(errors.Is(err, app.ErrWrongEngine)))
+		return cmp.Or(checkEngineFile(ctx, u.data), err) // the engine reports damage as a timeout
 	}
 	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(out, a, time.Since(started)) }

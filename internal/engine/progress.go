@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	commonpb "go.temporal.io/api/common/v1"
 	enumspb "go.temporal.io/api/enums/v1"
@@ -25,16 +26,22 @@ func (m *Inspector) Decoding(data converter.DataConverter) *Inspector {
 const progressPage = 32
 
 // Progress looks for an event of a case in the history of its workflow, from the end. It needs no worker: events leave a workflow only in
-// the reply to an update or as the input of the activity Record.
-func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64) (p record.Progress, err error) {
+// the reply to an update or as the input of the activity Record. With whole it reads on to the start, to find any damage.
+func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
+	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
 	for token, more := []byte(nil), true; more; more = len(token) > 0 {
-		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: progressPage, NextPageToken: token})
-		if err != nil {
-			return p, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
+		r, err := m.pageBack(ctx, in, token)
+		if r == nil {
+			return record.Progress{Damaged: err == nil}, err
 		}
 		for _, e := range r.GetHistory().GetEvents() {
+			if next != 0 && e.GetEventId() != next {
+				return record.Progress{Damaged: true}, nil
+			}
+			if next = e.GetEventId() - 1; p.Reached {
+				continue
+			}
 			events, recorded, err := m.carried(e, written)
 			if err != nil {
 				return p, fmt.Errorf("event %d of %s: %w", e.GetEventId(), in.Workflow, err)
@@ -43,16 +50,39 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64) (
 			for _, e := range events {
 				if e.Seq == seq {
 					p.Reached, p.Type, p.At = true, e.Type, e.At
-					return p, nil
 				}
 			}
 			if e.GetEventType() == enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED {
 				p.Reached = recorded >= seq
 			}
 		}
-		token = r.GetNextPageToken()
+		if token = r.GetNextPageToken(); p.Reached && !whole {
+			return p, nil
+		}
 	}
+	p.Damaged = next != 0
 	return p, nil
+}
+
+// pageLimit is how long a page of a history is waited for. The client retries a damaged one for as long as it may.
+const pageLimit = 5 * time.Second
+
+// pageBack reads a page of a history from its end. Both results are nil if the engine cannot read it, and answers otherwise.
+func (m *Inspector) pageBack(ctx context.Context, in record.Inside, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
+	for range 2 { // an engine that has just come back is not taken for damaged
+		limited, cancel := context.WithTimeout(ctx, pageLimit)
+		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: progressPage, NextPageToken: token})
+		if cancel(); err == nil {
+			return r, nil
+		}
+		limited, cancel = context.WithTimeout(ctx, pageLimit/5)
+		_, failure := m.client.DescribeWorkflowExecution(limited, in.Workflow, in.Run)
+		if cancel(); failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) || errors.As(err, new(*serviceerror.ResourceExhausted)) {
+			return nil, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
+		}
+	}
+	return nil, nil
 }
 
 // carried returns the events of a case that a history event holds, and the last one that it shows to have been on record.
@@ -87,19 +117,20 @@ func (m *Inspector) carried(e *historypb.HistoryEvent, written map[int64]bool) (
 	return events, recorded, err
 }
 
-// FiledBy returns the id of the command that filed a case, by its workflow. It is empty if the engine does not have the case.
+// FiledBy returns the id of the command that filed a case, by its workflow. It is empty if the engine does not have the case, or
+// has it under another key.
 func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
 	r, err := m.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
 		Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
 	if errors.As(err, new(*serviceerror.NotFound)) {
 		return "", nil
 	}
-	var filing procedure.Filing
-	if events := r.GetHistory().GetEvents(); err == nil && len(events) > 0 {
-		err = m.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing)
-	}
 	if err != nil {
 		return "", fmt.Errorf("read the filing of %s in the engine: %w", number, err)
+	}
+	var filing procedure.Filing
+	if events := r.GetHistory().GetEvents(); len(events) > 0 {
+		_ = m.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing) // another installation's key
 	}
 	return filing.Command, nil
 }

@@ -19,14 +19,13 @@ const (
 	mostCompared  = 1000 // when one differs, and every half hour
 )
 
+// outOfStep says what the engine shows of a workflow that runs and differs from its record.
+var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史损坏"}
+
 // behind returns the open cases whose running workflows differ from their records. suspected says that one is known to.
-func (d Differing) behind(ctx context.Context, now time.Time, suspected bool) (found []record.Opened, err error) {
+func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
 	if d.Compare == nil {
 		return nil, nil
-	}
-	lastOK, err := d.lastOK(ctx)
-	if err != nil {
-		return nil, err
 	}
 	suspected = suspected || lastOK.Before(now.Truncate(thoroughEvery))
 	recent, err := d.LastChanged(ctx, mostCompared)
@@ -35,7 +34,7 @@ func (d Differing) behind(ctx context.Context, now time.Time, suspected bool) (f
 			break
 		}
 		var drift record.Drift
-		if drift, err = d.Compare(ctx, recent[i].Case); drift == record.Behind || drift == record.Ahead {
+		if drift, err = d.Compare(ctx, recent[i].Case); outOfStep[drift] != "" {
 			found, suspected = append(found, recent[i]), true
 		}
 	}
@@ -51,12 +50,16 @@ func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
 	return time.Time{}, err
 }
 
-// causeRest is the cause of the incident that holds the differing cases beyond maxDiffering.
+// causeRest is the cause of the incident that holds the differing cases when there are more than maxDiffering.
 const causeRest = "*"
 
 // rest is the one finding for the cases that get none of their own.
 func (d Differing) rest(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
 	cases, err := affected(ctx, d.Titles, numbers)
-	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致，其中 %d 件另列。多半是引擎的数据丢了或者恢复过较早的备份：请运维执行 recover 命令，或者成批「校正」。", listed+len(cases), listed)
+	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
+	if listed > 0 {
+		text += fmt.Sprintf("，其中 %d 件另列", listed)
+	}
+	text += "。多半是引擎的数据丢了或者恢复过较早的备份：请运维执行 recover 命令，或者成批「校正」。"
 	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneRed)}, err
 }

@@ -45,13 +45,13 @@ func TestDiffering_ComparesFewCasesWhileAllAgree(t *testing.T) {
 
 func TestDiffering_AnOlderEngine(t *testing.T) {
 	t.Parallel()
-	w, d := restored(func(n int) bool { return n == 3 || n == 250 }, new(int))
+	_, d := restored(func(n int) bool { return n == 3 || n == 250 }, new(int))
 	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
 	require.NoError(t, err)
 	require.Len(t, found, 2, "one that differs has all compared")
 	require.Equal(t, "办件 003：记录显示仍在办理，引擎显示进度比记录旧。", found[0].Sentence.Text)
 
-	w, d = restored(func(n int) bool { return n == 250 }, new(int))
+	w, d := restored(func(n int) bool { return n == 250 }, new(int))
 	w.known = []string{"003", "250"}
 	found, err = d.Detect(t.Context(), morning.Add(time.Minute))
 	require.NoError(t, err)
@@ -66,8 +66,8 @@ func TestDiffering_StatesTheTrueCount(t *testing.T) {
 	}
 	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
 	require.NoError(t, err)
-	require.Len(t, found, maxDiffering+1)
-	rest := found[maxDiffering]
-	require.Contains(t, rest.Sentence.Text, "共有 274 件")
-	require.Len(t, rest.Cases, 274-maxDiffering)
+	require.Len(t, found, 1)
+	require.Contains(t, found[0].Sentence.Text, "共有 274 件")
+	require.Len(t, found[0].Cases, 274)
+	require.Equal(t, morning.Add(-time.Minute), found[0].Since, "not since the cases last changed")
 }

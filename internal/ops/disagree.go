@@ -3,6 +3,7 @@ package ops
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -44,7 +45,7 @@ type Differing struct {
 // Kind implements Detector.
 func (Differing) Kind() Kind { return Disagree }
 
-// maxDiffering bounds how many cases get an incident of their own. The others share one.
+// maxDiffering bounds how many cases get incidents of their own. More of them share one.
 const maxDiffering = 50
 
 // Detect implements Detector. What the lists show may be a moment old, so each case in doubt is asked about once more.
@@ -66,7 +67,12 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
-	behind, err := d.behind(ctx, now, len(doubts) > 0 || slices.Contains(known, causeRest))
+	lastOK, err := d.lastOK(ctx)
+	if err != nil {
+		return nil, err
+	}
+	shared := slices.Contains(known, causeRest)
+	behind, err := d.behind(ctx, now, lastOK, len(doubts) > 0 || shared)
 	if err != nil {
 		return nil, err
 	}
@@ -76,25 +82,32 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	for _, f := range found {
 		delete(doubts, f.Cause)
 	}
+	maps.DeleteFunc(doubts, func(_ string, changed time.Time) bool { return now.Sub(changed) < settling })
+	shared = shared || len(found)+len(doubts) > maxDiffering
 	var rest []string
-	since := now
+	first := now
 	for _, number := range sorted(doubts) {
-		switch {
-		case now.Sub(doubts[number]) < settling:
-		case len(found) >= maxDiffering:
-			rest, since = append(rest, number), slices.MinFunc([]time.Time{since, doubts[number]}, time.Time.Compare)
-		default:
-			f, _, err := d.compare(ctx, number, doubts[number])
-			if err != nil {
+		since := doubts[number]
+		if before := lastOK.Add(-time.Minute); since.Before(before) { // a case that has not changed for long was not stuck all that time
+			since = before
+		}
+		var f []Finding
+		if len(doubts) <= maxDiffering {
+			if f, _, err = d.compare(ctx, number, since); err != nil {
 				return nil, err
 			}
+		}
+		switch {
+		case !shared:
 			found = append(found, f...)
+		case len(f) > 0 || len(doubts) > maxDiffering:
+			rest, first = append(rest, number), slices.MinFunc([]time.Time{first, since}, time.Time.Compare)
 		}
 	}
 	if len(rest) == 0 {
 		return found, nil
 	}
-	f, err := d.rest(ctx, len(found), rest, since)
+	f, err := d.rest(ctx, len(found), rest, first)
 	return append(found, f), err
 }
 
@@ -193,7 +206,7 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	switch {
 	case state.Open() && in.Running() && d.Compare != nil:
 		drift, err := d.Compare(ctx, number)
-		does = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新"}[drift]
+		does = outOfStep[drift]
 		if says, who = "仍在办理", agreed; err != nil || does == "" {
 			return nil, agreed, err
 		}

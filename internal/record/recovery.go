@@ -41,13 +41,14 @@ const (
 	Behind     Drift = "behind"     // the workflow lacks events of the record
 	Ahead      Drift = "ahead"      // the record lacks events that the workflow has recorded
 	Outlived   Drift = "outlived"   // the case is closed, and an older workflow runs
+	Damaged    Drift = "damaged"    // the engine cannot read the history of the workflow
 	Unrecorded Drift = "unrecorded" // the record has no event of the case
 )
 
 // Text says it in Chinese.
 func (d Drift) Text() string {
 	return map[Drift]string{InStep: "引擎与记录一致", Missing: "引擎里没有", Ended: "引擎里已经结束", Behind: "引擎比记录旧", Ahead: "引擎比记录新",
-		Outlived: "已经办结，引擎里还在运行", Unrecorded: "记录里没有"}[d]
+		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏", Unrecorded: "记录里没有"}[d]
 }
 
 // Running reports whether the workflow is open. One that is paused is.
@@ -64,6 +65,8 @@ func (c Command) Delivered() procedure.Command {
 
 // Progress is what the history of a workflow says about one event of its case.
 type Progress struct {
+	// Damaged: the engine cannot read the history.
+	Damaged bool
 	// Reached: the workflow has emitted that event. Type and At are then set, unless it began with a later one.
 	Reached bool
 	Type    procedure.EventType

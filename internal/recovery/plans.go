@@ -109,7 +109,7 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 	var tasks []procedure.Opened
 	switch o := a.nextOpening(); {
 	case r.Stage != "" && (o == nil || o.Stage != r.Stage || o.Round != r.Round):
-		return activities.Plan{Merged: true} // or the case has ended meanwhile
+		return activities.Plan{Merged: today.Merged} // no stage opens: its community has merged, or the case has ended meanwhile
 	case r.Stage != "":
 		tasks = o.tasks
 		p = a.holders(key, r, lane, tasks, today)

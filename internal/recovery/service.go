@@ -34,7 +34,7 @@ type Engine interface {
 // Inspector reads and terminates workflows.
 type Inspector interface {
 	Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
-	Progress(ctx context.Context, in record.Inside, seq int64) (record.Progress, error)
+	Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (record.Progress, error)
 	Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error
 }
 
@@ -52,8 +52,17 @@ type Service struct {
 	Logger *slog.Logger
 }
 
-// Compare says how the workflow of a case differs from its record.
+// Compare says how the workflow of a case differs from its record. It reads only the end of the history.
 func (s *Service) Compare(ctx context.Context, number string) (record.Drift, error) {
+	return s.compare(ctx, number, false)
+}
+
+// Examine is Compare with the whole history.
+func (s *Service) Examine(ctx context.Context, number string) (record.Drift, error) {
+	return s.compare(ctx, number, true)
+}
+
+func (s *Service) compare(ctx context.Context, number string, whole bool) (record.Drift, error) {
 	last, err := s.Store.LastEvent(ctx, number) // first: the engine has every event before the record does
 	if err != nil {
 		return record.InStep, err
@@ -68,8 +77,11 @@ func (s *Service) Compare(ctx context.Context, number string) (record.Drift, err
 	}
 	var p record.Progress
 	if in.Running() {
-		if p, err = s.Inspector.Progress(ctx, in, last.Seq); err != nil {
+		if p, err = s.Inspector.Progress(ctx, in, last.Seq, whole); err != nil {
 			return record.InStep, err
+		}
+		if p.Damaged && !closed {
+			return record.Damaged, nil
 		}
 		if !p.Reached || p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At)) {
 			if closed {

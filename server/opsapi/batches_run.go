@@ -39,7 +39,7 @@ func (s *Service) planRepair(ctx context.Context, remedy ops.Remedy, number stri
 		return "按记录校正，不会结束办件。", nil
 	}
 	if remedy == ops.Abandon {
-		return "办件立即终止，不能恢复。", nil
+		return "不能按记录重建。办件立即终止，不能恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
 	}
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
 		return "", err

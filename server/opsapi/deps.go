@@ -130,6 +130,7 @@ type Inspector interface {
 	Hold(ctx context.Context, number string, by record.RepairRequest) error
 	Rewind(ctx context.Context, number string, by record.RepairRequest) error
 	Reconcile(ctx context.Context, number string, by record.RepairRequest) error
+	MayAbandon(ctx context.Context, number string) error
 	Abandon(ctx context.Context, number string, by record.RepairRequest) error
 }
 

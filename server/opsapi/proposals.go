@@ -206,7 +206,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest
 // requireApplicable refuses an order that none of the cases allows, so that nobody is asked to approve it and it is
 // not recorded as approved but not applied. Engine remedies are checked when they run.
 func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
-	if _, onCase := order.Remedy.Action(); !onCase {
+	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {
 		return nil
 	}
 	items, err := s.rehearseAll(ctx, order, cases)

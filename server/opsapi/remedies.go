@@ -171,6 +171,9 @@ func details(order RemedyOrder, offers []RemedyAction) string {
 		}
 		parts = append(parts, "退回到「"+title+"」，"+how)
 	}
+	if order.Remedy == ops.Abandon {
+		parts = append(parts, order.Remedy.Next())
+	}
 	if order.Target != nil {
 		parts = append(parts, "交给 "+order.Target.Unit+" "+order.Target.User+order.Target.Role.Title())
 	}

@@ -109,7 +109,11 @@ func machineIncidents(c ops.Counts) []module.Condition {
 		if k.Kind == ops.NoWorker || k.Kind == ops.NoEngine {
 			level = module.LevelDown
 		}
-		all = append(all, module.Condition{Level: level, Text: fmt.Sprintf("%s：%d 件未解决", k.Title, k.Count)})
+		text := fmt.Sprintf("%s：%d 件未解决", k.Title, k.Count)
+		if k.Kind == ops.Disagree { // one incident may hold all cases
+			text = k.Title + "：有办件不能办理，件数见运行监控"
+		}
+		all = append(all, module.Condition{Level: level, Text: text})
 	}
 	return all
 }

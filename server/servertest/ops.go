@@ -155,6 +155,8 @@ func (m *fakeInspector) Reconcile(_ context.Context, n string, by record.RepairR
 	return m.mend("reconcile", n, by)
 }
 
+func (*fakeInspector) MayAbandon(context.Context, string) error { return nil }
+
 func (m *fakeInspector) Abandon(_ context.Context, n string, by record.RepairRequest) error {
 	return m.mend("abandon", n, by)
 }

@@ -18,7 +18,7 @@ import (
 
 var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
 
-// TestAbandoningCleansUp: the engine's data is lost, and two people end a vote, an admitted matter and a case of a definition. Each leaves as
+// TestAbandoningCleansUp: three cases cannot be rebuilt after the loss of the engine, and two people end them: a vote, an admitted matter and a case of a definition. Each leaves as
 // little behind as when its workflow ends it.
 func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
@@ -36,8 +36,11 @@ func TestAbandoningCleansUp(t *testing.T) {
 	}
 	p.stop(t)
 	loseEngine(t, data)
-	require.Contains(t, must(t, "recover", "--data", data, "--dry-run"), "0 件不能重建", "every case of that release can be rebuilt")
-	must(t, "recover", "--data", data, k.Cases["decision"])
+	for _, number := range []string{vote, admitted, pairing.number()} {
+		loseAnswers(t, data, number)
+	}
+	out, _ := runs(t, "", "recover", "--data", data)
+	require.Contains(t, out, "3 件不能重建")
 	w = w.moved(up(t, nil, data, "--demo").url)
 	w.jump(t, w.now(t).AddDate(0, 0, 1))
 

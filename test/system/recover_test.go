@@ -2,6 +2,7 @@ package system
 
 import (
 	"database/sql"
+	"errors"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -39,6 +40,20 @@ func copyEngine(t *testing.T, from, to string) {
 	}
 }
 
+func execOn(t *testing.T, file, statement string, args ...any) {
+	t.Helper()
+	db, err := sql.Open("sqlite", "file:"+filepath.ToSlash(file))
+	require.NoError(t, err)
+	_, err = db.ExecContext(t.Context(), statement, args...)
+	require.NoError(t, errors.Join(err, db.Close()))
+}
+
+// loseAnswers deletes the stored answers of a case, without which it cannot be rebuilt.
+func loseAnswers(t *testing.T, data, number string) {
+	t.Helper()
+	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM commands WHERE case_number = ? AND body LIKE '%"action":"answer"%'`, number)
+}
+
 func refusesToStart(t *testing.T, data, why string) {
 	t.Helper()
 	out, code := runs(t, "", "up", "--demo", "--data", data, "--listen", "127.0.0.1:0")
@@ -67,14 +82,11 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	w.onCase(t, "tjj.sun", withdrawn, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
 	hearing := w.task(t, answered, "street-hearing", "jd01.jin")
 	p.stop(t)
-	db, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(data, "gongzhi.db")))
-	require.NoError(t, err)
-	_, err = db.ExecContext(t.Context(), `DELETE FROM commands WHERE case_number = ? AND body LIKE '%"answer"%'`, damaged)
-	require.NoError(t, err)
-	require.NoError(t, db.Close())
+	loseAnswers(t, data, damaged)
 
 	// Each case that the older engine lacks events of is listed, says so to its holder, and goes on after 校正.
 	copyEngine(t, older, data)
+	require.Contains(t, must(t, "recover", "--data", data, withdrawn), "1 件已经办结的办件在引擎里还在运行，已经停掉")
 	p = up(t, nil, data, "--demo")
 	w = w.moved(p.url)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
@@ -82,12 +94,17 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	mended := map[string]bool{}
 	for _, i := range w.stuck(t, ops.Disagree) {
 		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions
+			if now.ID == i.ID && i.Cause == answered {
+				refused := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/incidents/" + i.ID + "/remedies",
+					body: fields{"remedy": "abandon", "reason": "不要了", "version": now.Version}})
+				require.Contains(t, string(refused.body), "「校正」就能恢复")
+			}
 			if now.ID == i.ID {
 				mended[i.Cause] = w.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done
 			}
 		}
 	}
-	require.Equal(t, map[string]bool{answered: true, withdrawn: true, damaged: false}, mended)
+	require.Equal(t, map[string]bool{answered: true, damaged: false}, mended)
 	require.True(t, w.look(t, damaged).Case.State.Open(), "校正 ends no case")
 	w.answer(t, "jd01.jin", answered, "street-hearing", procedure.Agree, "")
 	recorded := w.events(t, answered)
@@ -110,6 +127,16 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	w.answer(t, "sq0101.tao", answered, "community-hearing", procedure.Agree, "")
 	w.task(t, answered, "joint-review", "czj.zhang")
 	p.stop(t)
+
+	// A gap in a history is mended, and a damaged file is named.
+	execOn(t, filepath.Join(data, "temporal.db"), `DELETE FROM history_node WHERE node_id BETWEEN 3 AND 4
+		AND tree_id = (SELECT tree_id FROM history_node GROUP BY tree_id ORDER BY count(*) DESC LIMIT 1)`)
+	out, _ := runs(t, "", "recover", "--data", data)
+	require.Contains(t, out, answered+"（引擎里的历史损坏）")
+	broken := t.TempDir()
+	copyEngine(t, data, broken)
+	require.NoError(t, os.Truncate(filepath.Join(broken, "temporal.db"), 8192))
+	refusesToStart(t, broken, "engine.damaged")
 
 	// The former engine is not taken back unasked, and another database's not at all.
 	other := t.TempDir()

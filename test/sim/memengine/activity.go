@@ -64,7 +64,9 @@ func (c *calls) AwaitWithOptions(ctx workflow.Context, o workflow.AwaitOptions, 
 }
 
 // Now hides the nanoseconds that each step of a run takes, so that its time does not depend on how many it has made.
-func (c *calls) Now(ctx workflow.Context) time.Time { return c.Next.Now(ctx).Truncate(time.Millisecond) }
+func (c *calls) Now(ctx workflow.Context) time.Time {
+	return c.Next.Now(ctx).Truncate(time.Millisecond)
+}
 
 func (c *calls) ExecuteLocalActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
 	return c.execute(ctx, name, args, false)

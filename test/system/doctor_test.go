@@ -23,7 +23,7 @@ func TestDoctor(t *testing.T) {
 	})
 	require.Contains(t, out, "流程引擎和数据库相配")
 	p.stop(t)
-	require.Contains(t, must(t, "doctor", "--data", dir), "temporal.db 和数据库相配")
+	require.Contains(t, must(t, "doctor", "--data", dir), "temporal.db 是这个数据库用的那一个")
 
 	require.NoError(t, os.Remove(filepath.Join(dir, "temporal.db")))
 	failed := launch(t, []string{"GONGZHI_ENV_FILE=" + settings}, "gongzhi", "doctor", "--data", dir)

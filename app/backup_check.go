@@ -7,8 +7,12 @@ import (
 	"io"
 	"strings"
 
+	historypb "go.temporal.io/api/history/v1"
+
 	"gongzhi/calendar"
 	"gongzhi/internal/backup"
+	"gongzhi/internal/engine"
+	"gongzhi/internal/features/polls"
 	"gongzhi/procedure"
 	"gongzhi/store"
 )
@@ -101,6 +105,22 @@ func (c *backupCheck) chains(ctx context.Context, s *store.Store) {
 	c.say("记录：全部办件的记录链和管理记录都完整")
 }
 
+// ballots compares the ledger of every vote with its signed checkpoints. That needs the key.
+func (c *backupCheck) ballots(ctx context.Context, s *store.Store, unlocked bool) {
+	if !unlocked {
+		c.say("表决的票：没有核对，要有表决密钥")
+		return
+	}
+	switch l, err := polls.CheckLedgers(ctx, s); {
+	case err != nil:
+		c.fault("表决的票读不出来：%w", err)
+	case l.Faults != nil:
+		c.fault("表决的票不完整：%s", firstOf(l.Faults))
+	default:
+		c.say("表决的票：%d 次表决的 %d 条记录与检查点相符", l.Polls, l.Leaves)
+	}
+}
+
 // keys compares the keys at hand with the fingerprints in the record.
 func (c *backupCheck) keys(ctx context.Context, s fingerprints) {
 	for _, kind := range keyKinds() {
@@ -152,17 +172,32 @@ func (c *backupCheck) remedy() string {
 }
 
 // engine reads the history of every open case from the engine's tables, and decrypts its input.
-func (c *backupCheck) engine(ctx context.Context, record, engine backup.Tables) {
+func (c *backupCheck) engine(ctx context.Context, record, tables backup.Tables) {
 	open, err := backup.OpenCases(ctx, record)
 	if err != nil {
 		c.fault("记录读不出来：%w", err)
 		return
 	}
-	var missing, damaged, locked []string
+	data, _, err := converters(c.cfg.PayloadKey)
+	if err != nil { // keys reports it
+		data, _, _ = converters("")
+	}
+	var missing, damaged, behind, locked []string
 	sealed := 0
-	e, err := backup.ReadEngine(ctx, engine, c.cfg.TemporalNamespace)
+	e, err := backup.ReadEngine(ctx, tables, c.cfg.TemporalNamespace)
 	for i := 0; i < len(open) && err == nil; i++ {
-		switch input, reading := e.Find(ctx, procedure.WorkflowID(open[i])); {
+		reached, decoded := int64(0), true
+		input, reading := e.Find(ctx, procedure.WorkflowID(open[i]), func(event *historypb.HistoryEvent) {
+			seq, err := engine.LastSeq(data, event)
+			reached, decoded = max(reached, seq), decoded && err == nil
+		})
+		if reading == nil && decoded {
+			var last int64
+			if last, reading = backup.LastEvent(ctx, record, open[i]); reached < last {
+				behind = append(behind, open[i])
+			}
+		}
+		switch {
 		case errors.Is(reading, backup.ErrNotRunning):
 			missing = append(missing, open[i])
 		case errors.Is(reading, backup.ErrDamaged):
@@ -181,8 +216,11 @@ func (c *backupCheck) engine(ctx context.Context, record, engine backup.Tables) 
 		return
 	case len(missing) > 0:
 		c.fault("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), firstOf(missing), c.remedy())
-	case len(damaged) == 0:
+	case len(damaged)+len(behind) == 0:
 		c.say("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
+	}
+	if len(behind) > 0 {
+		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s", len(open), len(behind), firstOf(behind), c.remedy())
 	}
 	if len(damaged) > 0 {
 		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), firstOf(damaged), c.remedy())

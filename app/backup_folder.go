@@ -303,9 +303,10 @@ func (c *backupCheck) withStore(ctx context.Context, address string, verify func
 	if err != nil {
 		return err
 	}
-	_, _ = Unlock(ctx, s, c.cfg) // the chains need no key, and keys reports what is wrong with it
+	unlocked, err := Unlock(ctx, s, c.cfg) // the chains need no key, and keys reports what is wrong with it
 	verify(s)
 	c.keys(ctx, s)
+	c.ballots(ctx, s, unlocked && err == nil && c.keyFaults == 0)
 	return s.Close()
 }
 

@@ -22,7 +22,13 @@ func (e *examination) dataFiles(ctx context.Context) doctor.Finding {
 	var intact []string
 	for _, name := range []string{recordFile, engineFile} { // a damaged record comes first: nothing can be rebuilt from it
 		file := filepath.Join(e.Folder, name)
-		switch err := backup.IntactFile(ctx, file); {
+		err := backup.IntactFile(ctx, file)
+		if name == engineFile && err == nil {
+			if rows := backup.StartableFile(ctx, file); backup.IsDamage(rows) {
+				err = rows
+			}
+		}
+		switch {
 		case err == nil:
 			intact = append(intact, name)
 		case errors.Is(err, fs.ErrNotExist): // other checks say whether it should be there

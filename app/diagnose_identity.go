@@ -31,7 +31,7 @@ func (e *examination) identity(ctx context.Context, c client.Client) doctor.Find
 	case err != nil:
 		return e.engineRefusal(err)
 	}
-	return doctor.Say(doctor.OK, "流程引擎和数据库相配")
+	return doctor.Say(doctor.OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
 // storedIdentity is that check for a single machine that is not running.
@@ -65,5 +65,5 @@ func (e *examination) storedIdentity(ctx context.Context) doctor.Finding {
 		return doctor.Finding{Level: doctor.Failed, Text: "temporal.db 不是这个数据库用的那一个（" + ErrWrongEngine.Error() + "）",
 			Advice: "找回原来的文件；确实丢了的，把这一个移走，再看 gongzhi recover --dry-run"}
 	}
-	return doctor.Say(doctor.OK, "temporal.db 是这个数据库用的那一个")
+	return doctor.Say(doctor.OK, "temporal.db 是这个数据库用的那一个。各办件的进度没有核对，那要用 recover --dry-run")
 }

@@ -27,11 +27,11 @@ const movingEngine = "单机"
 // ErrWrongEngine is wrapped by the refusal of an engine that is empty or belongs to another database.
 var ErrWrongEngine = errors.New("engine.wrong")
 
-// relation is what an engine is to a database, judged by their open cases.
+// relation is what an engine is to a database, judged by their cases.
 type relation int
 
 const (
-	unused        relation = iota // neither has one
+	unused        relation = iota // the engine has none, and the database no open one
 	own                           // they have one in common
 	empty                         // only the database has some
 	foreign                       // the engine has some that the database has not filed
@@ -50,6 +50,15 @@ func relate(ctx context.Context, s *store.Store, m *engine.Inspector) (relation,
 	var running []record.Opened
 	if err := m.EachOpen(ctx, func(o record.Opened) { running = append(running, o) }); err != nil {
 		return unused, err
+	}
+	if len(running) == 0 { // its closed cases tell as well
+		closed, err := m.BegunSince(ctx, time.Unix(0, 0))
+		if err != nil {
+			return unused, err
+		}
+		for _, number := range closed {
+			running = append(running, record.Opened{Case: number})
+		}
 	}
 	for _, o := range append(recorded, running[max(0, len(running)-sampled):]...) { // the engine lists its oldest last
 		id, err := m.FiledBy(ctx, o.Case)

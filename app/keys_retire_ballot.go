@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store/rolls"
 )
 
@@ -83,12 +82,11 @@ func (r *retirement) ballotKeys(ctx context.Context) error {
 // In execution, which can take years, the vote or the tender is over.
 func (r *retirement) ballotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
-	intakes := catalog.Intakes(nil)
 	for _, p := range catalog.All() {
 		if p.Board == procedure.Polls {
 			why[p.Kind] = p.Name + "，投票口令和检查点的签名由它算出"
 		}
-		if _, tenders := intakes[p.Kind].(purchasing.Tenderer); tenders {
+		if catalog.TakesOffers(p.Kind) {
 			why[p.Kind] = p.Name + "，网上递交的文件用它加密"
 		}
 	}

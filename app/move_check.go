@@ -125,7 +125,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 		return fmt.Errorf("GONGZHI_TEMPORAL_ADDRESS：%w", err)
 	}
 	if len(numbers) > 0 {
-		return fmt.Errorf("Temporal 的命名空间 %s 不是空的，里面有 %d 件办件（如 %s）。请新建一个命名空间，写进 GONGZHI_TEMPORAL_NAMESPACE（move.engine_not_empty）",
+		return fmt.Errorf("集群的 Temporal 命名空间 %s 不是空的，里面有 %d 件办件（如 %s）。请新建一个命名空间，写进 GONGZHI_TEMPORAL_NAMESPACE（move.engine_not_empty）",
 			m.cfg.TemporalNamespace, len(numbers), numbers[0])
 	}
 	return nil

@@ -8,7 +8,6 @@ import (
 	"io"
 	"log/slog"
 	"maps"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,7 +34,7 @@ var ErrUnrecovered = errors.New("recover.incomplete")
 // Recover rebuilds from the record every open case that the engine has lost or has an older state of, and makes the engine the database's.
 // It needs no worker, and may run beside the programs. An interrupted run is continued by the next.
 func Recover(ctx context.Context, cfg Config, out io.Writer, opt RecoverOptions) (err error) {
-	a := &App{log: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))}
+	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
 	c, err := a.forRecovery(ctx, cfg)
 	if err != nil {
@@ -202,6 +201,8 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 		r.unknown = append(r.unknown, number)
 	case drift == record.Outlived:
 		r.outlived++
+	case drift == record.Missing:
+		r.rebuilt = append(r.rebuilt, "  "+number)
 	default:
 		r.rebuilt = append(r.rebuilt, fmt.Sprintf("  %s（%s）", number, drift.Text()))
 	}

@@ -13,7 +13,8 @@ import (
 // recovery returns the service that rebuilds cases from their records. It may be used once the modules are built.
 func (c *services) recovery(eng *engine.Engine) *recovery.Service {
 	return &recovery.Service{
-		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow, Recall: c.recall, Clock: c.caseClock.Mapping, Logger: c.log,
+		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow, Recall: c.recall, Clock: c.caseClock.Mapping,
+		Now: c.caseClock.Now, Logger: c.log,
 		Plan: func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
 			return (&activities.Activities{Directory: c.store, Calendars: c.store, Parties: c.cases}).Plan(ctx, r)
 		},

@@ -346,7 +346,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		case until == nil:
 			err = workflow.Await(c.ctx, wake)
 		case c.player.playing():
-			fired, err = c.player.sleep(c.ctx, c.lane.name, *until, wake)
+			fired, err = c.player.sleep(c.ctx, c.lane, *until, wake)
 		default:
 			_, err = workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
 				Timeout:      c.clock.Sleep(until.Sub(c.now(c.ctx))),

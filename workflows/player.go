@@ -49,6 +49,8 @@ type Outgoing struct {
 type Timer struct {
 	Lane  string
 	Until time.Time
+	// Watches: the lane is beside the case's own, as that of Watch is. It may go on without an event.
+	Watches bool
 
 	fired bool
 }
@@ -204,8 +206,8 @@ func (p *player) call(ctx workflow.Context, activity, result any, args ...any) (
 }
 
 // sleep blocks until wake holds, the script ends, or it fires the lane's timer, which it reports.
-func (p *player) sleep(ctx workflow.Context, lane string, until time.Time, wake func() bool) (fired bool, err error) {
-	t := &Timer{Lane: lane, Until: until}
+func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, wake func() bool) (fired bool, err error) {
+	t := &Timer{Lane: l.name, Until: until, Watches: !l.under(p.kase.lane)}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
 	p.blocked.Timers = slices.DeleteFunc(p.blocked.Timers, func(o *Timer) bool { return o == t })

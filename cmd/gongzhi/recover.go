@@ -27,7 +27,7 @@ func recoverCommand() *cobra.Command {
 		if err := checkEngineFile(ctx, u.data); err != nil {
 			return err
 		}
-		log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
+		log := slog.New(slog.DiscardHandler) // whatever matters ends in an error
 		eng, stop, err := startEngine(ctx, u.data, log)
 		if err != nil {
 			return err

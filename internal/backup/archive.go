@@ -78,7 +78,8 @@ func (w *Writer) Has(name string) bool {
 
 // Add adds a member with the content that write gives it.
 func (w *Writer) Add(name string, write func(io.Writer) error) error {
-	h := &zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()} // dumps and most attachments are compressed already
+	// Dumps and most attachments are compressed already.
+	h := &zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()} //gongzhi:wallclock it is the time of a file
 	h.SetMode(0o600)
 	to, err := w.zip.CreateHeader(h)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	historypb "go.temporal.io/api/history/v1"
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/emptypb"
 )
 
 // What Find says of a workflow that could not go on.
@@ -32,9 +33,24 @@ type run struct {
 	id    []byte
 }
 
+// Startable checks the rows that Temporal's server needs to start. It reports damage to them as a timeout or a panic.
+func Startable(ctx context.Context, t Tables) error {
+	var broken error
+	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
+		UNION ALL SELECT 'cluster_metadata_info', data FROM cluster_metadata_info`, func(table, data string) {
+		if data == "" || proto.Unmarshal([]byte(data), &emptypb.Empty{}) != nil {
+			broken = damage("表 " + table + " 里有读不出来的行")
+		}
+	})
+	return errors.Join(err, broken)
+}
+
 // ReadEngine reads which workflows of a namespace are running.
 func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error) {
 	e := &Engine{tables: t, running: map[string]run{}}
+	if err := Startable(ctx, t); err != nil {
+		return nil, err
+	}
 	err := t.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = $1", namespace).Scan(&e.namespace)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil, fmt.Errorf("里面没有命名空间 %s", namespace)
@@ -59,8 +75,8 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	return e, rows.Err()
 }
 
-// Find reads the whole history of a running workflow, and returns its input.
-func (e *Engine) Find(ctx context.Context, workflow string) (*commonpb.Payload, error) {
+// Find reads the whole history of a running workflow, calls each with every event, and returns the workflow's input.
+func (e *Engine) Find(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
 	r, running := e.running[workflow]
 	if !running {
 		return nil, ErrNotRunning
@@ -78,7 +94,7 @@ func (e *Engine) Find(ctx context.Context, workflow string) (*commonpb.Payload, 
 	// The server's types are not imported, for their weight. The fields are WorkflowExecutionInfo.version_histories, .histories and
 	// .branch_token, which is a HistoryBranch: tree_id, branch_id, ancestors. After a reset the history begins in the ancestors.
 	token := field(field(field(state, 54), 2), 1)
-	h := history{tables: e.tables, shard: r.shard, tree: field(token, 1), next: 1}
+	h := history{tables: e.tables, shard: r.shard, tree: field(token, 1), next: 1, each: each}
 	for _, ancestor := range fields(token, 3) { // HistoryBranchRange: branch_id, begin_node_id, end_node_id
 		until, _ := protowire.ConsumeVarint(field(ancestor, 3))
 		if err := h.read(ctx, field(ancestor, 1), int64(until)); err != nil {
@@ -99,6 +115,7 @@ type history struct {
 	next   int64 // the id that the next event must have
 	txnID  int64 // of the last node
 	input  *commonpb.Payload
+	each   func(*historypb.HistoryEvent)
 }
 
 // read goes on in a branch, up to the event before end. Like the server (filterHistoryNodes) it passes over what failed transactions have
@@ -137,6 +154,7 @@ func (h *history) read(ctx context.Context, branchID []byte, end int64) error {
 			if in := event.GetWorkflowExecutionStartedEventAttributes().GetInput().GetPayloads(); len(in) > 0 {
 				h.input = in[0]
 			}
+			h.each(event)
 			h.next++
 		}
 	}

@@ -51,8 +51,26 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 			exec("INSERT INTO history_node VALUES (1, ?, ?, ?, ?, ?)", tree[:], n.branch[:], n.first, -n.txn, data)
 		}
 		exec(change)
-		_, err = (&Engine{tables: db, namespace: []byte{1}, running: map[string]run{"w": {1, []byte{1}}}}).Find(t.Context(), "w")
+		_, err = (&Engine{tables: db, namespace: []byte{1}, running: map[string]run{"w": {1, []byte{1}}}}).Find(t.Context(), "w", func(*historypb.HistoryEvent) {})
 		require.Equal(t, want, err, change)
+		require.NoError(t, db.Close())
+	}
+}
+
+func TestStartable(t *testing.T) {
+	t.Parallel()
+	for _, table := range []string{"", "shards", "namespaces", "cluster_metadata_info"} {
+		db, err := sql.Open("sqlite", ":memory:")
+		require.NoError(t, err)
+		db.SetMaxOpenConns(1)
+		_, err = db.Exec(`CREATE TABLE shards AS SELECT x'0801' AS data; CREATE TABLE namespaces AS SELECT * FROM shards;
+			CREATE TABLE cluster_metadata_info AS SELECT * FROM shards`)
+		require.NoError(t, err)
+		if table != "" {
+			_, err = db.Exec("UPDATE " + table + " SET data = x'ffffffff'")
+			require.NoError(t, err)
+		}
+		require.Equal(t, table != "", IsDamage(Startable(t.Context(), db)), table)
 		require.NoError(t, db.Close())
 	}
 }

@@ -126,6 +126,15 @@ func IsDamage(err error) bool {
 
 // IntactFile is Intact for a file that nobody is writing to. It changes neither the file nor its log.
 func IntactFile(ctx context.Context, file string) error {
+	return checkFile(file, func(db *sql.DB) error { return Intact(ctx, db) })
+}
+
+// StartableFile is Startable for such a file.
+func StartableFile(ctx context.Context, file string) error {
+	return checkFile(file, func(db *sql.DB) error { return Startable(ctx, db) })
+}
+
+func checkFile(file string, check func(*sql.DB) error) error {
 	if _, err := os.Stat(file); err != nil {
 		return err
 	}
@@ -137,5 +146,5 @@ func IntactFile(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(Intact(ctx, db), db.Close())
+	return errors.Join(check(db), db.Close())
 }

@@ -38,6 +38,12 @@ func OpenCases(ctx context.Context, record Tables) (numbers []string, _ error) {
 	return numbers, err
 }
 
+// LastEvent returns the number of the last event of a case.
+func LastEvent(ctx context.Context, record Tables, number string) (seq int64, _ error) {
+	err := record.QueryRowContext(ctx, "SELECT coalesce(max(seq), 0) FROM events WHERE case_number = $1", number).Scan(&seq)
+	return seq, err
+}
+
 // EachAttachment calls f with case and hash of each file that is attached to a case.
 func EachAttachment(ctx context.Context, record Tables, f func(number, sha256 string)) error {
 	return eachPair(ctx, record, "SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)

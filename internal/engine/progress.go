@@ -1,9 +1,11 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	commonpb "go.temporal.io/api/common/v1"
@@ -42,12 +44,15 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 			if next = e.GetEventId() - 1; p.Reached {
 				continue
 			}
-			events, recorded, err := m.carried(e, written)
+			events, recorded, err := carried(m.data, e, written)
 			if err != nil {
 				return p, fmt.Errorf("event %d of %s: %w", e.GetEventId(), in.Workflow, err)
 			}
 			p.Recorded = max(p.Recorded, recorded)
-			for _, e := range events {
+			for _, e := range slices.Backward(events) {
+				if e.Seq > seq {
+					p.Later = cmp.Or(p.Later, e.Command)
+				}
 				if e.Seq == seq {
 					p.Reached, p.Type, p.At = true, e.Type, e.At
 				}
@@ -85,31 +90,40 @@ func (m *Inspector) pageBack(ctx context.Context, in record.Inside, token []byte
 	return nil, nil
 }
 
+// LastSeq returns the last event of a case that an event of its history shows the workflow to have had.
+func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, error) {
+	events, recorded, err := carried(data, e, map[int64]bool{})
+	if len(events) > 0 {
+		return events[len(events)-1].Seq, err
+	}
+	return recorded, err
+}
+
 // carried returns the events of a case that a history event holds, and the last one that it shows to have been on record.
-func (m *Inspector) carried(e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
+func carried(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
 		var reply procedure.Reply
-		err = m.data.FromPayloads(e.GetWorkflowExecutionUpdateCompletedEventAttributes().GetOutcome().GetSuccess(), &reply)
+		err = data.FromPayloads(e.GetWorkflowExecutionUpdateCompletedEventAttributes().GetOutcome().GetSuccess(), &reply)
 		return reply.Events, 0, err
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED:
 		var command procedure.Command
-		err = m.data.FromPayloads(e.GetWorkflowExecutionUpdateAcceptedEventAttributes().GetAcceptedRequest().GetInput().GetArgs(), &command)
+		err = data.FromPayloads(e.GetWorkflowExecutionUpdateAcceptedEventAttributes().GetAcceptedRequest().GetInput().GetArgs(), &command)
 		return nil, command.Head, err
 	case enumspb.EVENT_TYPE_ACTIVITY_TASK_COMPLETED:
 		var missing bool
 		done := e.GetActivityTaskCompletedEventAttributes()
-		written[done.GetScheduledEventId()] = m.data.FromPayloads(done.GetResult(), &missing) == nil && !missing
+		written[done.GetScheduledEventId()] = data.FromPayloads(done.GetResult(), &missing) == nil && !missing
 	case enumspb.EVENT_TYPE_ACTIVITY_TASK_SCHEDULED:
 		if a := e.GetActivityTaskScheduledEventAttributes(); a.GetActivityType().GetName() == "Record" {
-			err = m.data.FromPayloads(a.GetInput(), new(string), &events)
+			err = data.FromPayloads(a.GetInput(), new(string), &events)
 		}
 		if len(events) > 0 && written[e.GetEventId()] {
 			recorded = events[len(events)-1].Seq
 		}
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED:
 		var filing procedure.Filing
-		err = m.data.FromPayloads(e.GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing, &recorded)
+		err = data.FromPayloads(e.GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing, &recorded)
 		if filing.Resume != nil {
 			recorded = filing.Resume.Seq
 		}

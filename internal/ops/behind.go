@@ -63,3 +63,37 @@ func (d Differing) rest(ctx context.Context, listed int, numbers []string, since
 	text += "。多半是引擎的数据丢了或者恢复过较早的备份：请运维执行 recover 命令，或者成批「校正」。"
 	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneRed)}, err
 }
+
+// causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
+const causeEngineOnly = "*engine"
+
+// engineOnly takes out of doubts the cases that have no row. An incident can hold only one of them, so they are listed one by one, as far
+// as there is room beside those listed already.
+func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
+	numbers := sorted(doubts)
+	titles, err := d.Titles.CaseTitles(ctx, numbers)
+	if err != nil {
+		return nil, err
+	}
+	var waiting []time.Time
+	for _, number := range numbers {
+		since := doubts[number]
+		if _, stored := titles[number]; stored {
+			continue
+		}
+		if delete(doubts, number); listed+len(found) >= maxDiffering {
+			waiting = append(waiting, since)
+			continue
+		}
+		f, _, err := d.compare(ctx, number, since)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, f...)
+	}
+	if len(waiting) > 0 {
+		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。", len(waiting))
+		found = append(found, Finding{Cause: causeEngineOnly, Since: slices.MinFunc(waiting, time.Time.Compare), Court: technicians, Sentence: words(text, procedure.ToneRed)})
+	}
+	return found, nil
+}

@@ -71,3 +71,21 @@ func TestDiffering_StatesTheTrueCount(t *testing.T) {
 	require.Len(t, found[0].Cases, 274)
 	require.Equal(t, morning.Add(-time.Minute), found[0].Since, "not since the cases last changed")
 }
+
+type noTitles struct{}
+
+func (noTitles) CaseTitles(context.Context, []string) (map[string]string, error) { return nil, nil }
+
+func TestDiffering_ListsCasesWithoutARowOneByOne(t *testing.T) {
+	t.Parallel()
+	w, d := restored(func(int) bool { return false }, new(int))
+	for n := range 58 {
+		delete(w.record, fmt.Sprintf("%03d", n))
+	}
+	d.Titles = noTitles{}
+	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
+	require.NoError(t, err)
+	require.Len(t, found, maxDiffering+1)
+	require.Equal(t, "000", found[0].Facts[FactCase])
+	require.Contains(t, found[maxDiffering].Sentence.Text, "还有 8 件办件只在引擎里")
+}

@@ -83,6 +83,11 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		delete(doubts, f.Cause)
 	}
 	maps.DeleteFunc(doubts, func(_ string, changed time.Time) bool { return now.Sub(changed) < settling })
+	lost, err := d.engineOnly(ctx, doubts, len(found))
+	if err != nil {
+		return nil, err
+	}
+	found = append(found, lost...)
 	shared = shared || len(found)+len(doubts) > maxDiffering
 	var rest []string
 	first := now
@@ -142,7 +147,7 @@ func (d Differing) oneSided(ctx context.Context, now time.Time, explained int64)
 // follow compares the cases that are on the list. explained is by how many more cases the engine has open than the record, for all that
 // is known.
 func (d Differing) follow(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
-	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest })
+	known = slices.DeleteFunc(slices.Clone(known), func(cause string) bool { return cause == causeRest || cause == causeEngineOnly })
 	for _, number := range known[:min(len(known), maxDiffering)] {
 		f, side, err := d.compare(ctx, number, time.Time{})
 		if err != nil {

@@ -71,6 +71,8 @@ type Progress struct {
 	Reached bool
 	Type    procedure.EventType
 	At      time.Time
+	// Later is the command of the last event after it that has one.
+	Later string
 	// Recorded is the last event that the workflow takes to be on record.
 	Recorded int64
 }

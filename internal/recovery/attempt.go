@@ -120,6 +120,8 @@ func (a *attempt) options(b workflows.Blocked) []option {
 		switch request, isPlan := planRequest(c); {
 		case activityName(c) == "Record":
 			records = append(records, a.recordOption(c, b.Now))
+		case c.Activity == nil: // a signal, whose time its receiver goes by
+			calls = append(calls, a.callOption(c, b.Now))
 		case !isPlan || request.Stage == "":
 			calls = append(calls, a.callOption(c, next.At))
 		case a.likelihood(c) > 0:
@@ -130,9 +132,11 @@ func (a *attempt) options(b workflows.Blocked) []option {
 			unlikely = append(unlikely, a.callOption(c, next.At))
 		}
 	}
-	named, due := a.timerOptions(b.Timers, next)
+	named, due := a.timerOptions(b, next)
 	shown, early := a.shownSignalOptions()
-	signals, commands := a.signalOptions(b.Now, next.At), a.commandOptions()
+	signals, later := a.signalOptions(b.Now, next.At)
+	commands := a.commandOptions()
+	unlikely = append(later, unlikely...) // in a demonstration the clocks of two cases do not jump at the same moment
 	var last workflows.Move
 	if n := len(a.script.Moves); n > 0 {
 		last = a.script.Moves[n-1]
@@ -148,21 +152,31 @@ func (a *attempt) options(b workflows.Blocked) []option {
 	return slices.Concat(shown, opening, signals, named, due, commands, early, unlikely)
 }
 
-// lastOptions lists what can still happen after the last event. A closed case sends its signals. An open one gets those that it has not
-// shown yet; its calls are left to the engine.
+// lastOptions lists what can still happen after the last event and leaves none: signals are sent and arrive, and a watched period runs
+// out. The other calls of an open case are left to the engine.
 func (a *attempt) lastOptions(b workflows.Blocked) (options []option) {
 	closed := a.events[a.matched-1].Type == procedure.CaseClosed
-	signals := a.signalOptions(b.Now, time.Time{})
+	var silent []option
+	if !closed {
+		due, later := a.signalOptions(b.Now, a.now)
+		silent = append(due, later...)
+	}
+	for _, t := range b.Timers {
+		if t.Watches && !t.Until.After(a.now) {
+			silent = append(silent, func(string) (workflows.Move, bool) {
+				return workflows.Move{At: latestOf(b.Now, t.Until), Timer: t.Lane}, true
+			})
+		}
+	}
 	for _, c := range b.Calls {
-		if closed || len(signals) > 0 && activityName(c) == "Record" {
+		if closed || c.Activity == nil || len(silent) > 0 && activityName(c) == "Record" {
 			options = append(options, a.callOption(c, b.Now))
 		}
 	}
-	if !closed {
-		options = append(options, signals...)
-	}
-	return append(options, func(string) (workflows.Move, bool) { return workflows.Move{}, false })
+	return append(append(options, silent...), func(string) (workflows.Move, bool) { return workflows.Move{}, false })
 }
+
+func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // recordOption lets the recorder return. That takes no time, unless the database was away.
 func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
@@ -175,7 +189,7 @@ func (a *attempt) recordOption(c *workflows.Call, now time.Time) option {
 }
 
 // timerOptions returns the timers that the next event names, and the others that were due by then.
-func (a *attempt) timerOptions(timers []*workflows.Timer, next procedure.Event) (named, due []option) {
+func (a *attempt) timerOptions(b workflows.Blocked, next procedure.Event) (named, due []option) {
 	names := func(*workflows.Timer) bool { return false }
 	switch {
 	case next.Type == procedure.TaskReminded && next.Command == "":
@@ -186,8 +200,12 @@ func (a *attempt) timerOptions(timers []*workflows.Timer, next procedure.Event) 
 			names = func(t *workflows.Timer) bool { return t.Until.Equal(*until) }
 		}
 	}
-	for _, t := range slices.SortedStableFunc(slices.Values(timers), func(a, b *workflows.Timer) int { return a.Until.Compare(b.Until) }) {
-		fire := func(string) (workflows.Move, bool) { return workflows.Move{At: next.At, Timer: t.Lane}, true }
+	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *workflows.Timer) int { return a.Until.Compare(b.Until) }) {
+		at := next.At
+		if t.Watches && next.Command != "" { // it has left no event, but may have sent a signal
+			at = latestOf(b.Now, t.Until)
+		}
+		fire := func(string) (workflows.Move, bool) { return workflows.Move{At: at, Timer: t.Lane}, true }
 		switch {
 		case names(t):
 			named = append(named, fire)

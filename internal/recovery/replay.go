@@ -29,6 +29,7 @@ type replayed struct {
 	script      []byte
 	sent        []Signal // as far as the search came
 	why         error    // it cannot be rebuilt
+	detail      error    // of that, for the log
 
 	missed []Signal // to this case; they may have been lost with the engine
 	doubt  error    // a signal to it may be unknown
@@ -68,7 +69,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 			return last, err
 		}
 	}
-	s := &search{Service: r.Service, ctx: ctx, commands: map[string]procedure.Command{}, cache: map[string]any{}}
+	s := &search{Service: r.Service, ctx: ctx, now: r.Now(), commands: map[string]procedure.Command{}, cache: map[string]any{}}
 	out := &replayed{}
 	err := r.load(s, number)
 	if len(s.events) > 0 {
@@ -85,7 +86,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	switch {
 	case err != nil:
 	case last != nil && last.head == out.head && last.heard >= out.heard:
-		out.heard, out.script, out.sent, out.why = last.heard, last.script, last.sent, last.why
+		out.heard, out.script, out.sent, out.why, out.detail = last.heard, last.script, last.sent, last.why, last.detail
 	default:
 		r.searched = true
 		err = out.solve(s)
@@ -109,7 +110,7 @@ func (out *replayed) solve(s *search) error {
 		e := s.events[min(best.matched, len(s.events)-1)]
 		out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, e.At.In(calendar.Zone).Format("2006-01-02 15:04"), e.Type)
 		out.sent = append(out.sent, implied(s.filing, s.events)...)
-		s.Logger.WarnContext(s.ctx, "a case cannot be replayed", "case", s.filing.Case, "event", e.Seq, "type", e.Type, "attempts", s.attempts, "error", best.failure)
+		out.detail = best.failure
 		return nil
 	}
 	if out.script, err = best.script.Encode(); len(out.script) > maxScript {

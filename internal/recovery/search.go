@@ -28,6 +28,7 @@ import (
 type search struct {
 	*Service
 	ctx      context.Context
+	now      time.Time
 	filing   procedure.Filing
 	carry    workflows.Func
 	events   []procedure.Event

@@ -49,6 +49,7 @@ type Service struct {
 	Plan   func(context.Context, activities.PlanRequest) (activities.Plan, error)
 	Recall func(context.Context, record.PastCall) ([]any, error)
 	Clock  func() procedure.Clock
+	Now    func() time.Time // case time
 	Logger *slog.Logger
 }
 
@@ -82,6 +83,13 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 		}
 		if p.Damaged && !closed {
 			return record.Damaged, nil
+		}
+		if p.Later != "" && p.Reached && !closed { // its sender records the events, unless the record has lost the command
+			if _, err := s.Store.Command(ctx, p.Later); procedure.AsError(err) != nil {
+				return record.Ahead, nil
+			} else if err != nil {
+				return record.InStep, err
+			}
 		}
 		if !p.Reached || p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At)) {
 			if closed {
@@ -123,6 +131,9 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 	c, err := b.replay(ctx, number)
 	if err != nil {
 		return err
+	}
+	if c.detail != nil {
+		b.Logger.WarnContext(ctx, "a case cannot be replayed", "case", number, "reason", c.why, "error", c.detail)
 	}
 	if c.closed {
 		return b.retire(ctx, c)

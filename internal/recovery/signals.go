@@ -103,12 +103,12 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 	return nil, nil
 }
 
-// signalOptions returns the signals without an event that were sent by a moment; the zero time means ever. Those about one case keep
+// signalOptions returns the signals without an event that were sent by a moment, and those sent later. Those about one case keep
 // their order.
-func (a *attempt) signalOptions(now, by time.Time) (options []option) {
+func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	var waiting []string
 	for i, s := range a.incoming {
-		if a.arrived[i] || !by.IsZero() && s.At.After(by) || slices.Contains(waiting, s.about()) {
+		if a.arrived[i] || slices.Contains(waiting, s.about()) {
 			continue
 		}
 		waiting = append(waiting, s.about())
@@ -116,13 +116,17 @@ func (a *attempt) signalOptions(now, by time.Time) (options []option) {
 		if a.matched < a.picks[delay] || a.matched < len(a.events) && a.linksLater(s.about()) {
 			continue
 		}
-		options = append(options, func(string) (workflows.Move, bool) {
+		options, at := &due, latestOf(now, s.At)
+		if s.At.After(by) {
+			options, at = &later, latestOf(now, by)
+		}
+		*options = append(*options, func(string) (workflows.Move, bool) {
 			a.arrived[i] = true
 			a.choices = append(a.choices, choice{key: delay, picked: a.matched, lasting: true, delay: true})
-			return a.signalMove(s.Name, s.Payload, slices.MaxFunc([]time.Time{now, s.At}, time.Time.Compare)), true
+			return a.signalMove(s.Name, s.Payload, at), true
 		})
 	}
-	return options
+	return due, later
 }
 
 // linksLater reports whether the event that links a case to this one is still to come.

@@ -64,6 +64,9 @@ func (s *Service) examineStorage(ctx context.Context) *StorageView {
 	return v
 }
 
+// fullDisk is the free space, in bytes, below which nothing can be saved.
+const fullDisk = 1 << 20
+
 // troubles leaves out the failure to read about backups if the database, which keeps that, is down.
 func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	if v == nil {
@@ -72,14 +75,19 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	degraded := func(format string, args ...any) {
 		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf(format, args...)})
 	}
-	if v.Files == nil {
+	for _, d := range v.Disks {
+		if d.Size > 0 && d.Free < fullDisk {
+			found = append(found, module.Condition{Level: module.LevelDown, Text: d.Title + "所在的磁盘满了，什么也存不进去。请先腾出空间。"})
+		}
+	}
+	if v.Files == nil && found == nil {
 		found = append(found, module.Condition{Level: module.LevelDown, Text: v.filesError + "附件不能上传，也可能下载不了；不带附件的事照常办理。"})
 	}
 	if v.disksError != "" {
 		degraded("%s", v.disksError)
 	}
 	for _, d := range v.Disks {
-		if ops.LowDisk(d.Free, d.Size) {
+		if d.Free >= fullDisk && ops.LowDisk(d.Free, d.Size) {
 			degraded("%s所在的磁盘快满了：只剩 %d MB。", d.Title, d.Free>>20)
 		}
 	}

@@ -5,10 +5,10 @@ import (
 	"database/sql"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/seal"
 	"gongzhi/store/db"
@@ -56,6 +56,16 @@ func Renewed(stored, current string) (string, seal.Age) {
 	return current, seal.Former
 }
 
+// Age says under which key a value is. The stores of features, which do not import seal, use it by this name.
+type Age = seal.Age
+
+// The ages.
+const (
+	Current    = seal.Current
+	Former     = seal.Former
+	Unreadable = seal.Unreadable
+)
+
 // Tally counts the values of a column that are not under the key that writes.
 type Tally struct{ Former, Unreadable int }
 
@@ -76,18 +86,12 @@ func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
 // Rewrite puts the values of a column under the key that writes, and tells done of each batch. It leaves a row that a program has changed
 // meanwhile or is changing, so repeat it until it finds none. It keeps no state: an interrupted run is run again.
 func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
-	key := strings.Join(c.Key, ", ")
-	where := fmt.Sprintf("%s = ? AND %s = ?", strings.Join(c.Key, " = ? AND "), c.Name)
-	if d.Postgres() { // a transaction that never waits for a row cannot deadlock with a ballot's
-		where = fmt.Sprintf("(%s) IN (SELECT %[1]s FROM %s WHERE %s FOR NO KEY UPDATE SKIP LOCKED)", key, c.Table, where)
-	}
-	update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s", c.Table, c.Name, where)
 	return c.walk(ctx, d, func(batch []value) error {
-		began, written := time.Now(), 0
+		began, written := time.Now(), 0 //gongzhi:wallclock it measures how long the database was held
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
 			written = 0
 			for _, v := range batch {
-				result := tx.Exec(update, slices.Concat([]any{v.fresh}, v.key, []any{v.stored})...)
+				result := c.update(tx, d.Postgres(), v)
 				if result.Error != nil {
 					return result.Error
 				}
@@ -100,20 +104,37 @@ func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (T
 		}
 		done(written)
 		if !d.Postgres() { // SQLite has one writer, and those who wait for it only poll
-			time.Sleep(min(time.Since(began), time.Second))
+			time.Sleep(min(time.Since(began), time.Second)) //gongzhi:wallclock as above
 		}
 		return nil
 	})
 }
 
+// update replaces a value unless its row has changed.
+func (c Column) update(tx *gorm.DB, postgres bool, v value) *gorm.DB {
+	table, column := clause.Table{Name: c.Table}, clause.Column{Name: c.Name}
+	unchanged := gorm.Expr("(?) = ? AND ? = ?", columnList(c.Key), v.key, column, v.stored)
+	if postgres { // a transaction that never waits for a row cannot deadlock with a ballot's
+		unchanged = gorm.Expr("(?) IN (SELECT ? FROM ? WHERE ? FOR NO KEY UPDATE SKIP LOCKED)", columnList(c.Key), columnList(c.Key), table, unchanged)
+	}
+	return tx.Exec("UPDATE ? SET ? = ? WHERE ?", table, column, v.fresh, unchanged)
+}
+
+func columnList(names []string) (list clause.CommaExpression) {
+	for _, name := range names {
+		list.Exprs = append(list.Exprs, gorm.Expr("?", clause.Column{Name: name}))
+	}
+	return list
+}
+
 // walk reads the column in the order of its key, and calls former with each batch of values that are under a former key.
 func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) (t Tally, _ error) {
-	key, columns := strings.Join(c.Key, ", "), slices.Concat(c.Key, c.With, []string{c.Name})
+	key, columns := columnList(c.Key), slices.Concat(c.Key, c.With, []string{c.Name})
 	var after []any
 	for more := true; more; {
-		query := fmt.Sprintf("SELECT %s FROM %s WHERE %s <> ''", strings.Join(columns, ", "), c.Table, c.Name)
+		next := gorm.Expr("? <> ''", clause.Column{Name: c.Name})
 		if after != nil {
-			query += fmt.Sprintf(" AND (%s) > (%s)", key, db.Repeated("?", len(after)))
+			next = gorm.Expr("? AND (?) > ?", next, key, after)
 		}
 		var batch []value
 		read := 0
@@ -136,7 +157,7 @@ func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) 
 			case seal.Current:
 			}
 			return nil
-		}, fmt.Sprintf("%s ORDER BY %s LIMIT %d", query, key, renewBatch), after)
+		}, "SELECT ? FROM ? WHERE ? ORDER BY ? LIMIT ?", []any{columnList(columns), clause.Table{Name: c.Table}, next, key, renewBatch})
 		if err != nil {
 			return t, fmt.Errorf("read %s.%s: %w", c.Table, c.Name, err)
 		}

@@ -15,6 +15,10 @@ func (w *World) mayLoseEngine() {
 	if w.model.Losses == 0 || w.lost > 0 && w.losses.IntN(100) >= w.model.Losses {
 		return
 	}
+	w.loseEngine()
+}
+
+func (w *World) loseEngine() {
 	ctx := context.Background()
 	w.engine.Erase()
 	w.lost++

@@ -23,8 +23,7 @@ type Result struct {
 
 // Run plays one seed with one model, on a migrated and empty database. Files are kept in dir.
 func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
-	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{},
-		losses: rand.New(rand.NewPCG(seed, 2))}
+	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{}}
 	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err := w.open(ctx, databaseURL, dir); err != nil {

@@ -79,7 +79,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	found := maps.Clone(carriers)
 	carriers[record.RecoveredWorkflow] = workflows.Recovered(func(f procedure.Filing) workflows.Func { return found[string(f.Carrier())].(workflows.Func) })
 	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
-	w.engineNow = time.Now()
+	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim"}
 	var err error
 	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w}), w.without...); err != nil {

@@ -47,5 +47,6 @@ func TestUnusableBackupsFail(t *testing.T) {
 	require.NoError(t, err)
 	clear(content[(root-1)*size : root*size])
 	require.NoError(t, os.WriteFile(engine, content, 0o600))
-	bothFail("zeroed", "temporal.db 不能用", "gongzhi recover")
+	execOn(t, filepath.Join(data, "gongzhi.db"), "DELETE FROM poll_leaves WHERE idx = 1")
+	bothFail("zeroed", "temporal.db 不能用", "gongzhi recover", "表决的票不完整")
 }

@@ -87,6 +87,9 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	// Each case that the older engine lacks events of is listed, says so to its holder, and goes on after 校正.
 	copyEngine(t, older, data)
 	require.Contains(t, must(t, "recover", "--data", data, withdrawn), "1 件已经办结的办件在引擎里还在运行，已经停掉")
+	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
+	require.Equal(t, 1, code, out)
+	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
 	p = up(t, nil, data, "--demo")
 	w = w.moved(p.url)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
@@ -129,9 +132,9 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	p.stop(t)
 
 	// A gap in a history is mended, and a damaged file is named.
-	execOn(t, filepath.Join(data, "temporal.db"), `DELETE FROM history_node WHERE node_id BETWEEN 3 AND 4
-		AND tree_id = (SELECT tree_id FROM history_node GROUP BY tree_id ORDER BY count(*) DESC LIMIT 1)`)
-	out, _ := runs(t, "", "recover", "--data", data)
+	execOn(t, filepath.Join(data, "temporal.db"), `DELETE FROM history_node WHERE node_id BETWEEN 2 AND 6
+		AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`, procedure.WorkflowID(answered))
+	out, _ = runs(t, "", "recover", "--data", data)
 	require.Contains(t, out, answered+"（引擎里的历史损坏）")
 	broken := t.TempDir()
 	copyEngine(t, data, broken)
@@ -142,7 +145,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	other := t.TempDir()
 	copyEngine(t, data, other)
 	refusesToStart(t, other, "别的数据库的办件")
-	out, code := runs(t, "", "recover", "--data", other)
+	out, code = runs(t, "", "recover", "--data", other)
 	require.NotZero(t, code)
 	require.Contains(t, out, "别的数据库的办件")
 	copyEngine(t, older, data)

@@ -2,7 +2,6 @@ package store
 
 import (
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/seal"
 	"gongzhi/store/rolls"
 )
 
@@ -13,11 +12,11 @@ func sealedColumns(safe *rolls.Safe) []rolls.Column {
 	whose := func(key []string) string { return "voter " + key[1] + " " + key[2] }
 	return []rolls.Column{
 		safe.Column(title, "electorate_voters", key, whose),
-		{Title: title, Table: "electorate_voters", Name: "name", Key: key, With: []string{"body"}, Renew: func(row []string, digest string) (string, seal.Age) {
+		{Title: title, Table: "electorate_voters", Name: "name", Key: key, With: []string{"body"}, Renew: func(row []string, digest string) (string, rolls.Age) {
 			people := safe.Named(row[0])
 			v, err := rolls.Open[electorate.Elector](people, whose(row), row[3])
 			if err != nil {
-				return digest, seal.Unreadable
+				return digest, rolls.Unreadable
 			}
 			return rolls.Renewed(digest, people.Name(electorate.Called(v.Name)))
 		}},

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"gongzhi/internal/seal"
 	"gongzhi/store/rolls"
 )
 
@@ -9,7 +8,7 @@ import (
 func sealedColumns(safe *rolls.Safe) []rolls.Column {
 	const title = "表决的清册、票单和异议"
 	agents := func(table, row string) rolls.Column {
-		return rolls.Column{Title: title, Table: table, Name: "proxy", Key: []string{"poll", row}, Renew: func(key []string, value string) (string, seal.Age) {
+		return rolls.Column{Title: title, Table: table, Name: "proxy", Key: []string{"poll", row}, Renew: func(key []string, value string) (string, rolls.Age) {
 			return safe.Named(key[0]).RenewAgent(value)
 		}}
 	}

@@ -1,19 +1,18 @@
 package store
 
 import (
-	"gongzhi/internal/seal"
 	"gongzhi/store/rolls"
 )
 
 // sealedColumns declares what can be encrypted again of purchases. Offers cannot: a receipt has the hash of their ciphertext.
 func sealedColumns(safe *rolls.Safe) []rolls.Column {
 	all := []rolls.Column{{Title: "评审专家和评分", Table: "committee_members", Name: "body", Key: []string{"id"}, With: []string{"case_number"},
-		Renew: func(row []string, value string) (string, seal.Age) {
+		Renew: func(row []string, value string) (string, rolls.Age) {
 			return safe.Lock(memberKey+row[1]).Renew(row[0], value)
 		}}}
 	for _, name := range []string{"contact", "phone", "mail"} {
 		all = append(all, rolls.Column{Title: "供应商的联系方式", Table: "suppliers", Name: name, Key: []string{"id"},
-			Renew: func(key []string, value string) (string, seal.Age) {
+			Renew: func(key []string, value string) (string, rolls.Age) {
 				return safe.Named(suppliers).Renew(name+" "+key[0], value)
 			}})
 	}

@@ -129,7 +129,7 @@ func wrongEngine(cfg Config, r relation, open int64) error {
 	check, replace, command := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。", "换一个空的命名空间", "gongzhi-server recover"
 	if file, folder := strings.CutPrefix(cfg.DatabaseURL, "sqlite:"); folder {
 		dir := filepath.Dir(file)
-		check, replace, command = "先看 "+filepath.Join(dir, "temporal.db")+" 是不是被移走或者换掉了。", "把现在的 temporal.db 移走", "gongzhi recover --data "+dir
+		check, replace, command = "先看 "+filepath.Join(dir, "temporal.db")+" 是不是被移走或者换掉了。", "把现在的 temporal.db 连同 -wal、-shm 两个文件移走", "gongzhi recover --data "+dir
 	}
 	rebuild := "执行 " + command + "（先加 --dry-run 看一遍），在办的办件就按记录重建，接着办理。"
 	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s", open, check, rebuild)

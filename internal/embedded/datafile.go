@@ -202,7 +202,7 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 		return stamp{}, fail(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
 	}
 	if tables == 0 {
-		return stamp{}, fail(CodeForeign, nil, "文件 %s 不是本系统建立的引擎数据文件，请移走或另选数据目录", d.path())
+		return stamp{}, fail(CodeForeign, nil, "文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建", d.path())
 	}
 	const read = "SELECT schema_hash, server_version FROM gongzhi_stamp WHERE id = 1"
 	if err := db.QueryRowContext(ctx, read).Scan(&s.hash, &s.version); err != nil {

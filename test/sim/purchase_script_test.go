@@ -42,7 +42,7 @@ var scriptedFirms = []struct {
 func playTender(t *testing.T, script func(s *scriptedTender)) {
 	t.Helper()
 	finished := false
-	r, err := onSQLite(t.Context(), 1, Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge"}, Rounds: 1, File: func(w *World) {
+	r, err := onSQLite(t.Context(), 1, Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}, Rounds: 1, File: func(w *World) {
 		w.Calm = true
 		script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code})
 		finished = true

@@ -38,7 +38,7 @@ func main() {
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	doctor := program.Doctor(true, nil)
 	root.AddCommand(doctor)
-	root.AddCommand(records.RecoverCommand(func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+	root.AddCommand(records.RecoverCommand(nil, func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
 		if err := cfg.Check(false, true); err != nil {
 			return err
 		}

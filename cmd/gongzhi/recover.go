@@ -17,7 +17,7 @@ import (
 
 func recoverCommand() *cobra.Command {
 	u := &up{}
-	c := records.RecoverCommand(func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+	return records.RecoverCommand(&u.data, func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
 		if _, err := os.Stat(filepath.Join(u.data, "gongzhi.db")); err != nil {
 			return fmt.Errorf("%s 不是数据目录，里面读不到 gongzhi.db：%w", u.data, err)
 		}
@@ -38,7 +38,4 @@ func recoverCommand() *cobra.Command {
 		}
 		return errors.Join(err, stop(o.DryRun))
 	})
-	c.Short += "；程序须先停下"
-	c.Flags().StringVar(&u.data, "data", "./data", "数据目录")
-	return c
 }

@@ -41,6 +41,7 @@ func (a *attempt) done() bool { return a.failure == nil && a.matched == len(a.ev
 
 var (
 	errDiffers = errors.New("the workflow emits another event")
+	errRefused = errors.New("the workflow refuses an input, or fails")
 	errStuck   = errors.New("no input leads to the event")
 )
 
@@ -49,7 +50,7 @@ func (a *attempt) Emitted(e procedure.Event) {
 	switch {
 	case a.failure != nil:
 	case a.matched == len(a.events) || !matches(a.events[a.matched], e):
-		a.failure = fmt.Errorf("%w: %s %s", errDiffers, e.Type, e.Data)
+		a.failure = fmt.Errorf("%w: %s", errDiffers, e.Type) // it is logged, and a payload may name people
 	default:
 		a.matched, a.silent = a.matched+1, 0
 		if e.Type == procedure.TaskOpened {

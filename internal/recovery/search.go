@@ -108,7 +108,7 @@ func (s *search) try(picks map[string]int) *attempt {
 	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: maxSearchTime})
 	env.ExecuteWorkflow(func(ctx workflow.Context) error { return workflows.Play(ctx, s.carry, s.filing, a.script.Start, a) })
 	if err := env.GetWorkflowError(); err != nil && a.failure == nil {
-		a.failure = err
+		a.failure = errRefused // the workflow's own words may name people
 	}
 	return a
 }

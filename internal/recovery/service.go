@@ -133,7 +133,7 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 		return err
 	}
 	if c.detail != nil {
-		b.Logger.WarnContext(ctx, "a case cannot be replayed", "case", number, "reason", c.why, "error", c.detail)
+		b.Logger.WarnContext(ctx, "a case cannot be replayed", "case", number, "status", c.why, "error", c.detail)
 	}
 	if c.closed {
 		return b.retire(ctx, c)

@@ -52,13 +52,25 @@ func (f *logFile) follow() error {
 	return former.Close()
 }
 
+// sync fails too if the log was removed or replaced under SQLite, which goes on writing to a file that no restart will find.
 func (f *logFile) sync() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.open == nil {
 		return errors.New("the log is closed")
 	}
-	return f.open.Sync()
+	if err := f.open.Sync(); err != nil {
+		return err
+	}
+	held, err := f.open.Stat()
+	if err != nil {
+		return err
+	}
+	present, err := os.Stat(f.name)
+	if err == nil && !os.SameFile(held, present) {
+		err = errors.New("the log was replaced")
+	}
+	return err
 }
 
 func (f *logFile) close() error {

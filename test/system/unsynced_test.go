@@ -41,7 +41,7 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	q.method, q.key = "POST", crand.Text()
 	who := w.as(t, login)
 
-	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; nobody can sync it by its name
+	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; a restart would not find it
 	require.NoError(t, errors.Join(os.Rename(log, log+".aside"), os.Mkdir(log, 0o700)))
 	for range 2 { // the engine has written it by the second time
 		got := who.do(t, q)

@@ -9,8 +9,9 @@ import (
 	"gongzhi/app"
 )
 
-// RecoverCommand returns the command recover. run calls app.Recover with the settings of the program.
-func RecoverCommand(run func(context.Context, io.Writer, app.RecoverOptions) error) *cobra.Command {
+// RecoverCommand returns the command recover. run calls app.Recover with the settings of the program. data takes the flag
+// --data; it is nil in a cluster.
+func RecoverCommand(data *string, run func(context.Context, io.Writer, app.RecoverOptions) error) *cobra.Command {
 	var o app.RecoverOptions
 	c := &cobra.Command{Use: "recover [办件编号…]", Short: "流程引擎的数据丢了或者旧了：按记录重建在办的办件",
 		Long: "逐件核对记录和流程引擎，把引擎里没有的、比记录旧的在办办件按记录重建。待办、期限和编号不变，通知、公告和子办件不会重发。\n" +
@@ -20,5 +21,9 @@ func RecoverCommand(run func(context.Context, io.Writer, app.RecoverOptions) err
 			return run(AsOperator(c.Context()), c.OutOrStdout(), o)
 		}}
 	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "预演：只说哪些能重建，不改动")
+	if data != nil {
+		c.Short += "；程序须先停下"
+		c.Flags().StringVar(data, "data", "./data", "数据目录")
+	}
 	return c
 }

@@ -30,7 +30,7 @@ func (m *Mail) failed(ctx context.Context, err error) error {
 	if sending := (*mail.SendError)(nil); errors.As(err, &sending) { // its own text names the recipient
 		detail = sending.Reason.String()
 	}
-	m.log.WarnContext(ctx, "the mail server cannot be used", "reason", e.Reason, "advice", e.Advice, "error", detail)
+	m.log.WarnContext(ctx, "the mail server cannot be used", "kind", e.Reason, "remedy", e.Advice, "error", detail)
 	return e
 }
 

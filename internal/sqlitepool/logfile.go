@@ -52,25 +52,25 @@ func (f *logFile) follow() error {
 	return former.Close()
 }
 
-// sync fails too if the log was removed or replaced under SQLite, which goes on writing to a file that no restart will find.
+// sync also fails if what has the log's name cannot be opened: a restart would not find the commits. A log that is absent was removed by
+// SQLite, as follow says.
 func (f *logFile) sync() error {
+	if err := f.syncHeld(); err != nil {
+		return err
+	}
+	if err := f.follow(); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+func (f *logFile) syncHeld() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.open == nil {
 		return errors.New("the log is closed")
 	}
-	if err := f.open.Sync(); err != nil {
-		return err
-	}
-	held, err := f.open.Stat()
-	if err != nil {
-		return err
-	}
-	present, err := os.Stat(f.name)
-	if err == nil && !os.SameFile(held, present) {
-		err = errors.New("the log was replaced")
-	}
-	return err
+	return f.open.Sync()
 }
 
 func (f *logFile) close() error {

@@ -126,6 +126,9 @@ func (a Allowed) control(_, address string, _ syscall.RawConn) error {
 	return nil
 }
 
+// Client returns an HTTP client for the allowed hosts. Callers check each URL with Check first.
+func (a Allowed) Client() *http.Client { return a.client(nil) }
+
 // client makes connections that reach no inner address, follow no redirect and use no proxy: a proxy would make the connection in
 // our place.
 func (a Allowed) client(resolver *net.Resolver) *http.Client {

@@ -46,7 +46,7 @@ type Webhook struct {
 // NewWebhook returns a channel restricted to an allowlist. now is real time, because robots check the age of a
 // signature.
 func NewWebhook(a Allowed, now func() time.Time) *Webhook {
-	return &Webhook{allowed: a, client: a.client(nil), now: now, wait: wait}
+	return &Webhook{allowed: a, client: a.Client(), now: now, wait: wait}
 }
 
 func wait(ctx context.Context, d time.Duration) {

@@ -145,6 +145,7 @@ services:
         GONGZHI_BLOB_URL: file:///var/lib/gongzhi
         # Under which residents reach the votes: printed on letters, and the start of links in messages.
         GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
+        GONGZHI_FRAME_ORIGINS: ${GONGZHI_FRAME_ORIGINS:-}
         # Where text messages are written for a gateway: /var/lib/gongzhi-sms, which is the volume sms, or a file in it.
         GONGZHI_SMS_DIR: ${GONGZHI_SMS_DIR:-}
         GONGZHI_SMS_FILE: ${GONGZHI_SMS_FILE:-}

@@ -50,6 +50,7 @@ type Demo struct {
 // App is a running program.
 type App struct {
 	Addr    string // of the API, once it runs
+	Base    string // its base path, or ""
 	Metrics string // where its measures are, if it has any
 	Store   *store.Store
 

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -34,7 +33,8 @@ type Config struct {
 	BallotKey         string // GONGZHI_BALLOT_KEY: 64 hexadecimal digits; codes, pseudonyms and checkpoints of votes come from it
 	CheckpointDir     string // GONGZHI_CHECKPOINT_DIR: a folder that also keeps the newest checkpoint of each vote; empty: none
 	Witnesses         string // GONGZHI_WITNESSES: who else gets the checkpoints of votes: folders, https and mail addresses, comma-separated
-	PublicURL         string // GONGZHI_PUBLIC_URL: https://…, printed on letters and receipts; empty: as the request came in
+	PublicURL         string // GONGZHI_PUBLIC_URL: https://…, printed on letters and receipts; its path is the base path; empty: as the request came in
+	FrameOrigins      string // GONGZHI_FRAME_ORIGINS: comma-separated origins that may show the pages in a frame
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
 
 	TemporalAccess TemporalAccess
@@ -108,6 +108,7 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_CHECKPOINT_DIR", &c.CheckpointDir, ""},
 		{"GONGZHI_WITNESSES", &c.Witnesses, ""},
 		{"GONGZHI_PUBLIC_URL", &c.PublicURL, ""},
+		{"GONGZHI_FRAME_ORIGINS", &c.FrameOrigins, ""},
 		{"GONGZHI_NOTICE_NUMBERS", &c.NoticeNumbers, ""},
 		{"GONGZHI_RECORD_DAYS", &c.RecordDays, "1095"},
 		{"GONGZHI_PRIVATE_DAYS", &c.PrivateDays, "1095"},
@@ -212,9 +213,8 @@ func (c Config) Check(server, worker bool) error {
 			errs = append(errs, err)
 		}
 	}
-	if u, err := url.Parse(c.PublicURL); c.PublicURL != "" &&
-		(err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "") {
-		errs = append(errs, errors.New("GONGZHI_PUBLIC_URL 应写作 https://vote.example.cn"))
+	if _, err := c.Site(); err != nil {
+		errs = append(errs, err)
 	}
 	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {
 		errs = append(errs, fmt.Errorf("GONGZHI_NOTICE_NUMBERS：%w", err))

@@ -34,6 +34,9 @@ func (e *examination) outsideChecks() (checks []doctor.Check) {
 	if e.Server && c.OIDC.Issuer != "" {
 		checks = append(checks, doctor.Check{Name: "统一身份认证", Target: c.OIDC.Issuer, Settings: "GONGZHI_OIDC_ISSUER", Run: e.identityProvider})
 	}
+	if e.Server {
+		checks = append(checks, e.gatewayChecks()...)
+	}
 	path := func(name, path, setting string, try func() error) {
 		if path != "" {
 			checks = append(checks, doctor.Check{Name: name, Target: path, Settings: setting, Run: func(context.Context) doctor.Finding {

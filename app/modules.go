@@ -65,7 +65,7 @@ func (c *services) assemble(list []feature) error {
 	}
 	signIn := auth.Deps{
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
-		Clock: c.clock, Proxies: c.proxies, Logger: c.log, PlainHTTP: c.cfg.PlainHTTP == "yes",
+		Clock: c.clock, Proxies: c.proxies, Site: c.site, Logger: c.log, PlainHTTP: c.cfg.PlainHTTP == "yes",
 	}
 	if c.cheapHashes {
 		signIn.HashParams = auth.CheapHashParams()

@@ -32,6 +32,7 @@ type services struct {
 	log     *slog.Logger
 	clock   platformclock.Clock
 	proxies rest.Proxies
+	site    rest.Site
 
 	store     *store.Store
 	reader    reads
@@ -112,6 +113,10 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 			return err
 		}
 	}
+	if c.site, err = c.cfg.Site(); err != nil {
+		return err
+	}
+	a.Base = c.site.Base
 	if c.sso, err = c.cfg.identityProvider(); err != nil {
 		return err
 	}
@@ -123,7 +128,7 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 func (a *App) api(c *services) (*server.Server, error) {
 	o := server.Options{
 		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, Inbox: c.store, Audit: c.store, Idempotency: c.store,
-		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Console: web.Handler(), Logger: c.log,
+		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: web.Handler(c.site.Rebase), Logger: c.log,
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if c.demo != nil {

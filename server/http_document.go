@@ -108,12 +108,20 @@ func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
 }
 
 // Document returns the OpenAPI document of a server with these modules. Their handlers are registered and never called, so they need no database.
-func Document(modules []module.Module) ([]byte, error) {
+func Document(modules []module.Module) ([]byte, error) { return documentAt(rest.Site{}, modules) }
+
+// documentAt is Document for a site, which may have a base path.
+func documentAt(site rest.Site, modules []module.Module) ([]byte, error) {
 	s, err := build(Options{Modules: modules}, newRegistry(modules))
 	if err != nil {
 		return nil, err
 	}
-	return json.MarshalIndent(s.api.OpenAPI(), "", "  ")
+	doc := s.api.OpenAPI()
+	if site.Base != "" {
+		doc.Servers = []*huma.Server{{URL: site.Base}}
+		doc.Components.SecuritySchemes["session"].Name = site.CookieName(auth.SecureCookie)
+	}
+	return json.MarshalIndent(doc, "", "  ")
 }
 
 type openapiReply struct {

@@ -27,6 +27,9 @@ func (s *Server) chain() http.Handler {
 	csrf.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		rest.NewProblem(http.StatusForbidden, "csrf.refused", "请求来自其他网站，已拒绝。请在本系统页面中操作。").Write(w)
 	}))
+	if s.Site.Base != "" { // a gateway may replace Host, with which Origin is compared where the browser sends no Sec-Fetch-Site
+		_ = csrf.AddTrustedOrigin(s.Site.Origin) // it is parsed already
+	}
 	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withLimit(s.gin)))
 	smaller := rest.Compressed(api)
 	mux := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -46,7 +49,7 @@ func (s *Server) chain() http.Handler {
 			s.gin.ServeHTTP(w, r)
 		}
 	})
-	return s.outer(csrf.Handler(mux))
+	return s.Site.Mount(s.outer(csrf.Handler(mux)))
 }
 
 // page returns the handler of the module's page that a request is for, or nil.
@@ -91,7 +94,7 @@ func withLimit(next http.Handler) http.Handler {
 func (s *Server) outer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
-		secure(w.Header(), s.Proxies.OverTLS(r))
+		secure(w.Header(), s.Site, s.Proxies.OverTLS(r))
 		if from, is := s.Proxies.Unnamed(r); is && s.UnnamedProxy.Note(from.String()) {
 			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
 		}
@@ -119,16 +122,20 @@ func (s *Server) panicked(ctx context.Context, c *counting, v any) {
 }
 
 // secure sets the security headers.
-func secure(h http.Header, tls bool) {
+func secure(h http.Header, site rest.Site, tls bool) {
+	ancestors := strings.Join(site.Frames, " ")
+	if ancestors == "" {
+		ancestors = "'none'"
+		h.Set("X-Frame-Options", "DENY") // it cannot list origins
+	}
 	h.Set("Content-Security-Policy", "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "+
-		"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
+		"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "+ancestors)
 	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("X-Frame-Options", "DENY")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
-	if tls {
+	if tls && site.Base == "" { // a shared host is the gateway's to bind
 		h.Set("Strict-Transport-Security", "max-age=31536000") // the sites below our name are not ours to bind
 	}
 }

@@ -47,6 +47,7 @@ type Options struct {
 	// PollEvery and Heartbeat are the live stream's intervals. Zero means the default.
 	PollEvery, Heartbeat time.Duration
 
+	Site         rest.Site    // optional
 	Proxies      rest.Proxies // optional
 	UnnamedProxy *rest.UnnamedProxy
 	Console      http.Handler // optional: the console at /
@@ -124,7 +125,7 @@ func New(o Options) (*Server, error) {
 	if o.Traces != nil {
 		s.tracer = o.Traces.Tracer("gongzhi/server")
 	}
-	s.document = sync.OnceValues(func() ([]byte, error) { return Document(o.Modules) })
+	s.document = sync.OnceValues(func() ([]byte, error) { return documentAt(o.Site, o.Modules) })
 	s.hub = newHub(o.Reader, o.Inbox, cmp.Or(o.PollEvery, pollEvery), o.Logger)
 	s.handler = s.chain()
 	return s, nil

@@ -29,31 +29,32 @@ const (
 )
 
 // Handler serves the built console: files as they are, the entry page for every address that looks like a page of the
-// console, and 404 for everything else.
-func Handler() http.Handler {
+// console, and 404 for everything else. rebase adds the base path to the links of an entry page.
+func Handler(rebase func(page []byte) []byte) http.Handler {
 	files, err := fs.Sub(dist, "dist")
 	if err != nil {
 		panic(err) // the folder is part of the binary: its absence is a programming error
 	}
-	return handler(files)
+	return handler(files, rebase)
 }
 
-func handler(files fs.FS) http.Handler {
+func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			w.Header().Set("Allow", "GET, HEAD")
 			http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
 			return
 		}
+		serve := func(name string) bool { return serveFile(w, r, files, name, rebase) }
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
-		if name != "" && name != placeholder && path.Ext(name) != packed && serve(w, r, files, name) {
+		if name != "" && name != placeholder && path.Ext(name) != packed && serve(name) {
 			return
 		}
 		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not load the console.
-		if (name == "v" || name == "bs") && serve(w, r, files, name+".html") {
+		if (name == "v" || name == "bs") && serve(name+".html") {
 			return
 		}
-		if isPage(name) && (serve(w, r, files, index) || serve(w, r, files, placeholder)) {
+		if isPage(name) && (serve(index) || serve(placeholder)) {
 			return
 		}
 		http.NotFound(w, r)
@@ -70,8 +71,8 @@ func isPage(name string) bool {
 	return path.Ext(name) == "" || strings.Contains(name, "/")
 }
 
-// serve writes one file; it returns false when there is none.
-func serve(w http.ResponseWriter, r *http.Request, files fs.FS, name string) bool {
+// serveFile writes one file; it returns false when there is none.
+func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, rebase func([]byte) []byte) bool {
 	info, err := fs.Stat(files, name)
 	if err != nil || info.IsDir() {
 		return false
@@ -80,8 +81,12 @@ func serve(w http.ResponseWriter, r *http.Request, files fs.FS, name string) boo
 	if err != nil {
 		return false
 	}
+	built := content
+	if path.Ext(name) == ".html" {
+		content = rebase(built)
+	}
 	h := w.Header()
-	if twin, err := fs.ReadFile(files, name+packed); err == nil {
+	if twin, err := fs.ReadFile(files, name+packed); err == nil && bytes.Equal(content, built) {
 		h.Add("Vary", "Accept-Encoding")
 		if takesGzip(r) {
 			content = twin

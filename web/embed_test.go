@@ -1,6 +1,7 @@
 package web
 
 import (
+	"bytes"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -61,7 +62,7 @@ func TestHandler(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			rec := httptest.NewRecorder()
-			handler(built()).ServeHTTP(rec, httptest.NewRequest(tt.method, tt.path, nil))
+			handler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest(tt.method, tt.path, nil))
 			if rec.Code != tt.status {
 				t.Fatalf("status %d, want %d", rec.Code, tt.status)
 			}
@@ -99,7 +100,7 @@ func TestCompressed(t *testing.T) {
 		r.Header.Set("Accept-Encoding", accept)
 		r.Header.Set("If-None-Match", known)
 		rec := httptest.NewRecorder()
-		handler(files).ServeHTTP(rec, r)
+		handler(files, bytes.Clone).ServeHTTP(rec, r)
 		return rec
 	}
 	for _, tt := range []struct{ path, accept, body, encoding string }{
@@ -137,7 +138,7 @@ func TestPlaceholderUntilBuilt(t *testing.T) {
 	files := built()
 	delete(files, "index.html")
 	rec := httptest.NewRecorder()
-	handler(files).ServeHTTP(rec, httptest.NewRequest("GET", "/desk", nil))
+	handler(files, bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", "/desk", nil))
 	if rec.Code != http.StatusOK || rec.Body.String() != "placeholder" {
 		t.Fatalf("got %d %q, want the placeholder", rec.Code, rec.Body.String())
 	}

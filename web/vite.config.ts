@@ -52,6 +52,8 @@ function paintBeforeStyles(): Plugin {
 
 export default defineConfig({
   plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), compressAll()],
+  // One build serves any base path: scripts and styles find each other relatively, and the server adds the base to the entry pages.
+  experimental: { renderBuiltUrl: (file, { hostType }) => (hostType === "html" ? `/${file}` : { relative: true }) },
   css: { postcss: { plugins: [onlyUsedStyles] } },
   resolve: {
     alias: {
@@ -70,7 +72,12 @@ export default defineConfig({
         // React and the compiler's helpers.
         codeSplitting: {
           groups: [
-            { name: "react", test: /node_modules.(react|react-dom|scheduler)[\\/]|@oxc-project/, tags: ["$initial"], priority: 1 },
+            {
+              name: "react",
+              test: /node_modules.(react|react-dom|scheduler)[\\/]|@oxc-project/,
+              tags: ["$initial"],
+              priority: 1,
+            },
             { name: "components", test: /node_modules.(antd|@ant-design|@rc-component)[\\/].*js$/, tags: ["$initial"] },
           ],
         },

@@ -28,7 +28,7 @@ func main() {
 			if err != nil {
 				return err
 			}
-			fmt.Println("共治接口：http://" + a.Addr)
+			fmt.Println("共治接口：http://" + a.Addr + a.Base)
 			if a.Metrics != "" {
 				fmt.Println("指标：http://" + a.Metrics + "/metrics")
 			}

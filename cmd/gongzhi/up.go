@@ -91,7 +91,7 @@ func (u *up) run(c *cobra.Command) error {
 	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(out, a, time.Since(started)) }
 	if u.past {
-		go u.playPast(ctx, out, a.Addr, announce)
+		go u.playPast(ctx, out, a.Addr, a.Base, announce)
 	} else {
 		announce()
 	}
@@ -106,12 +106,12 @@ func openLog(name string) (*os.File, error) {
 }
 
 // playPast fills the demonstration while it serves already, and announces it afterwards, so that the address is the last thing printed.
-func (u *up) playPast(ctx context.Context, out io.Writer, addr string, announce func()) {
+func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
 	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
 		addr = net.JoinHostPort("127.0.0.1", port)
 	}
 	began := time.Now()
-	err := demo.Past(ctx, "http://"+addr, out)
+	err := demo.Past(ctx, "http://"+addr+base, out)
 	u.playing.Store(false)
 	switch {
 	case ctx.Err() != nil:
@@ -188,7 +188,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 
 // announce tells a newcomer where to go.
 func (u *up) announce(out io.Writer, a *app.App, took time.Duration) {
-	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s\n", took.Milliseconds(), a.Addr)
+	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
 	}

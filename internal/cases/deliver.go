@@ -104,7 +104,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	case err != nil:
 		s.Logger.WarnContext(ctx, "command is not confirmed yet", "command", c.ID, "case", c.Case, "error", err)
 		return &rest.StatusReply[ActionResult]{Status: http.StatusAccepted, Body: ActionResult{
-			Command: c.ID, State: record.CommandPending, Where: rest.Prefix + "/commands/" + c.ID,
+			Command: c.ID, State: record.CommandPending, Where: rest.Path(ctx, rest.Prefix+"/commands/"+c.ID),
 		}}, nil
 	}
 	if c.Amended != nil {

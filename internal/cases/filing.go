@@ -161,7 +161,7 @@ func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*r
 			return nil, readErr
 		}
 	}
-	out.State, out.Where = record.CommandPending, rest.Prefix+"/commands/"+c.ID
+	out.State, out.Where = record.CommandPending, rest.Path(ctx, rest.Prefix+"/commands/"+c.ID)
 	return &rest.StatusReply[FilingResult]{Status: http.StatusAccepted, Body: out}, nil
 }
 

@@ -52,13 +52,24 @@ func (p *Problem) Says(code string) bool {
 	return false
 }
 
+// wholeHost keeps cookies for the whole host, so that a server with a base path can be addressed without it.
+type wholeHost struct{ http.CookieJar }
+
+// SetCookies implements http.CookieJar.
+func (j wholeHost) SetCookies(u *url.URL, cookies []*http.Cookie) {
+	for _, c := range cookies {
+		c.Path = "/"
+	}
+	j.CookieJar.SetCookies(u, cookies)
+}
+
 // SignIn opens a session.
 func SignIn(ctx context.Context, base, login, password string) (*Client, error) {
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		return nil, err
 	}
-	c := &Client{base: strings.TrimRight(base, "/") + "/api/v1", http: &http.Client{Jar: jar, Timeout: 30 * time.Second}}
+	c := &Client{base: strings.TrimRight(base, "/") + "/api/v1", http: &http.Client{Jar: wholeHost{jar}, Timeout: 30 * time.Second}}
 	var me struct {
 		User record.User `json:"user"`
 	}

@@ -32,6 +32,7 @@ type Deps struct {
 	SSO      IdentityProvider // optional: without it there are only passwords
 	Clock    clock.Clock
 	Proxies  rest.Proxies
+	Site     rest.Site // optional
 	Logger   *slog.Logger
 
 	// PlainHTTP allows sessions over unencrypted HTTP from remote machines.

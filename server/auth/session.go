@@ -52,7 +52,10 @@ const Unattended = "X-Gongzhi-Unattended"
 func (s *Service) newManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
 	m := &scs.SessionManager{Store: ctxStore{s.Sessions}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
-	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: "/"}
+	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: s.Site.Base + "/"}
+	if secure && len(s.Site.Frames) > 0 { // browsers accept None only over TLS; writes from other sites are refused by their origin
+		m.Cookie.SameSite = http.SameSiteNoneMode
+	}
 	m.ErrorFunc = func(w http.ResponseWriter, r *http.Request, err error) {
 		rest.Explain(r.Context(), s.Logger, err).Write(w)
 	}
@@ -75,7 +78,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 			saved.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), baseKey{}, r.Context())))
 		})
 	}
-	secure, plain := branch(s.newManager(secureName, true)), branch(s.newManager(plainName, false))
+	secure, plain := branch(s.newManager(s.Site.CookieName(secureName), true)), branch(s.newManager(plainName, false))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.Proxies.OverTLS(r) {
 			secure.ServeHTTP(w, r)

@@ -15,7 +15,7 @@ import (
 //     opened by its code with the receipts. The one secret that a GET returns, to its owner, is the URL of the user's own chat robot, and
 //     nobody else can write into that response.
 //   - Over TLS only same-origin requests are compressed. A navigation from another site is answered uncompressed, and anything else that
-//     it embeds comes without the session (SameSite=Lax).
+//     it embeds comes without the session (SameSite=Lax, or Site.Mount).
 
 // Compressed wraps a handler so that HTML and JSON are sent with gzip where the client accepts it.
 func Compressed(next http.Handler) http.Handler {

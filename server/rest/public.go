@@ -21,7 +21,8 @@ func EndTime(t time.Time) string {
 // PublicPath is the prefix of the pages that residents read without an account and without script.
 const PublicPath = "/gs/"
 
-// Origin returns the URL under which residents reach the platform: the configured one, or else that of the request.
+// Origin returns the URL under which residents reach the platform: the configured one, or else that of the request. It includes
+// the base path.
 func (p Proxies) Origin(ctx context.Context, configured string) string {
 	if configured != "" {
 		return p.OriginOf(nil, configured)
@@ -34,10 +35,14 @@ func (p Proxies) OriginOf(r *http.Request, configured string) string {
 	if configured != "" {
 		return strings.TrimSuffix(configured, "/")
 	}
-	if p.OverTLS(r) {
-		return "https://" + r.Host
+	site := SiteOf(r.Context())
+	switch {
+	case site.Base != "" && r.Header.Get("Origin") == site.Origin: // a gateway may replace Host
+		return site.Origin + site.Base
+	case p.OverTLS(r):
+		return "https://" + r.Host + site.Base
 	}
-	return "http://" + r.Host
+	return "http://" + r.Host + site.Base
 }
 
 // PublicPage returns the path of the public page of a case.

@@ -13,6 +13,8 @@ import { queryClient } from "./app/queryClient";
 import { router } from "./app/router";
 import { theme } from "./app/theme";
 import { EmptyState } from "./components/Loaded";
+import { FrameBlockedPage } from "./features/login/FrameBlockedPage";
+import { isFramed, keepsSession } from "./lib/frame";
 
 dayjs.locale("zh-cn");
 trackUserActivity(window);
@@ -24,6 +26,7 @@ function styled(link: HTMLLinkElement) {
 }
 
 function draw(root: HTMLElement) {
+  const blocked = isFramed() && !keepsSession();
   createRoot(root).render(
     <StrictMode>
       <ConfigProvider
@@ -35,7 +38,7 @@ function draw(root: HTMLElement) {
       >
         <AntApp notification={{ placement: "bottomRight" }} message={{ maxCount: 3 }}>
           <QueryClientProvider client={queryClient}>
-            <RouterProvider router={router} />
+            {blocked ? <FrameBlockedPage /> : <RouterProvider router={router} />}
           </QueryClientProvider>
         </AntApp>
       </ConfigProvider>
@@ -45,5 +48,7 @@ function draw(root: HTMLElement) {
 
 const root = document.getElementById("root");
 if (root) {
-  void Promise.all([...document.querySelectorAll<HTMLLinkElement>("link[data-later]")].map(styled)).then(() => draw(root));
+  void Promise.all([...document.querySelectorAll<HTMLLinkElement>("link[data-later]")].map(styled)).then(() =>
+    draw(root),
+  );
 }

@@ -1,4 +1,5 @@
 import createClient, { type Middleware } from "openapi-fetch";
+import { base } from "../lib/base";
 import { newKey } from "../lib/ids";
 import { isUnattended, unattendedHeader } from "./activity";
 import { ApiError, errorOf, networkError } from "./errors";
@@ -41,7 +42,7 @@ const middleware: Middleware = {
 };
 
 /** The API client. Every error response is thrown as an ApiError. */
-export const api = createClient<paths>({ baseUrl: "", credentials: "same-origin", fetch: fetchWithReauth });
+export const api = createClient<paths>({ baseUrl: base, credentials: "same-origin", fetch: fetchWithReauth });
 api.use(middleware);
 
 /** The Idempotency-Key header for a given key. */

@@ -1,3 +1,4 @@
+import { withBase } from "../lib/base";
 import { newKey } from "../lib/ids";
 import { ApiError, networkError } from "./errors";
 import type { Attachment } from "./types";
@@ -6,7 +7,7 @@ import type { Attachment } from "./types";
 export function upload(file: File, onProgress: (percent: number) => void, signal?: AbortSignal): Promise<Attachment> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
-    request.open("POST", "/api/v1/attachments");
+    request.open("POST", withBase("/api/v1/attachments"));
     request.setRequestHeader("Idempotency-Key", newKey());
     request.responseType = "json";
     request.upload.onprogress = (e) => {
@@ -34,7 +35,7 @@ export function upload(file: File, onProgress: (percent: number) => void, signal
 }
 
 export function attachmentUrl(id: string): string {
-  return `/api/v1/attachments/${encodeURIComponent(id)}`;
+  return withBase(`/api/v1/attachments/${encodeURIComponent(id)}`);
 }
 
 /** Builds a multipart request body. */

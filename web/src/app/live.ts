@@ -1,6 +1,7 @@
 import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { keys } from "../api/keys";
+import { withBase } from "../lib/base";
 import { keepOpen, whileVisible } from "./stream";
 
 const gather = 400;
@@ -30,7 +31,7 @@ export function useLive(enabled: boolean): void {
     };
 
     const open = () => {
-      const source = new EventSource("/api/v1/stream");
+      const source = new EventSource(withBase("/api/v1/stream"));
       source.addEventListener("change", (event) => {
         const change = parse(event);
         if (change?.case) {

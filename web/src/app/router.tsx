@@ -1,6 +1,7 @@
 import { lazy, Suspense } from "react";
-import { createBrowserRouter, Navigate } from "react-router";
+import { createBrowserRouter, Navigate, type RouteObject } from "react-router";
 import { LoginPage } from "../features/login/LoginPage";
+import { base, enterBase } from "../lib/base";
 import { CrashPage, NotFoundPage, Starting } from "./Fallbacks";
 import { features } from "./features";
 import { Home } from "./Home";
@@ -9,7 +10,7 @@ import { SignedIn } from "./SignedIn";
 // Menu, search and bell are fetched once somebody is signed in: the login page must be light.
 const Shell = lazy(async () => ({ default: (await import("./Shell")).Shell }));
 
-export const router = createBrowserRouter([
+const routes: RouteObject[] = [
   {
     errorElement: <CrashPage />,
     HydrateFallback: Starting,
@@ -66,4 +67,8 @@ export const router = createBrowserRouter([
       },
     ],
   },
-]);
+];
+
+enterBase();
+
+export const router = createBrowserRouter(routes, { basename: base || "/" });

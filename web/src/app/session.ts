@@ -4,6 +4,8 @@ import { createContext, useContext, useEffect, useState } from "react";
 import { api, data, once } from "../api/client";
 import { keys } from "../api/keys";
 import type { Me } from "../api/types";
+import { withBase } from "../lib/base";
+import { isFramed } from "../lib/frame";
 import { notifyOtherTabs, onOtherTab } from "./tabs";
 
 /** The navigation state that tells the login page that the session has just expired. */
@@ -27,10 +29,13 @@ export function useMe(): Me {
 export function useSignOut() {
   const client = useQueryClient();
   return async () => {
-    const { url = "/login" } = await data(api.DELETE("/api/v1/sso/session", {}));
+    const { url } = await data(api.DELETE("/api/v1/sso/session", {}));
     notifyOtherTabs();
     client.clear();
-    window.location.assign(url);
+    if (url && isFramed()) {
+      window.open(url, "_blank", "noopener"); // identity providers refuse to be shown in frames
+    }
+    window.location.assign(url && !isFramed() ? url : withBase("/login"));
   };
 }
 

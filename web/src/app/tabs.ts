@@ -1,10 +1,12 @@
+import { base } from "../lib/base";
+
 let channel: BroadcastChannel | undefined;
 let changes = 0;
 
 /** Joins the tabs of this browser. A page has one channel: what it says there comes back to the others only. */
 function tabs(): BroadcastChannel {
   if (!channel) {
-    channel = new BroadcastChannel("gongzhi-session");
+    channel = new BroadcastChannel(`gongzhi-session${base}`);
     channel.addEventListener("message", () => {
       changes++;
     });

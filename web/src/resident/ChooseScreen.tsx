@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { ApiError, errorMessage } from "../api/errors";
 import type { Choice, OpenedVote, VoteReceipt } from "../api/types";
+import { withBase } from "../lib/base";
 import { newKey } from "../lib/ids";
 import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
@@ -70,7 +71,7 @@ export function ChooseScreen({ vote, code, onBack, onDone }: Props) {
       <p>{typeof problem === "string" ? problem : problem.sentence}</p>
       {problem instanceof ApiError && problem.code === "poll.closed" && (
         <p>
-          <a className="r-link" href={`/gs/${encodeURIComponent(vote.poll.number)}`}>
+          <a className="r-link" href={withBase(`/gs/${encodeURIComponent(vote.poll.number)}`)}>
             查看公告和结果
           </a>
         </p>

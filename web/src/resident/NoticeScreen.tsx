@@ -1,4 +1,5 @@
 import type { OpenedVote } from "../api/types";
+import { withBase } from "../lib/base";
 import { endMoment, longMoment } from "../lib/dates";
 import { channelLabels, choiceLabels, squareMetres } from "../lib/votes";
 import { Screen } from "./Screen";
@@ -82,7 +83,7 @@ export function NoticeScreen({ vote, onNext, onReceipt, onLeave }: Props) {
         </>
       )}
       <p>
-        <a className="r-link" href={`/gs/${encodeURIComponent(poll.number)}`}>
+        <a className="r-link" href={withBase(`/gs/${encodeURIComponent(poll.number)}`)}>
           查看公告全文
         </a>
       </p>

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from "react";
 import { errorMessage } from "../api/errors";
 import type { OpenedVote, VoteReceipt } from "../api/types";
+import { withBase } from "../lib/base";
 import { choiceLabels, codeProblem, plainCode } from "../lib/votes";
 import { openVote } from "./api";
 import { ChooseScreen } from "./ChooseScreen";
@@ -33,30 +34,33 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
 
-  const open = useCallback(async (text: string) => {
-    const wrong = codeProblem(text);
-    if (wrong) {
-      setProblem(wrong);
-      return;
-    }
-    const plain = plainCode(text);
-    setBusy(true);
-    setProblem(undefined);
-    try {
-      const vote = await openVote(plain);
-      keep(plain);
-      setCode(plain);
-      setOpened(vote);
-      setCast(undefined);
-      onSay("");
-      // A ballot that was sent before the page was loaded anew waits for its answer.
-      setWhere(recall(plain) && vote.poll.state === "open" ? "choose" : "notice");
-    } catch (error) {
-      setProblem(errorMessage(error));
-    } finally {
-      setBusy(false);
-    }
-  }, [onSay]);
+  const open = useCallback(
+    async (text: string) => {
+      const wrong = codeProblem(text);
+      if (wrong) {
+        setProblem(wrong);
+        return;
+      }
+      const plain = plainCode(text);
+      setBusy(true);
+      setProblem(undefined);
+      try {
+        const vote = await openVote(plain);
+        keep(plain);
+        setCode(plain);
+        setOpened(vote);
+        setCast(undefined);
+        onSay("");
+        // A ballot that was sent before the page was loaded anew waits for its answer.
+        setWhere(recall(plain) && vote.poll.state === "open" ? "choose" : "notice");
+      } catch (error) {
+        setProblem(errorMessage(error));
+      } finally {
+        setBusy(false);
+      }
+    },
+    [onSay],
+  );
 
   // A link from the letter carries the code; another link opened in the same tab begins anew.
   useEffect(() => {
@@ -81,7 +85,7 @@ function Screens({ onSay }: { onSay: (words: string) => void }) {
     setCode("");
     setProblem(undefined);
     // The code leaves the address too: the phone may be handed to somebody else.
-    window.history.replaceState(null, "", "/v");
+    window.history.replaceState(null, "", withBase("/v"));
     setWhere("code");
   };
 

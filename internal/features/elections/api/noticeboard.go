@@ -153,7 +153,7 @@ func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, to
 		return err
 	}
 	g.Header("Cache-Control", "no-store")
-	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, http.StatusOK, out.Bytes())
 	return nil
 }
 

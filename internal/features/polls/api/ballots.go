@@ -66,7 +66,7 @@ func (h *Handlers) ballots(g *gin.Context, number string) {
 		return
 	}
 	if !listed(poll) {
-		g.Data(http.StatusNotFound, "text/html; charset=utf-8", []byte(plainPage("票表还没有公布", "计票以后在这里查看。")))
+		rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("票表还没有公布", "计票以后在这里查看。")))
 		return
 	}
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
@@ -96,7 +96,7 @@ func (h *Handlers) ballots(g *gin.Context, number string) {
 		return
 	}
 	g.Header("Cache-Control", "no-store")
-	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, http.StatusOK, out.Bytes())
 }
 
 // listed reports whether there is a list of ballots to read.

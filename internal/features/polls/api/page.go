@@ -115,7 +115,7 @@ func (h *Handlers) notice(g *gin.Context, number string) {
 		return
 	}
 	g.Header("Cache-Control", "no-store")
-	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, http.StatusOK, out.Bytes())
 }
 
 func (h *Handlers) checkReceipt(g *gin.Context, number, asked string) (*receiptCheck, error) {
@@ -140,7 +140,7 @@ func (h *Handlers) shortTime(t time.Time) string {
 }
 
 func (h *Handlers) noticeMissing(g *gin.Context) {
-	g.Data(http.StatusNotFound, "text/html; charset=utf-8", []byte(plainPage("没有这个表决", "请核对网址，或向组织单位询问。")))
+	rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("没有这个表决", "请核对网址，或向组织单位询问。")))
 }
 
 func (h *Handlers) noticeFailed(g *gin.Context, err error) {
@@ -149,7 +149,7 @@ func (h *Handlers) noticeFailed(g *gin.Context, err error) {
 		h.noticeMissing(g)
 		return
 	}
-	g.Data(p.Status, "text/html; charset=utf-8", []byte(plainPage(p.Title, p.Detail)))
+	rest.WriteHTML(g, p.Status, []byte(plainPage(p.Title, p.Detail)))
 }
 
 // plainPage is a page of one sentence.

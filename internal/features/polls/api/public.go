@@ -70,7 +70,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
 	}
 	if exportable(p) {
-		v.Export = rest.Prefix + "/public/polls/" + url.PathEscape(number) + "/export"
+		v.Export = rest.Path(ctx, rest.Prefix+"/public/polls/"+url.PathEscape(number)+"/export")
 	}
 	return v, nil
 }

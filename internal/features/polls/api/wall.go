@@ -54,7 +54,7 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 		return
 	}
 	if poll.Anonymous {
-		g.Data(http.StatusGone, "text/html; charset=utf-8", []byte(plainPage("清册已经删除", "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。")))
+		rest.WriteHTML(g, http.StatusGone, []byte(plainPage("清册已经删除", "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。")))
 		return
 	}
 	shown, err := h.rollShown(ctx, number)
@@ -63,7 +63,7 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 		return
 	}
 	if shown == nil { // it is still being made
-		g.Data(http.StatusNotFound, "text/html; charset=utf-8", []byte(plainPage("清册还没有公示", "公示以后在这里查看。")))
+		rest.WriteHTML(g, http.StatusNotFound, []byte(plainPage("清册还没有公示", "公示以后在这里查看。")))
 		return
 	}
 	roll, lines, err := ballot.Wall(ctx, h.Store, number)
@@ -87,7 +87,7 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 		return
 	}
 	g.Header("Cache-Control", "no-store")
-	g.Data(http.StatusOK, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, http.StatusOK, out.Bytes())
 }
 
 // mayReadAll acquires one of the few slots for reading a whole vote, or responds that none is free.
@@ -97,7 +97,7 @@ func (h *Handlers) mayReadAll(g *gin.Context) bool {
 		return true
 	default:
 		g.Header("Retry-After", "30")
-		g.Data(http.StatusTooManyRequests, "text/html; charset=utf-8", []byte(plainPage("正在有人查看", "请过半分钟再打开。")))
+		rest.WriteHTML(g, http.StatusTooManyRequests, []byte(plainPage("正在有人查看", "请过半分钟再打开。")))
 		return false
 	}
 }

@@ -89,7 +89,7 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 		p := rest.Explain(ctx, s.Logger, err)
 		status, page.Error = p.Status, p.Detail
 	} else if page.next != "" {
-		g.Redirect(http.StatusSeeOther, page.next)
+		rest.SeeOther(g, page.next)
 		return
 	}
 	var out bytes.Buffer
@@ -97,7 +97,7 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 		rest.Explain(ctx, s.Logger, err).Write(g.Writer)
 		return
 	}
-	g.Data(status, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, status, out.Bytes())
 }
 
 // admitExpert finds a member who proves to hold the link, while the meeting for which it was made lasts.
@@ -144,7 +144,7 @@ func (s *Service) enterExpert(ctx context.Context, g *gin.Context, form rest.For
 	if v.member.Declared() { // the cookie is sent only to the member's own path
 		return expertPage{next: v.path()}, nil
 	}
-	http.SetCookie(g.Writer, &http.Cookie{Name: expertCookie, Value: committee.NewSecret(), Path: v.path(), MaxAge: int(committee.LinkLife.Seconds()),
+	http.SetCookie(g.Writer, &http.Cookie{Name: expertCookie, Value: committee.NewSecret(), Path: rest.Path(ctx, v.path()), MaxAge: int(committee.LinkLife.Seconds()),
 		HttpOnly: true, Secure: s.Proxies.OverTLS(g.Request), SameSite: http.SameSiteLaxMode})
 	return declarationPage(v, secret), nil
 }

@@ -220,7 +220,7 @@ func (s *Service) publicPurchases(ctx context.Context, in *rest.Paging) (*rest.R
 			return nil, err
 		}
 		if d.Parent == "" && len(d.Notices) > 0 {
-			page.Items = append(page.Items, PublicPurchase{c.Number, openDataPath + url.PathEscape(c.Number)})
+			page.Items = append(page.Items, PublicPurchase{c.Number, rest.Path(ctx, openDataPath+url.PathEscape(c.Number))})
 		}
 	}
 	return rest.Answer(page), nil

@@ -59,6 +59,7 @@ type supplierPage struct {
 	Sends     string          // over which ways codes for a new password are sent; empty: over none
 	Mails     bool            // mail is one of them
 	Personal  personal.Notice // what becomes of the data of somebody who registers
+	Framed    bool            // the page is shown in a frame, where the browser may refuse the cookie
 	Today     string
 	next      string // the page to go to instead
 }
@@ -185,17 +186,18 @@ func (s *Service) showSupplier(ctx context.Context, g *gin.Context, page supplie
 			page.Show, page.Title = "error", p.Title
 		}
 	} else if page.next != "" {
-		g.Redirect(http.StatusSeeOther, page.next)
+		rest.SeeOther(g, page.next)
 		return
 	}
 	page.Sends, page.Mails = s.sendsCodes(), s.sendsOver(notify.Mail)
+	page.Framed = g.GetHeader("Sec-Fetch-Dest") == "iframe"
 	page.Today = calendar.DateOf(s.Clock.Now()).Long()
 	var out bytes.Buffer
 	if err := renderPage(&out, page); err != nil {
 		rest.Explain(ctx, s.Logger, err).Write(g.Writer)
 		return
 	}
-	g.Data(status, "text/html; charset=utf-8", out.Bytes())
+	rest.WriteHTML(g, status, out.Bytes())
 }
 
 // supplier is who has signed in; nil: nobody.

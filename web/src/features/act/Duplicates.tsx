@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Alert, Radio } from "antd";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
 
 interface Props {
@@ -16,14 +17,17 @@ interface Props {
 export function Duplicates({ task, joining, value, onChange }: Props) {
   const found = useQuery({
     queryKey: ["duplicates", task],
-    queryFn: async () => (await data(api.GET("/api/v1/tasks/{id}/duplicates", { params: { path: { id: task } } }))) ?? [],
+    queryFn: async () =>
+      (await data(api.GET("/api/v1/tasks/{id}/duplicates", { params: { path: { id: task } } }))) ?? [],
     staleTime: 0,
   });
   const all = found.data ?? [];
   if (!joining) {
     const [first, ...others] = all.filter((d) => d.likely);
     const more = others.length > 0 ? `，另有 ${others.length} 件相近的` : "";
-    return first ? <Alert type="info" showIcon title={`可能是同一件事：${first.number} ${first.title}${more}`} /> : null;
+    return first ? (
+      <Alert type="info" showIcon title={`可能是同一件事：${first.number} ${first.title}${more}`} />
+    ) : null;
   }
   return (
     <div className="field" id="join" tabIndex={-1}>
@@ -45,7 +49,7 @@ export function Duplicates({ task, joining, value, onChange }: Props) {
               <span className="muted">
                 {moment(d.started_at)} 登记{d.joined > 0 && `，已并入 ${d.joined} 件`}
               </span>{" "}
-              <a href={`/cases/${d.number}`} target="_blank" rel="noreferrer">
+              <a href={withBase(`/cases/${d.number}`)} target="_blank" rel="noreferrer">
                 {d.number}
               </a>
             </Radio>

@@ -11,6 +11,7 @@ import { LoadMore } from "../../components/LoadMore";
 import { SearchField } from "../../components/SearchField";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
+import { withBase } from "../../lib/base";
 import { longMoment } from "../../lib/dates";
 import { compact } from "../../lib/filters";
 import { auditKinds } from "../../lib/names";
@@ -31,7 +32,7 @@ export function AuditSection() {
         <Verify />
         <Button
           icon={<DownloadOutlined aria-hidden />}
-          href={`/api/v1/deeds.xlsx?${new URLSearchParams(filter)}`}
+          href={withBase(`/api/v1/deeds.xlsx?${new URLSearchParams(filter)}`)}
           download
         >
           导出 Excel

@@ -5,6 +5,7 @@ import { Link } from "react-router";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { ReasonForm } from "../../components/ReasonForm";
+import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
 import type { DistrictRules, RuleChange, RuleChoices, RulePreview } from "./ruleDraft";
 
@@ -204,7 +205,7 @@ export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; l
               第 {v.version} 版 {v.version === rules.version && <span className="tag tag-accent">现行</span>}
             </h3>
             <div className="row">
-              <a href={`/api/v1/rules/file?district=${rules.district}&version=${v.version}`}>导出这一版</a>
+              <a href={withBase(`/api/v1/rules/file?district=${rules.district}&version=${v.version}`)}>导出这一版</a>
               {v.version !== rules.version && (
                 <Button disabled={locked} onClick={() => onEdit(v.choices)}>
                   恢复到这一版

@@ -7,6 +7,7 @@ import { errorMessage } from "../../api/errors";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
 import { useLeaveGuard } from "../../components/useLeaveGuard";
+import { withBase } from "../../lib/base";
 import { RuleDraftPanel, RuleHistory, RuleProposalPanel } from "./RuleChanges";
 import { RuleFigures } from "./RuleFigures";
 import { RuleUpgrade } from "./RuleUpgrade";
@@ -74,11 +75,14 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           >
             导入
           </Button>
-          <Button icon={<DownloadOutlined aria-hidden />} href={`/api/v1/rules/file?district=${rules.district}`}>
+          <Button
+            icon={<DownloadOutlined aria-hidden />}
+            href={withBase(`/api/v1/rules/file?district=${rules.district}`)}
+          >
             导出
           </Button>
           {rules.joined?.map((street) => (
-            <Button key={street.code} href={`/api/v1/rules/file?district=${street.code}`}>
+            <Button key={street.code} href={withBase(`/api/v1/rules/file?district=${street.code}`)}>
               导出{street.name}原来的规则
             </Button>
           ))}

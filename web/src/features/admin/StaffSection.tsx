@@ -9,6 +9,7 @@ import type { StaffReport } from "../../api/types";
 import { formOf } from "../../api/upload";
 import { type CheckedFile, FileImport } from "../../components/FileImport";
 import type { Answers } from "../../components/Questions";
+import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
 import { StaffPreview } from "./StaffPreview";
@@ -39,7 +40,7 @@ export function StaffSection() {
           hint="先预演，您确认以前什么都不保存。只增加，不改动已有的；同一张表补了几行可以再导入。"
           label="人员表文件"
           tables={
-            <a href="/api/v1/staff/table">
+            <a href={withBase("/api/v1/staff/table")}>
               <DownloadOutlined aria-hidden /> 下载空表
             </a>
           }

@@ -1,5 +1,6 @@
 import { Link } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
 import { useArchive } from "./api";
 import { ExportArchive } from "./ExportArchive";
@@ -20,7 +21,7 @@ export function ArchiveTab({ number }: { number: string }) {
                 <ul className="archive">
                   {part.papers.map((p) => (
                     <li key={`${p.link}${p.at}${p.what}`}>
-                      {p.file ? <a href={p.link}>{p.name}</a> : <Link to={p.link}>{p.name}</Link>}
+                      {p.file ? <a href={withBase(p.link)}>{p.name}</a> : <Link to={p.link}>{p.name}</Link>}
                       <span className="muted">
                         <span className="num">{moment(p.at)}</span> {p.what}
                       </span>

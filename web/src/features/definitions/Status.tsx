@@ -3,8 +3,9 @@ import { QrcodeOutlined } from "@ant-design/icons";
 import { Button, Modal } from "antd";
 import { useState } from "react";
 import { AddressWarning } from "../../components/AddressWarning";
-import { reachOf } from "../../lib/address";
 import { Qr } from "../../components/Qr";
+import { reachOf } from "../../lib/address";
+import { fullUrl } from "../../lib/base";
 import { saveText } from "../../lib/files";
 import { drawQr } from "../../lib/qr";
 import { statesOf } from "./labels";
@@ -24,7 +25,7 @@ export function PublicAddress({ row }: { row: Row }) {
   if (!row.public || row.version === 0 || row.retired) {
     return null;
   }
-  const address = `${window.location.origin}/bs?kind=${encodeURIComponent(row.kind)}`;
+  const address = fullUrl(`/bs?kind=${encodeURIComponent(row.kind)}`);
   const keep = () => {
     const { size, path } = drawQr(address);
     const picture = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" width="600" height="600" shape-rendering="crispEdges"><rect width="${size}" height="${size}" fill="#fff"/><path d="${path}"/></svg>`;

@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import { formOf } from "../../api/upload";
+import { withBase } from "../../lib/base";
 
 /** Names a district's template. */
 export interface TemplatePath {
@@ -27,7 +28,7 @@ export function useSample(path: TemplatePath, version: number) {
 }
 
 export const templateLink = ({ district, kind }: TemplatePath, version: number) =>
-  `/api/v1/districts/${encodeURIComponent(district)}/document-templates/${kind}/docx?version=${version}`;
+  withBase(`/api/v1/districts/${encodeURIComponent(district)}/document-templates/${kind}/docx?version=${version}`);
 
 const upload = (file: File) => ({ body: { file } as never, bodySerializer: () => formOf({ file }) });
 

@@ -3,6 +3,7 @@ import { api, data, type idempotent } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { CountInput } from "../../api/types";
 import { usePages } from "../../components/usePages";
+import { withBase } from "../../lib/base";
 import { compact } from "../../lib/filters";
 
 export function useElections(filter: { unit?: string }) {
@@ -13,7 +14,7 @@ export function useElections(filter: { unit?: string }) {
 
 /** The URL of the xlsx export of all schedules and results. */
 export function workbookLink(filter: { unit?: string }): string {
-  return `/api/v1/elections.xlsx?${new URLSearchParams({ ...filter })}`;
+  return withBase(`/api/v1/elections.xlsx?${new URLSearchParams({ ...filter })}`);
 }
 
 // Count sheets are no part of the record, so that no live change announces them: while they are entered the page asks again.

@@ -2,8 +2,9 @@ import { api, data, type once } from "../../api/client";
 import type { ListReport, ListVersion } from "../../api/types";
 import { formOf } from "../../api/upload";
 import type { Answers } from "../../components/Questions";
+import { withBase } from "../../lib/base";
 
-export const tableUrl = (district: string) => `/api/v1/lists/${encodeURIComponent(district)}/table`;
+export const tableUrl = (district: string) => withBase(`/api/v1/lists/${encodeURIComponent(district)}/table`);
 
 /** Reads a file as a list and compares it with the one in force. Nothing is stored. */
 export function checkList(district: string, file: File, answers: Answers): Promise<ListReport> {

@@ -2,6 +2,7 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { Button } from "antd";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { isFramed } from "../../lib/frame";
 
 /** What the tab remembers while the browser is at the identity provider. */
 export interface Attempt {
@@ -22,11 +23,15 @@ export function SSOButton({ next, notice }: Omit<Attempt, "secret">) {
       window.location.assign(url);
     },
   });
+  // Identity providers refuse to be shown in frames.
+  const action = isFramed()
+    ? { href: window.location.href, target: "_blank", rel: "noopener" }
+    : { loading: begin.isPending, onClick: () => begin.mutate() };
   return (
     offer.data?.on && (
       <div className="login-sso">
-        <Button type="primary" size="large" block loading={begin.isPending} onClick={() => begin.mutate()}>
-          用统一身份认证登录
+        <Button type="primary" size="large" block {...action}>
+          {isFramed() ? "在新窗口用统一身份认证登录" : "用统一身份认证登录"}
         </Button>
         <p className={begin.error ? "login-error" : "muted"} aria-live="polite">
           {begin.error ? errorMessage(begin.error) : "或者用本系统的账号和密码："}

@@ -1,5 +1,6 @@
 import { Link } from "react-router";
 import type { Notice } from "../../api/types";
+import { withBase } from "../../lib/base";
 
 const pages: Record<string, string> = {
   roll: "公示的清册（可打印）",
@@ -18,11 +19,15 @@ export function NoticeLinks({ notice: n }: { notice: Notice }) {
       )}
       {n.public_page && (
         <a
-          href={n.what === "roll" && !n.series ? `${n.public_page}/roll` : n.public_page}
+          href={withBase(n.what === "roll" && !n.series ? `${n.public_page}/roll` : n.public_page)}
           target="_blank"
           rel="noreferrer"
         >
-          {n.series ? "居民看到的公告页" : n.public_page.startsWith("/bs") ? "居民提异议的页面" : (pages[n.what ?? ""] ?? "表决公示（可打印）")}
+          {n.series
+            ? "居民看到的公告页"
+            : n.public_page.startsWith("/bs")
+              ? "居民提异议的页面"
+              : (pages[n.what ?? ""] ?? "表决公示（可打印）")}
         </a>
       )}
       {n.case &&

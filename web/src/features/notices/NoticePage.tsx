@@ -4,6 +4,7 @@ import { isFilled } from "../../app/Slot";
 import { AddressWarning } from "../../components/AddressWarning";
 import { DocumentView } from "../../components/documents/DocumentView";
 import { Loaded } from "../../components/Loaded";
+import { withBase } from "../../lib/base";
 import { useNotice, useNoticePage } from "./api";
 import { NoticeLinks } from "./NoticeLinks";
 import { NoticePoster } from "./NoticePoster";
@@ -22,7 +23,7 @@ export function Component() {
         </p>
         {query.data && (
           <>
-            <Button href={`/api/v1/notices/${encodeURIComponent(id)}/docx`} download>
+            <Button href={withBase(`/api/v1/notices/${encodeURIComponent(id)}/docx`)} download>
               下载 Word 文件
             </Button>
             <Button onClick={() => window.print()}>打印公告</Button>

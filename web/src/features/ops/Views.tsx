@@ -4,6 +4,7 @@ import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { SavedView } from "../../api/types";
 import { EmptyState, Loaded } from "../../components/Loaded";
+import { fullUrl } from "../../lib/base";
 import { useDeleteView, useSaveView, useViews } from "./api";
 
 /** Filters kept under a name: on the server, opened by a link, also by somebody else. */
@@ -80,7 +81,7 @@ function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
   const { message, modal } = App.useApp();
   const link = `/ops?view=${encodeURIComponent(of.id)}`;
   const copy = async () => {
-    const whole = window.location.origin + link;
+    const whole = fullUrl(link);
     try {
       await navigator.clipboard.writeText(whole);
       message.success("链接已复制");

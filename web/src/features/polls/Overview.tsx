@@ -4,6 +4,7 @@ import { Link } from "react-router";
 import type { Board } from "../../api/types";
 import { AccessLog } from "../../components/AccessLog";
 import { EmptyState } from "../../components/Loaded";
+import { withBase } from "../../lib/base";
 import { moment } from "../../lib/dates";
 import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";
@@ -180,13 +181,17 @@ function Ledger({ board: { checkpoint, poll, witnesses } }: { board: Board }) {
           {witnesses.map((w) => (
             <li key={w.witness}>
               见证 {w.witness}：{w.at ? `${moment(w.at)} 收到，到第 ${grouped(w.size)} 条` : "还没有收到"}
-              {w.failures ? <strong>；后来 {w.failures} 次没有送到，还在重试：{w.reason}</strong> : null}
+              {w.failures ? (
+                <strong>
+                  ；后来 {w.failures} 次没有送到，还在重试：{w.reason}
+                </strong>
+              ) : null}
             </li>
           ))}
         </ul>
       )}
       <p>
-        <a href={`/gs/${encodeURIComponent(poll.number)}`} target="_blank" rel="noreferrer">
+        <a href={withBase(`/gs/${encodeURIComponent(poll.number)}`)} target="_blank" rel="noreferrer">
           公开页面
         </a>
         {poll.result && (

@@ -1,5 +1,6 @@
 import { Alert, Button, Popconfirm } from "antd";
 import type { Board } from "../../api/types";
+import { withBase } from "../../lib/base";
 import { usePollWrite, withholdAreas } from "./api";
 
 /** Before the notice: says whether exact areas would reveal choices on this roll, and offers to withhold them. */
@@ -59,7 +60,7 @@ export function Secrecy({ board: { poll, secrecy } }: { board: Board }) {
       )}
       {poll.withhold_areas && exportable && !secrecy.restricted && (
         <p>
-          <a href={`/api/v1/polls/${encodeURIComponent(poll.number)}/export`}>下载完整的表决数据</a>
+          <a href={withBase(`/api/v1/polls/${encodeURIComponent(poll.number)}/export`)}>下载完整的表决数据</a>
           ：有各选项的面积，用来重新计票，不要公开。
         </p>
       )}

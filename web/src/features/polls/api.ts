@@ -5,6 +5,7 @@ import type { Board, Choice, DoorResult, PollRow, RollReport, SheetResult } from
 import { checkForm, type Import, importForm } from "../../components/ImportReport";
 import type { Answers } from "../../components/Questions";
 import { printQueryOptions, usePages } from "../../components/usePages";
+import { withBase } from "../../lib/base";
 import { compact } from "../../lib/filters";
 
 // Ballots are no part of the record, so that no live change announces them: while a vote is open the board asks again.
@@ -120,7 +121,7 @@ export const importRoll = (number: string, v: Import) =>
   );
 
 export function templateUrl(counting: string, format: "xlsx" | "csv"): string {
-  return `/api/v1/polls/roll-template?${new URLSearchParams({ counting, format })}`;
+  return withBase(`/api/v1/polls/roll-template?${new URLSearchParams({ counting, format })}`);
 }
 
 interface SheetEntry {

@@ -9,6 +9,7 @@ import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { Loaded } from "../../components/Loaded";
 import { Qr } from "../../components/Qr";
 import { useCase } from "../../components/useCase";
+import { fullUrl } from "../../lib/base";
 import { longMoment } from "../../lib/dates";
 import { grouped, linkOf } from "../../resident/report/code";
 import "../../components/print.css";
@@ -28,7 +29,9 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
   const { header } = useIdempotencyKey();
   const issue = useMutation({
     mutationFn: () =>
-      data(api.POST("/api/v1/cases/{number}/slip", { params: { path: { number: c.number }, header: header(c.number) } })),
+      data(
+        api.POST("/api/v1/cases/{number}/slip", { params: { path: { number: c.number }, header: header(c.number) } }),
+      ),
   });
   const slip = issue.data;
   return (
@@ -54,8 +57,13 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
             <p>查询码</p>
             <p className="slip-code">{grouped(slip.code)}</p>
             <Qr className="slip-qr" text={linkOf(slip.code)} label="查询进展的二维码" />
-            <p>用手机扫上面的二维码，或者打开 {window.location.origin}/bs 输入查询码，可以看进展、补材料、取结果。有了进展不发短信。</p>
-            <p>不方便用手机的，带这张单子到{c.unit_name}来问。拿到这张单子的人都能替您办，请收好；丢了请来补打，原来的随即作废。</p>
+            <p>
+              用手机扫上面的二维码，或者打开 {fullUrl("/bs")} 输入查询码，可以看进展、补材料、取结果。有了进展不发短信。
+            </p>
+            <p>
+              不方便用手机的，带这张单子到{c.unit_name}
+              来问。拿到这张单子的人都能替您办，请收好；丢了请来补打，原来的随即作废。
+            </p>
             <p className="slip-notice">您的个人信息：{slip.notice.text}</p>
           </>
         ) : (

@@ -9,6 +9,7 @@ import type { components } from "../../api/schema";
 import { formOf } from "../../api/upload";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { type CheckedFile, FileImport } from "../../components/FileImport";
+import { withBase } from "../../lib/base";
 import { longMoment } from "../../lib/dates";
 
 type Target = components["schemas"]["RegisterTarget"];
@@ -52,7 +53,7 @@ export function RegisterImport({ targets, shown }: { targets: Target[]; shown: s
         hint={`先核对，后导入，一次最多 5000 行。${merging[target.key]}；导入以后，${readers[target.readers]}看得到。`}
         label="台账文件"
         tables={
-          <a href={`/api/v1/registers/template?${new URLSearchParams(query)}`}>
+          <a href={withBase(`/api/v1/registers/template?${new URLSearchParams(query)}`)}>
             <DownloadOutlined aria-hidden /> 下载空表
           </a>
         }

@@ -3,6 +3,7 @@ import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { components } from "../../api/schema";
 import { usePages } from "../../components/usePages";
+import { withBase } from "../../lib/base";
 
 export type Register = components["schemas"]["Register"];
 export type RegisterRow = components["schemas"]["RegisterRowView"];
@@ -49,7 +50,7 @@ export function useNames(register: string, text: string, enabled: boolean) {
 }
 
 export function workbookLink(filter: RowFilter): string {
-  return `/api/v1/registers.xlsx?${new URLSearchParams({ ...filter })}`;
+  return withBase(`/api/v1/registers.xlsx?${new URLSearchParams({ ...filter })}`);
 }
 
 /** The page of a register with one of its rows open. */

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
+import { withBase } from "../../lib/base";
 
 export interface ReportFilter {
   from: string;
@@ -19,5 +20,5 @@ export function usePerformance(filter: ReportFilter) {
 
 /** Where the same figures are kept as a workbook. */
 export function workbookLink(filter: ReportFilter): string {
-  return `/api/v1/reports/performance.xlsx?${new URLSearchParams({ ...filter })}`;
+  return withBase(`/api/v1/reports/performance.xlsx?${new URLSearchParams({ ...filter })}`);
 }

@@ -1,6 +1,7 @@
 import { api, data, idempotent } from "../../api/client";
 import { ApiError, errorOf, networkError } from "../../api/errors";
 import type { components } from "../../api/schema";
+import { withBase } from "../../lib/base";
 
 type S = components["schemas"];
 export type PublicForm = S["PublicForm"];
@@ -58,11 +59,20 @@ export interface Filing {
 
 type Progress = (percent: number) => void;
 
-export function file({ kind, form, notice, pictures, papers }: Filing, key: string, onProgress: Progress): Promise<Receipt> {
+export function file(
+  { kind, form, notice, pictures, papers }: Filing,
+  key: string,
+  onProgress: Progress,
+): Promise<Receipt> {
   return upload("/api/v1/public/cases", { kind, form, notice: String(notice) }, { pictures, papers }, key, onProgress);
 }
 
-export function correct(fields: Record<string, string>, papers: Blob[], key: string, onProgress: Progress): Promise<Followed> {
+export function correct(
+  fields: Record<string, string>,
+  papers: Blob[],
+  key: string,
+  onProgress: Progress,
+): Promise<Followed> {
   return upload("/api/v1/public/cases/correction", fields, { papers }, key, onProgress);
 }
 
@@ -87,7 +97,7 @@ function upload<T extends { number: string }>(
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     let silence = setTimeout(() => request.abort(), patience);
-    request.open("POST", path);
+    request.open("POST", withBase(path));
     request.setRequestHeader("Idempotency-Key", key);
     request.responseType = "json";
     request.upload.onprogress = (e) => {

@@ -1,5 +1,6 @@
 // The code (查询码) with which a resident follows his report.
 
+import { fullUrl } from "../../lib/base";
 import { plainCode } from "../../lib/votes";
 
 export { plainCode };
@@ -22,5 +23,5 @@ export function grouped(code: string): string {
 
 /** The code stands behind #, which a browser sends to no server and no log. */
 export function linkOf(code: string): string {
-  return `${window.location.origin}/bs#${code}`;
+  return fullUrl(`/bs#${code}`);
 }

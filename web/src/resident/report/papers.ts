@@ -1,6 +1,7 @@
 // The files of a draft's papers (材料). They are kept in IndexedDB, since localStorage has room for a few photographs only.
 
 import { useEffect, useRef, useState } from "react";
+import { base } from "../../lib/base";
 import { newKey } from "../../lib/ids";
 import { blobOf, shrink } from "./pictures";
 
@@ -19,7 +20,7 @@ export function isUnsent(name: string): boolean {
 function stored<T>(request: (store: IDBObjectStore) => IDBRequest<T>): Promise<T | undefined> {
   return new Promise<T>((resolve, reject) => {
     setTimeout(reject, 3000); // some browsers never answer
-    const opening = indexedDB.open("gongzhi.report");
+    const opening = indexedDB.open(`gongzhi${base}.report`);
     opening.onupgradeneeded = () => opening.result.createObjectStore("papers");
     opening.onerror = reject;
     opening.onsuccess = () => {

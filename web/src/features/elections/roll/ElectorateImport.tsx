@@ -2,6 +2,7 @@ import { DownloadOutlined } from "@ant-design/icons";
 import type { ElectorateReport } from "../../../api/types";
 import { type CheckedFile, FileImport } from "../../../components/FileImport";
 import { type Import, ImportReport } from "../../../components/ImportReport";
+import { withBase } from "../../../lib/base";
 import { grouped } from "../../../lib/votes";
 import { checkElectorate, importElectorate, useRollWrite } from "./api";
 
@@ -13,7 +14,7 @@ export function ElectorateImport({ number, first }: { number: string; first: boo
       hint="先核对，后导入：系统核对年龄、重复登记和别的社区的名单，您确认之前什么都不会保存。可以直接用户籍或者登记的表，拿不准的会问您。"
       label="选民名单文件"
       tables={(["xlsx", "csv"] as const).map((format) => (
-        <a key={format} href={`/api/v1/elections/roll-template?format=${format}`}>
+        <a key={format} href={withBase(`/api/v1/elections/roll-template?format=${format}`)}>
           <DownloadOutlined aria-hidden /> {format === "xlsx" ? "Excel" : "CSV"} 模板
         </a>
       ))}

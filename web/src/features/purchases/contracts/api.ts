@@ -5,6 +5,7 @@ import type { ContractEntry, ContractSchedule, ContractTerms } from "../../../ap
 import { formOf } from "../../../api/upload";
 import type { Answers } from "../../../components/Questions";
 import { usePages } from "../../../components/usePages";
+import { withBase } from "../../../lib/base";
 import { compact } from "../../../lib/filters";
 
 type Header = ReturnType<typeof idempotent>;
@@ -44,9 +45,10 @@ export const setOpenData = (body: { prefix: string }, header: Header) =>
   data(api.POST("/api/v1/open-data", { params: { header }, body }));
 
 export const registerLink = (filter: { unit?: string }) =>
-  `/api/v1/contracts.xlsx?${new URLSearchParams({ ...filter })}`;
-export const contractLink = (id: string, as: "xlsx" | "release") => `/api/v1/contracts/${encodeURIComponent(id)}/${as}`;
-export const templateLink = "/api/v1/contracts/schedule";
+  withBase(`/api/v1/contracts.xlsx?${new URLSearchParams({ ...filter })}`);
+export const contractLink = (id: string, as: "xlsx" | "release") =>
+  withBase(`/api/v1/contracts/${encodeURIComponent(id)}/${as}`);
+export const templateLink = withBase("/api/v1/contracts/schedule");
 
 export const register = (body: ContractTerms, header: Header) =>
   data(api.POST("/api/v1/contracts", { params: { header }, body }));

@@ -2,6 +2,7 @@ import { Alert, App, Button } from "antd";
 import { useState } from "react";
 import type { PlacedNotice } from "../../../api/types";
 import type { CaseProps } from "../../../app/feature";
+import { withBase } from "../../../lib/base";
 import { copied } from "../../../lib/clipboard";
 import { longDay, moment } from "../../../lib/dates";
 import { usePlacements } from "./api";
@@ -21,7 +22,7 @@ export default function Placements({ detail }: CaseProps) {
     <section className="placements" aria-labelledby="placements-title">
       <h3 id="placements-title">对外发布</h3>
       <p className="muted">
-        公告已在<a href={`/gys/cg/${encodeURIComponent(number)}`}>供应商网页</a>上公开。
+        公告已在<a href={withBase(`/gys/cg/${encodeURIComponent(number)}`)}>供应商网页</a>上公开。
         {data.notices.some((n) => n.required) &&
           "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
       </p>

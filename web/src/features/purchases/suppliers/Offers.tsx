@@ -1,5 +1,6 @@
 import { Link } from "react-router";
 import { useMe } from "../../../app/session";
+import { withBase } from "../../../lib/base";
 import { endMoment, moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import { useOffers } from "./api";
@@ -29,9 +30,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
           {endMoment(data.until)} 截止，届时才能开启。在此以前，谁也看不到有哪些供应商、递交了多少份。
         </p>
       )}
-      {data.state === "open" && data.offers.length === 0 && (
-        <p className="offers-note">没有人在网上递交。</p>
-      )}
+      {data.state === "open" && data.offers.length === 0 && <p className="offers-note">没有人在网上递交。</p>}
       <ul className="offers">
         {data.offers.map((o, n) => (
           <li key={o.print}>
@@ -78,7 +77,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
             {o.files.map((f, i) => (
               <a
                 key={f.name}
-                href={`/api/v1${here}/offers/${n + 1}/files/${i + 1}?round=${round ?? 0}`}
+                href={withBase(`/api/v1${here}/offers/${n + 1}/files/${i + 1}?round=${round ?? 0}`)}
                 className="file-name"
               >
                 {f.agreement && "联合协议："}

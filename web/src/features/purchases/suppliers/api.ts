@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../../api/client";
 import { keys } from "../../../api/keys";
+import { withBase } from "../../../lib/base";
 
 /** Loads the suppliers with whom the buyer deals, those awaiting verification first. */
 export function useSuppliers() {
@@ -9,7 +10,7 @@ export function useSuppliers() {
 
 /** The URL of a supplier's letter of authorisation. */
 export function mandateLink(id: string, mandate: string): string {
-  return `/api/v1/suppliers/${encodeURIComponent(id)}/mandates/${encodeURIComponent(mandate)}`;
+  return withBase(`/api/v1/suppliers/${encodeURIComponent(id)}/mandates/${encodeURIComponent(mandate)}`);
 }
 
 /** Confirms or rejects a supplier's letter of authorisation. */

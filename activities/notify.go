@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"sync"
 	"time"
 
@@ -134,7 +135,9 @@ func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string
 		parcel := p.parcel(d)
 		sender := p.Senders[d.Channel]
 		station := string(d.Channel)
-		if sender != nil {
+		if d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel) {
+			sender, station = unaddressed(d.Channel), station+" without an address"
+		} else if sender != nil {
 			station += " " + sender.Station(parcel)
 		}
 		l := loads[station]
@@ -173,14 +176,23 @@ func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string
 				return nil, fmt.Errorf("digest: %w", err)
 			}
 			l.parcels[i].Letter, l.parcels[i].Kind = letter, notify.Digest
-			l.parcels[i].Case, l.parcels[i].Link = "", p.link("")
+			l.parcels[i].Case, l.parcels[i].Task, l.parcels[i].Link = "", "", p.link("")
 		}
 	}
 	return loads, nil
 }
 
+// unaddressed refuses the parcels of a channel whose address was removed or lost after they were queued.
+type unaddressed notify.Channel
+
+func (unaddressed) Station(notify.Parcel) string { return "" }
+
+func (c unaddressed) Send(_ context.Context, parcels []notify.Parcel) []error {
+	return slices.Repeat([]error{&notify.PermanentError{Reason: "没有" + notify.Channel(c).AddressTitle()}}, len(parcels))
+}
+
 func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
-	return notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
+	return notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
 }
 
 // linkOf is where a message leads: the case, and where it has none the contract, or the communities that have to elect.

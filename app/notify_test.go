@@ -21,7 +21,7 @@ func TestSenders(t *testing.T) {
 	}
 	n, err := notifying(all, nil, nil)
 	require.NoError(t, err)
-	require.Equal(t, notify.Outside(), n.Channels)
+	require.Equal(t, []notify.Channel{notify.Mail, notify.Webhook, notify.SMS}, n.Channels)
 	require.NoError(t, n.Webhook("https://robot.example/"))
 	require.Error(t, n.Webhook("https://evil.example/"))
 

@@ -35,7 +35,7 @@ func (templateRow) TableName() string { return "notify_templates" }
 func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	choices := make(map[string]choiceDoc, len(users))
 	for _, user := range users {
-		choices[user] = choiceDoc{Choice: notify.Usual()}
+		choices[user] = choiceDoc{Choice: notify.Unchosen()}
 	}
 	if len(users) == 0 {
 		return choices, nil
@@ -70,7 +70,11 @@ func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, 
 
 // SaveNotifyChoice stores a user's notification preferences.
 func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error {
-	if err := c.Check(); err != nil {
+	contacts, err := s.Contacts(ctx, user)
+	if err != nil {
+		return err
+	}
+	if err := c.With(contacts[user]).Check(); err != nil {
 		return err
 	}
 	row, err := s.vault.sealChoice(user, c)

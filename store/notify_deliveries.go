@@ -106,7 +106,7 @@ const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE
 // and so is an overtaken reminder.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
-	var choices map[string]choiceDoc
+	var choices map[string]notify.Choice
 	claim := rand.Text()
 	text := `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
 		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END
@@ -142,7 +142,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		for i, r := range rows {
 			users[i] = r.UserID
 		}
-		choices, err = choicesOf(tx, users)
+		choices, err = s.recipients(tx, users)
 		return err
 	})
 	if err != nil {
@@ -159,9 +159,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		if err != nil {
 			return nil, err
 		}
-		if d.Choice, err = s.vault.openChoice(r.UserID, choices[r.UserID]); err != nil {
-			return nil, err
-		}
+		d.Choice = choices[r.UserID]
 		list = append(list, d)
 	}
 	return list, nil

@@ -33,7 +33,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		}
 		f := fanOut{tick: t, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
-			if err := f.prepare(c.TX, messages); err != nil {
+			if err := f.prepare(s.reads, c.TX, messages); err != nil {
 				return err
 			}
 			for _, m := range messages {
@@ -99,7 +99,8 @@ type fanOut struct {
 	named   map[string]notify.Person      // accounts in use that hold any post
 	deputy  map[string][]deputy           // by delegator
 	kept    keptStaff
-	choices map[string]choiceDoc
+	choices map[string]notify.Choice
+	plans   map[string]notify.Plan // by unit
 	words   map[notify.Kind]notify.Words
 
 	last   int64
@@ -115,8 +116,8 @@ type deputy struct {
 	kinds []procedure.Kind
 }
 
-// prepare reads everything that the messages need, in six statements whatever their number.
-func (f *fanOut) prepare(tx *gorm.DB, messages []notify.Message) error {
+// prepare reads everything that the messages need, in a few statements whatever their number.
+func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if err = f.readHolders(tx, messages); err != nil {
 		return fmt.Errorf("read who holds the posts: %w", err)
@@ -141,7 +142,10 @@ func (f *fanOut) prepare(tx *gorm.DB, messages []notify.Message) error {
 			users = append(users, d.User)
 		}
 	}
-	if f.choices, err = choicesOf(tx, users); err != nil {
+	if f.choices, err = r.recipients(tx, users); err != nil {
+		return err
+	}
+	if f.plans, err = readRoutes(tx, messages); err != nil {
 		return err
 	}
 	f.words, err = allWords(tx)
@@ -275,7 +279,7 @@ func (f *fanOut) fan(m notify.Message) error {
 		if err != nil {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
 		}
-		for _, d := range notify.Fan(m, p, f.choices[p.User].Choice, letter, f.tick) {
+		for _, d := range notify.Fan(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
 			if f.made[d.ID] {
 				continue
 			}

@@ -53,7 +53,7 @@ func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 		if err := resetAlone(tx, user, record.ControlIdentity); err != nil {
 			return err
 		}
-		if err := claimIdentity(tx, user); err != nil {
+		if err := claimBinding(tx, user, record.ControlIdentity); err != nil {
 			return err
 		}
 		return assignLogin(tx, user, login)
@@ -94,14 +94,14 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 		Changes: []record.AuditChange{{Name: "登录名", Before: before, After: login}}})
 }
 
-// claimIdentity starts the period of an account's unverified controls by binding anew. It is called at the binding, which leaves the
+// claimBinding starts the period of an account's unverified controls by binding anew. It is called at the binding, which leaves the
 // password as it was, and again at the first sign-in, so that waiting does not end the control.
-func claimIdentity(tx *gorm.DB, user string) error {
+func claimBinding(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {
 		return nil
 	}
-	err := tx.Model(&controlRow{}).Where("user_id = ? AND kind = ? AND cleared = 0", user, string(record.ControlIdentity)).
+	err := tx.Model(&controlRow{}).Where("user_id = ? AND kind = ? AND cleared = 0", user, string(kind)).
 		Update("claimed", db.Micros(by.At)).Error
 	if err != nil {
 		return fmt.Errorf("record the use of a bound identity: %w", err)

@@ -44,7 +44,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		if bound.RowsAffected == 0 {
 			return db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)
 		}
-		if err := claimIdentity(tx, u.ID); err != nil {
+		if err := claimBinding(tx, u.ID, record.ControlIdentity); err != nil {
 			return err
 		}
 		given, err := claimAccount(tx, u.ID)

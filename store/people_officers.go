@@ -124,6 +124,10 @@ func (s *Store) settleWatched(tx *gorm.DB, request string, p ops.Proposal) (stri
 		if err = tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err == nil {
 			err = assignLogin(tx, w.User, *w.Identity)
 		}
+	case w.Workplace != nil:
+		if err = tellOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err == nil {
+			_, err = s.changeContact(tx, w.User, record.ContactChange{Workplace: w.Workplace})
+		}
 	case w.Factor:
 		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {
 			err = dropFactor(tx, w.User)

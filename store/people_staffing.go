@@ -47,6 +47,15 @@ func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
 				return err
 			}
 		}
+		for _, user := range slices.Sorted(maps.Keys(c.Contacts)) {
+			control := resetAlone
+			if slices.ContainsFunc(c.Users, func(u record.User) bool { return u.ID == user }) {
+				control = takeControl // a new account has no holder to warn yet
+			}
+			if err := s.changeContactAlone(tx, user, c.Contacts[user].Change(), control); err != nil {
+				return err
+			}
+		}
 		for _, id := range slices.Sorted(maps.Keys(c.Ends)) {
 			if err := endPost(tx, id, c.Ends[id]); err != nil {
 				return err

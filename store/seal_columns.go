@@ -33,6 +33,7 @@ func (s *Store) SealedColumns() []rolls.Column {
 		column("草稿和代拟稿", "preparations", "body", byOne(preparationOwner), "id"),
 		column("动态口令", "factors", "secret", byOne(factorOwner), "user_id"),
 		column("动态口令", "factors", "prepared", byOne(factorOwner), "user_id"),
+		column("工作人员的手机和邮箱", "contacts", "addresses", byOne(contactOwner), "user_id"),
 		column("近一天的请求", "onces", "digest", byTwo(onceOwner), "user_id", "id"),
 		column("近一天的请求", "onces", "answer", byTwo(onceOwner), "user_id", "id"),
 		{Title: "通知地址和机器人", Table: "notify_choices", Name: "body", Key: []string{"user_id"}, Renew: s.renewChoice},

@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"cmp"
 	"net/mail"
 	"net/url"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -53,13 +55,35 @@ type Choice struct {
 	From     string    `json:"from"` // 21:00, case time: when it becomes quiet
 	To       string    `json:"to"`   // 08:00
 	Digest   bool      `json:"digest"`
+	// Follow adds the channels that the district has set for each kind of message. Preferences of earlier releases lack it.
+	Follow bool `json:"follow,omitempty"`
+	// Workplace is the person's account in the workplace app. It is not his to choose: see With.
+	Workplace string `json:"-"`
 	// Lost means that the robot's address and secret cannot be decrypted, because the installation's key has changed.
 	Lost bool `json:"-"`
 }
 
-// Usual returns the default preferences.
+// Usual returns the default quiet hours, without any external channel.
 func Usual() Choice {
 	return Choice{Channels: []Channel{}, Quiet: true, From: "21:00", To: "08:00"}
+}
+
+// Unchosen returns the preferences of a person who has saved none.
+func Unchosen() Choice {
+	c := Usual()
+	c.Follow = true
+	return c
+}
+
+// With fills in the addresses of the person's account. Those that he has entered himself come first.
+func (c Choice) With(contact record.Contact) Choice {
+	c.Address, c.Phone, c.Workplace = cmp.Or(c.Address, contact.Mail), cmp.Or(c.Phone, contact.Phone), contact.Workplace
+	return c
+}
+
+// Addressed reports whether the person has an address on an external channel.
+func (c Choice) Addressed(ch Channel) bool {
+	return map[Channel]string{Workplace: c.Workplace, Mail: c.Address, Webhook: c.URL, SMS: c.Phone}[ch] != ""
 }
 
 // digestAt is when the daily digest is sent.
@@ -72,10 +96,10 @@ func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c
 // digest. In-app messages never are.
 func (c Choice) InDigest(k Kind, ch Channel) bool { return c.Digest && k == Early && ch != InApp }
 
-// Hold returns the earliest case time at which a message may be sent, given quiet hours and the digest. Urgent and
-// in-app messages are never delayed.
+// Hold returns the earliest case time at which a message may be sent, given quiet hours and the digest. In-app
+// messages are never delayed.
 func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
-	if ch == InApp || k.Urgent() {
+	if ch == InApp || c.wakes(k, ch) {
 		return now
 	}
 	at := now
@@ -87,6 +111,10 @@ func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
 	}
 	return at
 }
+
+// wakes reports whether a message ignores quiet hours. An urgent one does, except as an SMS that the person has not asked for: most periods
+// end at midnight.
+func (c Choice) wakes(k Kind, ch Channel) bool { return k.Urgent() && (ch != SMS || c.Wants(SMS)) }
 
 // quiet reports whether it is quiet at a moment, and until when.
 func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {
@@ -127,7 +155,7 @@ var (
 	phonePattern = regexp.MustCompile(`^\+?[0-9]{5,15}$`)
 )
 
-// Check validates the preferences.
+// Check validates the preferences, after With.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(Outside(), ch) {
@@ -161,6 +189,9 @@ func (c Choice) Check() error {
 		if missing && c.Wants(ch) {
 			return refuse("选择了%s，但没有写地址。", ch.Title())
 		}
+	}
+	if c.Wants(Workplace) && c.Workplace == "" {
+		return refuse("您的账号上还没有企业微信或钉钉账号，请系统管理员填写。")
 	}
 	if c.Wants(Webhook) && c.Form == Plain && c.Secret == "" {
 		return refuse("通用机器人须有签名密钥。")

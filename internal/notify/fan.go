@@ -49,16 +49,13 @@ func ID(source, user string, c Channel) string {
 // Unconfigured returns the failure reason for a channel that is not configured.
 func Unconfigured(c Channel) string { return c.Title() + "渠道未配置" }
 
-// Fan returns the deliveries of a message to one user: in-app, and one for each chosen channel. An overtaken reminder has none.
-func Fan(m Message, p Person, c Choice, l Letter, t Tick) []Delivery {
+// Fan returns the deliveries of a message to one user: in-app, and one for each of his ways. An overtaken reminder has none.
+func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.overtaken(t.Case) {
 		return nil
 	}
 	var list []Delivery
-	for _, ch := range append([]Channel{InApp}, Outside()...) {
-		if !c.Wants(ch) {
-			continue
-		}
+	for _, ch := range append([]Channel{InApp}, c.Ways(r, t.Channels)...) {
 		d := Delivery{
 			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
 			Held: c.Hold(m.Kind, ch, t.Case), Digest: c.InDigest(m.Kind, ch), Letter: l, Message: m,

@@ -7,6 +7,7 @@
 package notify
 
 import (
+	"strings"
 	"time"
 
 	"gongzhi/procedure"
@@ -73,15 +74,31 @@ const (
 	Mail    Channel = "mail"    // 邮件
 	Webhook Channel = "webhook" // 机器人
 	SMS     Channel = "sms"     // 短信
+	// Workplace is the installation's app in 企业微信 or 钉钉.
+	Workplace Channel = "workplace"
 )
 
-// Outside returns the external channels, in display order. In-app is always on.
-func Outside() []Channel { return []Channel{Mail, Webhook, SMS} }
+// Outside returns the external channels, in display order, with SMS last because it is the fallback. In-app is always on.
+func Outside() []Channel { return []Channel{Workplace, Mail, Webhook, SMS} }
 
-var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook: "机器人", SMS: "短信"}
+var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook: "机器人", SMS: "短信", Workplace: "企业微信或钉钉"}
 
 // Title returns the display name of the channel.
 func (c Channel) Title() string { return channelTitles[c] }
+
+// Titles lists the display names of some channels.
+func Titles(channels []Channel) string {
+	titles := make([]string, len(channels))
+	for i, c := range channels {
+		titles[i] = c.Title()
+	}
+	return strings.Join(titles, "、")
+}
+
+// AddressTitle returns the display name of a person's address on the channel.
+func (c Channel) AddressTitle() string {
+	return map[Channel]string{Workplace: "企业微信或钉钉账号", Mail: "邮箱", Webhook: "机器人地址", SMS: "手机号"}[c]
+}
 
 // State is the state of a delivery.
 type State string

@@ -24,6 +24,8 @@ func at(t *testing.T, text string) time.Time {
 func TestHold(t *testing.T) {
 	t.Parallel()
 	usual := notify.Usual()
+	texted := usual
+	texted.Channels = []notify.Channel{notify.SMS}
 	digest := usual
 	digest.Digest = true
 	never := usual
@@ -45,7 +47,8 @@ func TestHold(t *testing.T) {
 		"the minute before":                {usual, notify.Urged, notify.Mail, "2026-09-07 20:59", "2026-09-07 20:59"},
 		"the first minute of the morning":  {usual, notify.Urged, notify.Mail, "2026-09-08 08:00", "2026-09-08 08:00"},
 		"a red card does not wait":         {usual, notify.Red, notify.Mail, "2026-09-08 00:00", "2026-09-08 00:00"},
-		"nor does what goes to a superior": {usual, notify.Escalated, notify.SMS, "2026-09-08 00:00", "2026-09-08 00:00"},
+		"nor does what goes to a superior": {texted, notify.Escalated, notify.SMS, "2026-09-08 00:00", "2026-09-08 00:00"},
+		"but the district's SMS does":      {notify.Unchosen(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
 		"in the platform":                  {digest, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"without quiet hours":              {never, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
 		"over noon":                        {noon, notify.Urged, notify.Mail, "2026-09-08 12:30", "2026-09-08 14:00"},
@@ -68,6 +71,7 @@ func TestCheckChoice(t *testing.T) {
 	good.Phone = "13800000000"
 	good.URL = "https://qyapi.example.cn/send?key=1"
 	good.Form = notify.WeCom
+	good.Workplace = "LiSi"
 	require.NoError(t, good.Check())
 	require.NoError(t, notify.Usual().Check())
 	for name, spoil := range map[string]func(*notify.Choice){

@@ -2,6 +2,7 @@ package notify
 
 import (
 	"errors"
+	"strings"
 	"time"
 )
 
@@ -31,6 +32,9 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 	r.State, r.Reason = Failed, err.Error()
 	var permanent *PermanentError
 	if errors.As(err, &permanent) {
+		if permanent.Channel {
+			r.Reason = channelFault + r.Reason
+		}
 		return r
 	}
 	var postponed *Postponed
@@ -45,7 +49,7 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 		return r
 	}
 	r.State = Queued
-	if !d.Kind.Urgent() {
+	if !d.Choice.wakes(d.Kind, d.Channel) {
 		if end, quiet := d.Choice.quiet(at); quiet {
 			r.Held = end
 		}
@@ -54,7 +58,22 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 }
 
 // PermanentError is a permanent error that must not be retried, such as a rejected address or an unconfigured channel.
-type PermanentError struct{ Reason string }
+type PermanentError struct {
+	Reason string
+	// Channel means that the cause is not the recipient's: a wrong key, an exhausted quota. Failures with the same reason are one incident.
+	Channel bool
+}
+
+// channelFault begins the stored reason of a PermanentError with Channel.
+const channelFault = "渠道故障："
+
+// ChannelFault returns the reason of a failed delivery if its cause is the same for all recipients, or else "".
+func (d Delivery) ChannelFault() string {
+	if reason, is := strings.CutPrefix(d.Reason, channelFault); is || reason == Unconfigured(d.Channel) {
+		return reason
+	}
+	return ""
+}
 
 // Error returns the reason, in Chinese.
 func (e *PermanentError) Error() string { return e.Reason }

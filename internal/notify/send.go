@@ -12,9 +12,10 @@ type Parcel struct {
 	Person Person
 	Kind   Kind
 	Case   string
+	Task   string    // id; may be empty
 	At     time.Time // case time
 	Link   string    // to the case; empty: none
-	Choice Choice
+	Choice Choice    // with the recipient's addresses
 }
 
 // Sender sends letters through one channel.

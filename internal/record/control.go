@@ -21,12 +21,14 @@ const (
 	ControlPassword ControlKind = "password"
 	ControlFactor   ControlKind = "factor"
 	ControlIdentity ControlKind = "identity"
+	// ControlWorkplace is a new account in 企业微信 or 钉钉, which signs in without a password.
+	ControlWorkplace ControlKind = "workplace"
 )
 
 // Title returns what was done to the account.
 func (k ControlKind) Title() string {
 	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令",
-		ControlIdentity: "改绑统一身份认证"}[k]
+		ControlIdentity: "改绑统一身份认证", ControlWorkplace: "设置企业微信或钉钉账号"}[k]
 }
 
 // Control is a change to an account that one other person made alone, and after which that person may be able to sign in to it. All

@@ -34,6 +34,8 @@ type Watched struct {
 	Factor   bool         `json:"factor,omitempty"`   // the second factor is taken away
 	Identity *string      `json:"identity,omitempty"` // the login at the identity provider to be bound; empty: none
 	Rules    *RuleVersion `json:"rules,omitempty"`    // to be put in force
+
+	Workplace *string `json:"workplace,omitempty"` // the workplace account to be set; empty: none
 }
 
 // Subject returns the login of the affected user.

@@ -8,4 +8,6 @@ type Staffing struct {
 	Custom []CustomPost      // new ones
 	Posts  []Post            // new ones
 	Ends   map[string]string // the last days of posts, by their ids
+
+	Contacts map[string]Contact // by login; an empty field stays as it is
 }

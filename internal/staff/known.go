@@ -14,10 +14,13 @@ type Known struct {
 	Area   string                 // path of the units that the administrator governs
 	Own    map[string]bool        // the logins that he governs
 	Today  string
+
+	Contacts map[string]record.Contact // all, by login
 }
 
 // Directory lists units and users.
 type Directory interface {
+	Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error)
 	CustomPosts(context.Context) ([]record.CustomPost, error)
 	Units(context.Context) ([]record.Unit, error)
 	Users(context.Context, record.UserFilter) ([]record.User, error)
@@ -32,6 +35,9 @@ func Know(ctx context.Context, d Directory, area, today string) (Known, error) {
 	}
 	for _, u := range units {
 		k.Units[u.Code] = u
+	}
+	if k.Contacts, err = d.Contacts(ctx); err != nil {
+		return k, err
 	}
 	if k.Custom, err = d.CustomPosts(ctx); err != nil {
 		return k, err

@@ -30,6 +30,9 @@ type reader struct {
 	table    *table.Table
 	byName   map[string][]record.Unit // those that are governed
 	meanings map[string]string        // the answers about unknown titles, by title
+
+	mentions   map[cellOf]mention
+	workplaces map[string]string // logins, by workplace account in lower case
 	Report
 }
 
@@ -47,7 +50,10 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return Report{}, err
 	}
 	known.Units, known.Users, known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
-	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}}
+	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[cellOf]mention{}, workplaces: map[string]string{}}
+	for login, c := range known.Contacts {
+		r.workplaces[strings.ToLower(c.Workplace)] = login
+	}
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.addUnits(rows)
 	var placed []placedRow
@@ -87,7 +93,7 @@ func (r *reader) person(row *table.Row, unit record.Unit) {
 		row.Reject(personLogin, "这个账号是%s的", u.Name)
 	case u.Disabled:
 		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
-	case len(roles) == 0:
+	case len(roles) == 0 && (!there || !hasContact(row)):
 		row.Reject(postRoles, "请写岗位")
 	default:
 		if !there {
@@ -95,6 +101,7 @@ func (r *reader) person(row *table.Row, unit record.Unit) {
 			r.Users, r.known.Own[login] = append(r.Users, u), true
 		}
 		r.posts(row, unit, u, roles)
+		r.contact(row, u)
 	}
 }
 

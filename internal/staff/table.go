@@ -1,5 +1,5 @@
-// Package staff parses a table of units, people and posts and returns what importing it would add. It never changes
-// existing entries, so importing the same table again is idempotent.
+// Package staff parses a table of units, people and posts and returns what importing it would add. Of existing
+// entries it changes only the contacts, and importing the same table again is idempotent.
 package staff
 
 import (
@@ -25,6 +25,9 @@ const (
 	postFrom
 	postTo
 	postTerm
+	personPhone
+	personMail
+	personWorkplace
 )
 
 func spec() table.Spec {
@@ -42,6 +45,13 @@ func spec() table.Spec {
 		postFrom: {Head: "任职日期", Also: []string{"任期开始", "开始日期", "任职时间", "任期起"}, Kind: table.Day, Note: "不写就是今天。", Example: "2026-09-01"},
 		postTo:   {Head: "任期至", Also: []string{"任期结束", "结束日期", "任期截止", "任期止"}, Kind: table.Day, Note: "不写就是长期。", Example: "2031-08-31"},
 		postTerm: {Head: "任期", Also: []string{"任职起止", "任职起止时间", "起止时间", "任期起止"}, Units: []string{"年"}, Kind: table.Day, Extra: true},
+		personPhone: {Head: HeadPhone, Also: []string{"手机号", "手机号码", "联系电话", "电话", "电话号码", "联系方式", "移动电话", "联系手机"}, Kind: table.Phone, Max: 80,
+			Note: "收短信提醒用。一个人写一次就够；空着的不改原来的。", Example: "13800000000"},
+		personMail: {Head: HeadMail, Also: []string{"电子邮箱", "电子邮件", "邮件", "邮件地址", "邮箱地址", "工作邮箱", "企业邮箱", "Email", "E-mail"}, Kind: table.Label, Max: 254,
+			Note: "收邮件提醒用。", Example: "lin@example.cn"},
+		personWorkplace: {Head: HeadWorkplace, Max: 80, Example: "LinXing",
+			Also: []string{"企业微信账号", "企业微信帐号", "企业微信", "企微账号", "政务微信账号", "钉钉账号", "钉钉帐号", "钉钉", "UserID", "员工UserID", "钉钉UserID", "企业微信UserID"},
+			Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。"},
 	}}
 }
 

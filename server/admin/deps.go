@@ -54,11 +54,18 @@ type Reader interface {
 	// Calendar returns the calendar of a version; the empty version is the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	// Contacts returns the contacts of some accounts; without a login, of all.
+	Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error)
 	CustomPosts(ctx context.Context) ([]record.CustomPost, error)
 	// FindPeople searches for users who can be given a task, and returns how many more match.
 	FindPeople(ctx context.Context, f record.PeopleFilter) (found []record.User, more int, err error)
 	// Lists returns the versions of a district's list without their items, newest first.
 	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
+	NotifyPlans(ctx context.Context) (notify.Plans, error)
+	// Recipients returns the notification preferences of some users, with their addresses.
+	Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error)
+	// WorkplaceUser returns the login that has a workplace account, or "".
+	WorkplaceUser(ctx context.Context, account string) (string, error)
 	// OpenControls returns the controls of all enabled accounts that hold at a moment.
 	OpenControls(ctx context.Context, at time.Time) ([]record.Control, error)
 	vacancy.Posts
@@ -78,6 +85,7 @@ type People interface {
 	AddUnit(ctx context.Context, u record.Unit) error
 	// AppointFirstOfficer is SavePost, and trusts the account in an area.
 	AppointFirstOfficer(ctx context.Context, p record.Post, area string) error
+	ChangeContact(ctx context.Context, user string, c record.ContactChange) error
 	ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error
 	ChangeUnit(ctx context.Context, code string, c record.UnitChange) error
 	ChangeUser(ctx context.Context, id string, c record.UserChange) error

@@ -31,6 +31,9 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/users/{id}/identity", "userIdentity", access.Administers, "账号绑定的统一身份认证", rest.Bind(s.userIdentity)),
 		rest.Put("/users/{id}/identity", "bindIdentity", access.Administers, "给账号绑定统一身份认证的登录名", rest.Once(s.bindIdentity)).
 			Described("取代原来的绑定；login 为空是解除，以后按账号名对上。同重置密码一样，受保护的岗位要第二个人复核：waits 为真。"),
+		rest.Get("/users/{id}/contact", "userContact", access.Administers, "账号的联系方式", rest.Bind(s.userContact)),
+		rest.Put("/users/{id}/contact", "changeContact", access.Administers, "修改账号的联系方式", rest.Once(s.changeContact)).
+			Described("没写的不变，空串是清除。workplace 可以用来登录，改它同重置密码一样：受保护的岗位和自己的要第二个人复核，waits 为真。"),
 		rest.Get("/users/{id}/handover", "openWork", access.Administers, "一个人要交接的岗位和待办", rest.Bind(s.openWork)),
 		rest.Post("/users/{id}/handover", "handOver", access.Administers, "交接工作", rest.Once(s.handOver)),
 		rest.Get("/staff/table", "staffTable", access.Administers, "单位、人员和岗位的导入模板", rest.Bind(s.staffTable)),

@@ -31,6 +31,8 @@ type SetupItem struct {
 	Text  string    `json:"text"`
 	Link  SetupLink `json:"link"`
 	Steps []string  `json:"steps,omitempty" doc:"what to do on the server, where no page does it"`
+
+	Unreached []Unreached `json:"unreached,omitempty" doc:"of the channels"`
 }
 
 // SetupLink is the button of a SetupItem.
@@ -63,9 +65,13 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 	if err != nil {
 		return nil, err
 	}
+	channels, err := s.channelsItem(ctx, district, users)
+	if err != nil {
+		return nil, err
+	}
 	packs, err := s.rulesItem(ctx, district)
 	return []SetupItem{unitsItem(district, roster), accountsItem(users, today.String()), officersItem(officers, separated), calendarItem(cal, today),
-		listItem(lists, roster), packs, s.channelsItem(), addressItem(s.PublicURL)}, err
+		listItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
 }
 
 func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
@@ -185,26 +191,6 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 		item.State, item.Text = setupDone, fmt.Sprintf("没有选省份，本区定了 %d 项。", len(own.Settings))
 	}
 	return item, nil
-}
-
-func (s *Service) channelsItem() SetupItem {
-	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
-		Text: "只有站内消息：不登录的人收不到提醒。", Steps: channelSteps()}
-	if len(s.Channels) > 0 {
-		var titles []string
-		for _, c := range s.Channels {
-			titles = append(titles, c.Title())
-		}
-		item.State, item.Text = setupDone, "站内消息以外，还可以发"+strings.Join(titles, "、")+"。"
-	}
-	return item
-}
-
-func channelSteps() []string {
-	return []string{
-		"请运维人员在服务器上设置邮件、短信或者群机器人，再重启服务。要填的几项见手册《通知》。",
-		"每个人点右上角的名字，在「通知设置」里选渠道、填地址。",
-	}
 }
 
 func addressItem(public string) SetupItem {

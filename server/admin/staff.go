@@ -28,6 +28,7 @@ type StaffReport struct {
 	Misplaced   []table.BadLine     `json:"misplaced" doc:"posts in units where no procedure looks for them, at most 500; they can be imported"`
 	Vacancies   []DistrictVacancies `json:"vacancies" doc:"posts that procedures need and that would still be vacant"`
 	Waiting     []string            `json:"waiting,omitempty" doc:"those of the added appointments that hold once a second person has confirmed them"`
+	Contacts    []StaffContact      `json:"contacts" doc:"whose phone, mail or workplace account is set or changed"`
 	Same        int                 `json:"same" doc:"posts that are there already"`
 	Fingerprint string              `json:"fingerprint" doc:"of what would be added; the import names it"`
 }
@@ -88,6 +89,11 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, rest.Conflict("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
+	if v.bindsExisting(change) {
+		if err := s.Auth.RequireProof(ctx); err != nil {
+			return nil, err
+		}
+	}
 	passwords, err := FirstPasswords(&change)
 	if err != nil {
 		return nil, err
@@ -103,6 +109,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	if err := s.People.Staff(ctx, change); err != nil {
 		return nil, err
 	}
+	s.settleWorkplaces(ctx, v.Contacts)
 	for _, rows := range waiting {
 		// The passwords are in this response only, so it must not fail now. Importing the table again proposes what is missing.
 		if err := s.proposePost(ctx, rows); err != nil {
@@ -154,6 +161,9 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	v = StaffReport{Units: r.Units, Same: r.Same, Summary: r.Summary,
 		Custom: r.Custom, Added: r.Added, Misplaced: r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
 		Fingerprint: rest.Digest(fmt.Sprint(r.Staffing))}
+	if v.Contacts, err = s.holdBackWorkplaces(ctx, &r.Staffing, known.Users, known.Contacts); err != nil {
+		return v, change, err
+	}
 	at := map[string]int{}
 	for _, u := range r.Users {
 		at[u.ID], v.People = len(v.People), append(v.People, StaffPerson{User: u.ID, Name: u.Name, New: true})

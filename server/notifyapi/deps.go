@@ -66,6 +66,10 @@ type Messages interface {
 
 	NotifyChoice(ctx context.Context, user string) (notify.Choice, error)
 	SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error
+	Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error)
+	NotifyPlans(ctx context.Context) (notify.Plans, error)
+	// SaveNotifyPlan sets some routes of an area, and keeps the others.
+	SaveNotifyPlan(ctx context.Context, area string, routes notify.Plan) error
 	// RobotRefusal returns why the robot at an address rejected the last message, or "" if it did not.
 	RobotRefusal(ctx context.Context, address string) (string, error)
 	// NotifyTemplates returns the edited templates. One that was reset to the default has no text.

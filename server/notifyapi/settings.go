@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -35,10 +36,25 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 			return nil, err
 		}
 	}
+	contact, err := s.ownContact(ctx)
+	if err != nil {
+		return nil, err
+	}
+	plan, err := s.ownPlan(ctx)
+	if err != nil {
+		return nil, err
+	}
 	return rest.Answer(ChoiceView{
+		Follow: c.Follow, Contact: contact, Routes: routeViews(plan), Unreached: c.With(contact).Unreached(plan, s.Notifying.Channels),
 		Available: s.channels(), Channels: c.Channels, Address: c.Address, Phone: c.Phone, URL: c.URL, Form: c.Form, HasSecret: c.Secret != "",
 		Lost: c.Lost, Refusal: refusal, Quiet: c.Quiet, From: c.From, To: c.To, Digest: c.Digest,
 	}), nil
+}
+
+func (s *Service) ownContact(ctx context.Context) (record.Contact, error) {
+	user := access.From(ctx).User.ID
+	all, err := s.Notifying.Messages.Contacts(ctx, user)
+	return all[user], err
 }
 
 func (s *Service) getChoice(ctx context.Context, _ *rest.None) (*rest.Reply[ChoiceView], error) {
@@ -60,12 +76,19 @@ func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*
 	b := in.Body
 	c := notify.Choice{
 		Channels: b.Channels, Address: b.Address, Phone: b.Phone, URL: b.URL, Form: b.Form, Secret: old.Secret, Quiet: b.Quiet, From: b.From,
-		To: b.To, Digest: b.Digest,
+		To: b.To, Digest: b.Digest, Follow: b.Follow,
 	}
 	if b.Secret != nil {
 		c.Secret = *b.Secret
 	}
-	if err := c.Check(); err != nil {
+	if numbers := record.Mobiles(c.Phone); len(numbers) == 1 {
+		c.Phone = numbers[0]
+	}
+	contact, err := s.ownContact(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.With(contact).Check(); err != nil {
 		return nil, err
 	}
 	for _, ch := range c.Channels {

@@ -6,6 +6,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
 
@@ -31,7 +32,7 @@ type DeliveryView struct {
 	ID           string         `json:"id"`
 	Kind         notify.Kind    `json:"kind"`
 	KindTitle    string         `json:"kind_title"`
-	Channel      notify.Channel `json:"channel" enum:"inapp,mail,webhook,sms"`
+	Channel      notify.Channel `json:"channel" enum:"inapp,mail,webhook,sms,workplace"`
 	ChannelTitle string         `json:"channel_title"`
 	User         string         `json:"user"`
 	Name         string         `json:"name"`
@@ -50,7 +51,7 @@ type DeliveryView struct {
 
 // ChannelView is an external delivery channel.
 type ChannelView struct {
-	Channel notify.Channel `json:"channel" enum:"mail,webhook,sms"`
+	Channel notify.Channel `json:"channel" enum:"mail,webhook,sms,workplace"`
 	Title   string         `json:"title"`
 	Ready   bool           `json:"ready"`
 	Why     string         `json:"why,omitempty" doc:"邮件渠道未配置"`
@@ -59,7 +60,7 @@ type ChannelView struct {
 // ChoiceView is a user's notification preferences. In-app messages are always on.
 type ChoiceView struct {
 	Available []ChannelView    `json:"available"`
-	Channels  []notify.Channel `json:"channels" enum:"mail,webhook,sms"`
+	Channels  []notify.Channel `json:"channels" enum:"mail,webhook,sms,workplace"`
 	Address   string           `json:"address" doc:"mail address"`
 	Phone     string           `json:"phone"`
 	URL       string           `json:"url" doc:"of the webhook"`
@@ -71,13 +72,19 @@ type ChoiceView struct {
 	From      string           `json:"from" doc:"21:00"`
 	To        string           `json:"to" doc:"08:00"`
 	Digest    bool             `json:"digest" doc:"early reminders in one message at 08:30"`
+
+	Follow    bool           `json:"follow" doc:"the channels that the district has set for each kind are used too"`
+	Contact   record.Contact `json:"contact" doc:"what administrators have entered; used where address or phone is empty"`
+	Routes    []RouteView    `json:"routes" doc:"the district's"`
+	Unreached string         `json:"unreached,omitempty" doc:"why no external channel tells of a new task"`
 }
 
 // ChoiceInput replaces a user's notification preferences. An omitted secret is kept.
 type ChoiceInput struct {
-	Channels []notify.Channel `json:"channels" maxItems:"3" enum:"mail,webhook,sms"`
+	Channels []notify.Channel `json:"channels" maxItems:"4" enum:"mail,webhook,sms,workplace"`
+	Follow   bool             `json:"follow,omitempty" doc:"also use the channels that the district has set for each kind"`
 	Address  string           `json:"address,omitempty" maxLength:"254"`
-	Phone    string           `json:"phone,omitempty" maxLength:"16"`
+	Phone    string           `json:"phone,omitempty" maxLength:"40"`
 	URL      string           `json:"url,omitempty" maxLength:"1000"`
 	Form     notify.Form      `json:"form,omitempty" enum:"plain,wecom,dingtalk,feishu"`
 	Secret   *string          `json:"secret,omitempty" maxLength:"256"`

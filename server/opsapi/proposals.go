@@ -73,7 +73,7 @@ func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposa
 	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), opinion, s.Clock.Now()); err != nil {
 		return nil, err
 	}
-	if w.Factor || w.Identity != nil {
+	if w.Factor || w.Identity != nil || w.Workplace != nil {
 		if err := s.Auth.EndSessions(ctx, w.User, func(auth.StoredSession) bool { return true }); err != nil {
 			return nil, err
 		}

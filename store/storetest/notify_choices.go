@@ -55,7 +55,7 @@ func testChoices(t *testing.T, b Bundle) {
 	ctx := t.Context()
 	c, err := b.NotifyChoice(ctx, "li")
 	require.NoError(t, err)
-	require.Equal(t, notify.Usual(), c)
+	require.Equal(t, notify.Unchosen(), c)
 	mine := mailing()
 	mine.Digest, mine.Quiet, mine.Secret = true, false, "密"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))

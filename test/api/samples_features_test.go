@@ -466,20 +466,24 @@ func signInSamples() map[string]sample {
 		}
 	}
 	return map[string]sample{
-		"prove":            {path: "/session/proof", by: "clerk", body: `{"password":"` + servertest.Password + `"}`, status: 204},
-		"signInRules":      {path: "/session/rules", by: "admin"},
-		"saveSignInRules":  {path: "/session/rules", by: "admin", body: `{"factor":true,"days":90,"former":5}`},
-		"sessions":         {path: "/me/sessions", by: "clerk"},
-		"endOtherSessions": {path: "/me/sessions", by: "clerk", status: 204},
-		"endSession":       {path: "/me/sessions/none", by: "clerk", status: 404},
-		"factor":           {path: "/me/factor", by: "clerk"},
-		"prepareFactor":    {path: "/me/factor", by: "clerk"},
-		"startFactor":      {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
-		"dropFactor":       {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
-		"renewRecoveries":  {path: "/me/factor/recoveries", by: "clerk", status: 404},
-		"userIdentity":     {path: "/users/street2/identity", by: "admin"},
-		"bindIdentity":     {path: "/users/street2/identity", by: "admin", body: `{"login":"street@example.cn"}`},
-		"resetFactor":      {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
+		"prove":              {path: "/session/proof", by: "clerk", body: `{"password":"` + servertest.Password + `"}`, status: 204},
+		"signInRules":        {path: "/session/rules", by: "admin"},
+		"saveSignInRules":    {path: "/session/rules", by: "admin", body: `{"factor":true,"days":90,"former":5}`},
+		"sessions":           {path: "/me/sessions", by: "clerk"},
+		"endOtherSessions":   {path: "/me/sessions", by: "clerk", status: 204},
+		"endSession":         {path: "/me/sessions/none", by: "clerk", status: 404},
+		"factor":             {path: "/me/factor", by: "clerk"},
+		"prepareFactor":      {path: "/me/factor", by: "clerk"},
+		"startFactor":        {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
+		"dropFactor":         {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
+		"renewRecoveries":    {path: "/me/factor/recoveries", by: "clerk", status: 404},
+		"userContact":        {path: "/users/street2/contact", by: "admin"},
+		"changeContact":      {path: "/users/street2/contact", by: "admin", body: `{"phone":"13800000000"}`},
+		"notifyChannels":     {path: "/notify/channels", by: "admin"},
+		"saveNotifyChannels": {path: "/notify/channels", by: "admin", body: `{"routes":[{"kind":"urged","workplace":true,"mail":false,"sms":"always"}]}`},
+		"userIdentity":       {path: "/users/street2/identity", by: "admin"},
+		"bindIdentity":       {path: "/users/street2/identity", by: "admin", body: `{"login":"street@example.cn"}`},
+		"resetFactor":        {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
 	}
 }
 

@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
@@ -32,7 +35,18 @@ func staffCommand(url string) *cobra.Command {
 				return err
 			}
 			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
+				cfg, err := d.settings()
+				if err != nil {
+					return "", err
+				}
+				unlocked, err := app.Unlock(ctx, s, cfg)
+				if err != nil {
+					return "", err
+				}
 				change, err := rehearse(ctx, c.OutOrStdout(), s, file{filepath.Base(args[0]), content, answers})
+				if !unlocked && slices.ContainsFunc(slices.Collect(maps.Values(change.Contacts)), func(c record.Contact) bool { return c.Phone+c.Mail != "" }) {
+					return "", errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
+				}
 				if err != nil || !yes {
 					return "还没有保存。核对无误后加上 --yes 再执行一次。", err
 				}
@@ -88,6 +102,10 @@ func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none 
 	}
 	for _, p := range r.Posts {
 		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n", p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
+	}
+	for _, login := range slices.Sorted(maps.Keys(r.Contacts)) {
+		c := r.Contacts[login].Masked()
+		fmt.Fprintf(out, "  联系方式 %s %s\n", login, strings.Join(strings.Fields(c.Phone+" "+c.Mail+" "+c.Workplace), "，"))
 	}
 	return r.Staffing, nil
 }

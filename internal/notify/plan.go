@@ -1,0 +1,103 @@
+package notify
+
+import (
+	"slices"
+	"strings"
+)
+
+// SMSRule says when a kind of message goes out as SMS, which costs money.
+type SMSRule string
+
+// The rules for SMS.
+const (
+	SMSNever    SMSRule = "never"
+	SMSFallback SMSRule = "fallback" // to those whom no other external channel reaches
+	SMSAlways   SMSRule = "always"
+)
+
+// Route is the channels of one kind of message, for those who follow their district.
+type Route struct {
+	Workplace bool    `json:"workplace"`
+	Mail      bool    `json:"mail"`
+	SMS       SMSRule `json:"sms" enum:"never,fallback,always"`
+}
+
+// Routed lists the kinds that have a route. A digest takes that of the early reminders in it.
+func Routed() []Kind { return slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Digest }) }
+
+// DefaultRoute returns the built-in route of a kind: the free channels for everything, and SMS for a missed deadline, or as the fallback for
+// what asks for an action.
+func DefaultRoute(k Kind) Route {
+	r := Route{Workplace: true, Mail: true, SMS: SMSFallback}
+	switch k {
+	case Red, Escalated:
+		r.SMS = SMSAlways
+	case Early, Yellow, Copied, Closed, Vote:
+		r.SMS = SMSNever
+	}
+	return r
+}
+
+// Plan holds the routes that an area has changed.
+type Plan map[Kind]Route
+
+// Route returns the route of a kind.
+func (p Plan) Route(k Kind) Route {
+	if r, changed := p[k]; changed {
+		return r
+	}
+	return DefaultRoute(k)
+}
+
+// Plans holds the plans of all areas, by path.
+type Plans map[string]Plan
+
+// At returns the plan of the nearest area that contains a path.
+func (all Plans) At(path string) Plan {
+	nearest := ""
+	for area := range all {
+		if strings.HasPrefix(path, area) && len(area) > len(nearest) {
+			nearest = area
+		}
+	}
+	return all[nearest]
+}
+
+// Ways returns the external channels of a message to a person, in the order of Outside. A route adds only channels that are set up and for
+// which the person has an address. The choice must have its addresses filled in: see With.
+func (c Choice) Ways(r Route, ready []Channel) []Channel {
+	var ways []Channel
+	for _, ch := range Outside() {
+		routed := map[Channel]bool{Workplace: r.Workplace, Mail: r.Mail, SMS: r.SMS == SMSAlways || r.SMS == SMSFallback && len(ways) == 0}[ch]
+		// A lost address still gets its delivery, which fails where the operator sees it.
+		if c.Wants(ch) && (c.Addressed(ch) || c.Lost) || c.Follow && routed && c.Addressed(ch) && slices.Contains(ready, ch) {
+			ways = append(ways, ch)
+		}
+	}
+	return ways
+}
+
+// Unreached returns in Chinese why a person learns of a new task only in the console, or "" if some channel tells him.
+func (c Choice) Unreached(p Plan, ready []Channel) string {
+	route := p.Route(Opened)
+	if slices.ContainsFunc(c.Ways(route, ready), func(ch Channel) bool { return slices.Contains(ready, ch) && c.Addressed(ch) }) {
+		return ""
+	}
+	switch {
+	case !c.Follow && len(c.Channels) == 0:
+		return "本人在通知设置里只留了站内消息"
+	case !c.Follow:
+		return "本人在通知设置里选的渠道没有配置，或者没有地址"
+	}
+	var missing []string
+	complete := Choice{Follow: true, Address: "-", Phone: "-", Workplace: "-"}
+	for _, ch := range ready {
+		if len(complete.Ways(route, []Channel{ch})) > 0 {
+			missing = append(missing, ch.AddressTitle())
+		}
+	}
+	if len(missing) == 0 {
+		return "本区的新待办没有选已经配置的渠道"
+	}
+	return "没有填" + strings.Join(missing, "、")
+}

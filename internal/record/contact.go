@@ -1,0 +1,92 @@
+package record
+
+import (
+	"net/mail"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/width"
+)
+
+// Contact is where the holder of an account is reached outside the console. Administrators keep it.
+type Contact struct {
+	Phone     string `json:"phone" doc:"a mobile number of 11 digits"`
+	Mail      string `json:"mail"`
+	Workplace string `json:"workplace" doc:"the user id in 企业微信 or 钉钉; it can sign in as this account"`
+}
+
+// ContactChange is a partial update of a Contact. Nil fields are not written.
+type ContactChange struct{ Phone, Mail, Workplace *string }
+
+// Change returns the update that writes the fields which are not empty.
+func (c Contact) Change() ContactChange {
+	given := func(text string) *string {
+		if text == "" {
+			return nil
+		}
+		return &text
+	}
+	return ContactChange{given(c.Phone), given(c.Mail), given(c.Workplace)}
+}
+
+// mobile matches a mainland mobile number with an optional country code, and the marks that people put between its digits.
+var mobile = regexp.MustCompile(`^(?:\(?(?:\+|00) ?86\)?|86)?[ .-]*(1[3-9](?:[ .-]*[0-9]){9})(?:$|[^0-9])`)
+
+var dashes = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-", "\u00a0", " ", "\u3000", " ")
+
+// Mobiles returns the different mobile numbers in a text, each as 11 digits. Landlines and other digits are skipped.
+func Mobiles(text string) []string {
+	text = width.Fold.String(dashes.Replace(text))
+	digit := func(i int) bool { return i >= 0 && text[i] >= '0' && text[i] <= '9' }
+	var found []string
+	for i := 0; i < len(text); i++ {
+		m := mobile.FindStringSubmatchIndex(text[i:])
+		if m == nil || digit(i-1) {
+			continue
+		}
+		number := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(text[i+m[2] : i+m[3]])
+		if !slices.Contains(found, number) {
+			found = append(found, number)
+		}
+		i += m[3] - 1
+	}
+	return found
+}
+
+// ReadMail returns the mail address that a text is, with its domain in lower case, and whether it is one.
+func ReadMail(text string) (string, bool) {
+	text = strings.TrimPrefix(strings.TrimSpace(width.Fold.String(strings.ReplaceAll(text, "。", "."))), "mailto:")
+	a, err := mail.ParseAddress(text)
+	if err != nil || len(a.Address) > 254 || strings.ContainsFunc(a.Address, func(r rune) bool { return r <= ' ' || r > '~' || r == '"' }) {
+		return "", false
+	}
+	local, domain, _ := strings.Cut(a.Address, "@")
+	if !strings.Contains(domain, ".") || strings.Contains(domain, "@") {
+		return "", false
+	}
+	return local + "@" + strings.ToLower(domain), true
+}
+
+// workplaceAccount matches the user ids of 企业微信 and 钉钉. Both use other marks to separate recipients, and 企业微信 reads @all as everybody.
+var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
+
+// WorkplaceRule says in Chinese what ReadWorkplace accepts.
+const WorkplaceRule = "应是通讯录里的账号（UserID），不是姓名或者昵称：字母、数字和 _ - @ .，至多 64 个"
+
+// ReadWorkplace returns the workplace account that a text is, and whether it is one.
+func ReadWorkplace(text string) (string, bool) {
+	text = strings.TrimSpace(width.Fold.String(text))
+	return text, workplaceAccount.MatchString(text)
+}
+
+// Masked hides the middle of the phone number and of the mail address, for records that outlive them.
+func (c Contact) Masked() Contact {
+	if len(c.Phone) > 7 {
+		c.Phone = c.Phone[:3] + "****" + c.Phone[len(c.Phone)-4:]
+	}
+	if at := strings.IndexByte(c.Mail, '@'); at > 0 {
+		c.Mail = c.Mail[:1] + "***" + c.Mail[at:]
+	}
+	return c
+}

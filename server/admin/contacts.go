@@ -1,0 +1,227 @@
+package admin
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// A workplace account signs in without a password, so setting one has the rules of a password reset.
+
+// UserContact is where the holder of an account is reached.
+type UserContact struct {
+	record.Contact
+	Waits bool `json:"waits,omitempty" doc:"the workplace account changes once a second person has confirmed it"`
+}
+
+// ContactInput is a partial update of a contact. An empty text removes the value.
+type ContactInput struct {
+	Phone     *string `json:"phone,omitempty" maxLength:"40"`
+	Mail      *string `json:"mail,omitempty" maxLength:"254"`
+	Workplace *string `json:"workplace,omitempty" maxLength:"80"`
+}
+
+type contactInput struct {
+	rest.IDPath
+	Body ContactInput
+}
+
+const ownWorkplace = "自己的企业微信或钉钉账号不能自己改，请另一位系统管理员填写，或者请运维人员用 gongzhi staff import 导入"
+
+// read validates the input and returns it in its stored form.
+func (in ContactInput) read() (c record.ContactChange, _ error) {
+	for _, f := range []struct {
+		typed   *string
+		into    **string
+		read    func(string) (string, bool)
+		code    string
+		refusal string
+	}{
+		{in.Phone, &c.Phone, oneMobile, "contact.phone", "请写一个 11 位的手机号；座机收不到短信。"},
+		{in.Mail, &c.Mail, record.ReadMail, "contact.mail", "邮箱应写成 name@example.cn 这样，只写一个。"},
+		{in.Workplace, &c.Workplace, record.ReadWorkplace, "contact.workplace", "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
+	} {
+		if f.typed == nil {
+			continue
+		}
+		value, ok := f.read(*f.typed)
+		if !ok && strings.TrimSpace(*f.typed) != "" {
+			return c, rest.Invalid(f.code, "%s", f.refusal)
+		}
+		*f.into = &value
+	}
+	return c, nil
+}
+
+func oneMobile(text string) (string, bool) {
+	if numbers := record.Mobiles(text); len(numbers) == 1 {
+		return numbers[0], true
+	}
+	return "", false
+}
+
+func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserContact], error) {
+	u, err := s.userInArea(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Reader.Contacts(ctx, u.ID)
+	return rest.Answer(UserContact{Contact: all[u.ID]}), err
+}
+
+func (s *Service) changeContact(ctx context.Context, in *contactInput) (*rest.Reply[UserContact], error) {
+	u, err := s.userInArea(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.requireWhollyInArea(ctx, u); err != nil {
+		return nil, err
+	}
+	change, err := in.Body.read()
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.Reader.Contacts(ctx, u.ID)
+	if err != nil {
+		return nil, err
+	}
+	var post *record.Post
+	account, old := change.Workplace, all[u.ID].Workplace
+	if account != nil && strings.EqualFold(*account, old) {
+		change.Workplace = nil
+	} else if account != nil {
+		if post, err = s.checkWorkplace(ctx, u, *account); err != nil {
+			return nil, err
+		}
+	}
+	if post != nil {
+		if err := s.proposeWorkplace(ctx, u, *post, *account); err != nil {
+			return nil, err
+		}
+		change.Workplace = nil
+	}
+	if err := s.People.ChangeContact(ctx, u.ID, change); err != nil {
+		return nil, err
+	}
+	if change.Workplace != nil && old != "" {
+		if err := s.endSessions(ctx, u.ID); err != nil {
+			return nil, err
+		}
+	}
+	all, err = s.Reader.Contacts(ctx, u.ID)
+	return rest.Answer(UserContact{all[u.ID], post != nil}), err
+}
+
+// endSessions signs out whoever has signed in with a workplace account that was replaced.
+func (s *Service) endSessions(ctx context.Context, user string) error {
+	return s.Auth.EndSessions(ctx, user, func(auth.StoredSession) bool { return true })
+}
+
+// checkWorkplace refuses a workplace account before anybody is asked to approve it, and returns the post because of which somebody must.
+func (s *Service) checkWorkplace(ctx context.Context, u record.User, account string) (*record.Post, error) {
+	other, err := s.Reader.WorkplaceUser(ctx, account)
+	if err != nil {
+		return nil, err
+	}
+	if other != "" {
+		if holder, err := s.userInArea(ctx, other); err == nil {
+			return nil, rest.Conflict("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。", account, holder.Name, holder.ID)
+		}
+		return nil, rest.Conflict("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
+	}
+	post, allowed, err := s.workplaceGuard(ctx, u)
+	switch {
+	case err != nil:
+		return nil, err
+	case !allowed:
+		return nil, rest.Conflict("workplace.own", ownWorkplace+"。")
+	}
+	return post, s.Auth.RequireProof(ctx)
+}
+
+// workplaceGuard returns the post because of which a second person must approve a user's workplace account, or nil. An administrator's own
+// always needs one, and is not allowed where there is none.
+func (s *Service) workplaceGuard(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
+	if who := access.From(ctx); who.User.ID == u.ID {
+		allowed, err = s.separatedAt(ctx, who.Active.Unit)
+		return &who.Active, allowed, err
+	}
+	post, err = s.guardedPost(ctx, u.Posts, protectedRoles)
+	return post, true, err
+}
+
+func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post record.Post, account string) error {
+	label := "清除企业微信或钉钉账号"
+	if account != "" {
+		label = "把企业微信或钉钉账号设为 " + account
+	}
+	return s.proposeAccount(ctx, label, u, post, record.Watched{Workplace: &account})
+}
+
+// StaffContact is what an import changes in the contact of one person.
+type StaffContact struct {
+	User   string         `json:"user"`
+	Name   string         `json:"name"`
+	Before record.Contact `json:"before"`
+	After  record.Contact `json:"after" doc:"an empty value stays as it was"`
+	Note   string         `json:"note,omitempty" doc:"why the workplace account is not set at once"`
+
+	post *record.Post // because of which the workplace account waits for a second person
+}
+
+// holdBackWorkplaces lists the contacts of an import, and takes out of the change those workplace accounts that the administrator cannot set alone.
+func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffing, users map[string]record.User, old map[string]record.Contact) ([]StaffContact, error) {
+	var list []StaffContact
+	for _, login := range slices.Sorted(maps.Keys(change.Contacts)) {
+		c := change.Contacts[login]
+		u, existing := users[login]
+		if !existing {
+			u = change.Users[slices.IndexFunc(change.Users, func(u record.User) bool { return u.ID == login })]
+		}
+		v := StaffContact{User: login, Name: u.Name, Before: old[login], After: c}
+		if c.Workplace != "" {
+			switch post, allowed, err := s.workplaceGuard(ctx, u); {
+			case err != nil:
+				return nil, err
+			case !allowed:
+				v.Note, v.After.Workplace, c.Workplace = ownWorkplace, "", ""
+			case post != nil:
+				v.Note, v.post, c.Workplace = "企业微信或钉钉账号要另一岗位的人复核以后才生效", post, ""
+			}
+		}
+		change.Contacts[login], list = c, append(list, v)
+	}
+	return list, nil
+}
+
+// bindsExisting reports whether an import gives a workplace account to an account that is there already.
+func (v StaffReport) bindsExisting(change record.Staffing) bool {
+	return slices.ContainsFunc(v.Contacts, func(c StaffContact) bool {
+		return c.After.Workplace != "" && !slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })
+	})
+}
+
+// settleWorkplaces proposes the workplace accounts that were held back, and ends the sessions of those that were replaced. The import is
+// stored by now, so a failure becomes a note.
+func (s *Service) settleWorkplaces(ctx context.Context, list []StaffContact) {
+	for i, c := range list {
+		var err error
+		note := "企业微信或钉钉账号没有提交复核，请再导入一次"
+		switch {
+		case c.post != nil:
+			err = s.proposeWorkplace(ctx, record.User{ID: c.User, Name: c.Name}, *c.post, c.After.Workplace)
+		case c.After.Workplace != "" && c.Before.Workplace != "":
+			err, note = s.endSessions(ctx, c.User), "已经改好，但原来的登录没有退出"
+		}
+		if err != nil {
+			s.Logger.ErrorContext(ctx, "an imported workplace account has not been settled", "error", err)
+			list[i].Note = note
+		}
+	}
+}

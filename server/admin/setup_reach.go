@@ -1,0 +1,59 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+)
+
+// Unreached is a person whom no reminder reaches outside the console.
+type Unreached struct {
+	User string `json:"user"`
+	Name string `json:"name"`
+	Unit string `json:"unit" doc:"the name of the unit of his first post"`
+	Why  string `json:"why"`
+}
+
+// channelsItem says which external channels are set up, and who among the holders of posts does not hear of a new task through any.
+func (s *Service) channelsItem(ctx context.Context, district record.Unit, users []record.User) (SetupItem, error) {
+	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
+		Text: "只有站内消息：不登录的人收不到提醒。", Steps: []string{
+			"请运维人员在服务器上设置企业微信、钉钉、邮件或者短信，再重启服务。要填的几项见手册《通知》。",
+			"在人员表里填上手机、邮箱、企业微信或钉钉账号，到「批量导入」再导入一次。提醒就会发到本人，不用每个人自己设置。",
+		}}
+	if len(s.Channels) == 0 {
+		return item, nil
+	}
+	today, units := s.Clock.Today(), map[string]string{}
+	var logins []string
+	for _, u := range users {
+		if i := slices.IndexFunc(u.Posts, func(p record.Post) bool { return p.To == "" || p.To >= today }); i >= 0 {
+			logins, units[u.ID] = append(logins, u.ID), u.Posts[i].UnitName
+		}
+	}
+	choices, err := s.Reader.Recipients(ctx, logins)
+	if err != nil {
+		return item, err
+	}
+	plans, err := s.Reader.NotifyPlans(ctx)
+	if err != nil {
+		return item, err
+	}
+	for _, u := range users {
+		if c, serving := choices[u.ID]; serving {
+			if why := c.Unreached(plans.At(district.Path), s.Channels); why != "" {
+				item.Unreached = append(item.Unreached, Unreached{u.ID, u.Name, units[u.ID], why})
+			}
+		}
+	}
+	item.Text, item.Link, item.Steps = "站内消息以外，还可以发"+notify.Titles(s.Channels)+"。", SetupLink{"通知渠道", "/admin/channels"}, nil
+	if n := len(item.Unreached); n > 0 {
+		item.Text += fmt.Sprintf("在任的 %d 人里，有 %d 人不登录就不知道有新待办。", len(logins), n)
+	} else {
+		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人都有收提醒的地址。", len(logins))
+	}
+	return item, nil
+}

@@ -1,0 +1,67 @@
+package notifyapi
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/server/rest"
+)
+
+// RouteView is the channels of one kind of message.
+type RouteView struct {
+	Kind  notify.Kind `json:"kind"`
+	Title string      `json:"title"`
+	notify.Route
+	Default notify.Route `json:"default"`
+}
+
+// ChannelPlan is the channels that an area uses for each kind of message.
+type ChannelPlan struct {
+	Available []ChannelView `json:"available"`
+	Routes    []RouteView   `json:"routes"`
+}
+
+// RouteInput sets the channels of one kind of message.
+type RouteInput struct {
+	Kind notify.Kind `json:"kind"`
+	notify.Route
+}
+
+// ChannelPlanInput changes some routes. The others stay.
+type ChannelPlanInput struct {
+	Routes []RouteInput `json:"routes" maxItems:"100"`
+}
+
+// ownPlan returns the plan in force in the caller's area.
+func (s *Service) ownPlan(ctx context.Context) (notify.Plan, error) {
+	plans, err := s.Notifying.Messages.NotifyPlans(ctx)
+	return plans.At(access.From(ctx).Area), err
+}
+
+func routeViews(p notify.Plan) []RouteView {
+	var list []RouteView
+	for _, k := range notify.Routed() {
+		list = append(list, RouteView{Kind: k, Title: k.Title(), Route: p.Route(k), Default: notify.DefaultRoute(k)})
+	}
+	return list
+}
+
+func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
+	plan, err := s.ownPlan(ctx)
+	return rest.Answer(ChannelPlan{s.channels(), routeViews(plan)}), err
+}
+
+func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
+	routes := notify.Plan{}
+	for _, r := range in.Body.Routes {
+		if _, twice := routes[r.Kind]; twice || r.Kind == notify.Digest {
+			return nil, rest.Invalid("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
+		}
+		routes[r.Kind] = r.Route
+	}
+	if err := s.Notifying.Messages.SaveNotifyPlan(ctx, access.From(ctx).Area, routes); err != nil {
+		return nil, err
+	}
+	return s.getPlan(ctx, nil)
+}

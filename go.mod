@@ -42,6 +42,7 @@ require (
 	golang.org/x/oauth2 v0.36.0 // the flow beneath OpenID Connect
 	golang.org/x/sync v0.24.0 // work side by side that ends together
 	golang.org/x/text v0.43.0 // Chinese text as people type it, and its old encodings
+	golang.org/x/time v0.16.0 // keeps calls to 企业微信 and 钉钉 within their rate limits
 	google.golang.org/grpc v1.84.0 // asks the embedded engine whether it is ready
 	google.golang.org/protobuf v1.36.12 // what goes through Temporal, encrypted
 	gorm.io/driver/postgres v1.6.3
@@ -206,7 +207,6 @@ require (
 	golang.org/x/crypto v0.58.0 // indirect
 	golang.org/x/exp v0.0.0-20260611194520-c48552f49976 // indirect
 	golang.org/x/sys v0.49.0 // indirect
-	golang.org/x/time v0.16.0 // indirect
 	golang.org/x/tools v0.52.0 // indirect
 	golang.org/x/xerrors v0.0.0-20240903120638-7835f813f4da // indirect
 	google.golang.org/api v0.297.0 // indirect

@@ -35,6 +35,10 @@ type Deps struct {
 	Site     rest.Site // optional
 	Logger   *slog.Logger
 
+	// Workplace is optional: the app inside which people sign in without a password. It needs WorkplaceAccounts.
+	Workplace         WorkplaceApp
+	WorkplaceAccounts WorkplaceAccounts
+
 	// PlainHTTP allows sessions over unencrypted HTTP from remote machines.
 	PlainHTTP bool
 	// HashParams is the cost of a password hash; nil: the default. Only tests lower it.

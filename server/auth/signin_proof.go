@@ -20,13 +20,16 @@ const ProofLifetime = 10 * time.Minute
 // then calls prove and repeats the request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := manager(ctx)
-	at := max(m.GetInt64(ctx, keyStarted), m.GetInt64(ctx, keyProved))
-	if s.Clock.Engine().Sub(time.Unix(at, 0)) < ProofLifetime {
+	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
+	if recent(keyProved) || recent(keyStarted) && !byWorkplace(ctx) {
 		return nil
 	}
 	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return err
+	}
+	if f.On() && recent(keyStarted) { // the app signs in whoever holds the phone, so that counts only with a code
+		return nil
 	}
 	if f.On() {
 		return rest.NewProblem(http.StatusForbidden, "proof.code", "为了确认是您本人，请输入动态口令。")

@@ -109,7 +109,7 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := s.pendingSetup(ctx, a.User, a.Posts, bySSO(ctx))
+	first, err := s.pendingSetup(ctx, a.User, a.Posts, bySSO(ctx) || byWorkplace(ctx))
 	if err == nil {
 		manager(ctx).Put(ctx, keyFirst, first)
 	}

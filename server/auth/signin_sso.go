@@ -22,9 +22,10 @@ type IdentityProvider interface {
 	Left(ctx context.Context, token string) (sso.Identity, error)
 }
 
-// SSOOffer says whether the login page offers single sign-on.
+// SSOOffer says which ways of signing in the login page offers beside the password.
 type SSOOffer struct {
-	On bool `json:"on"`
+	On        bool   `json:"on"`
+	Workplace string `json:"workplace,omitempty" enum:"wecom,dingtalk" doc:"the app inside which people sign in without a password"`
 }
 
 // SSOWay is a redirect to the identity provider.
@@ -61,7 +62,11 @@ var (
 func bySSO(ctx context.Context) bool { return manager(ctx).Exists(ctx, keySSOToken) }
 
 func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], error) {
-	return rest.Answer(SSOOffer{On: s.SSO != nil}), nil
+	offer := SSOOffer{On: s.SSO != nil}
+	if s.Workplace != nil {
+		offer.Workplace = string(s.Workplace.Vendor())
+	}
+	return rest.Answer(offer), nil
 }
 
 // ssoAttempt builds an authentication request. A sign-in counts as re-authentication for some minutes, so where the
@@ -95,25 +100,49 @@ func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 	return rest.Answer(SSOWay{URL: to, Secret: a.Secret}), nil
 }
 
-// finishSSO completes a single sign-on. It replaces the password only: a second factor is still required.
 func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
-	if in.Body.Code == "" {
-		if err := s.authenticateSSO(ctx, in.Body); err != nil {
+	return s.finishExternal(ctx, in.Body, s.authenticateSSO, errSSOFailed)
+}
+
+// finishExternal completes a sign-in in which another system has authenticated the user. That replaces the password only: a second factor
+// is still required, and errStale refuses a code that comes too late.
+func (s *Service) finishExternal(ctx context.Context, in SSOInput, authenticate func(context.Context, SSOInput) error, errStale error) (*rest.Reply[Me], error) {
+	if in.Code == "" {
+		if err := authenticate(ctx, in); err != nil {
 			return nil, err
 		}
 	}
 	m := manager(ctx)
 	if !m.Exists(ctx, keySSOUser) || s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, keyStarted), 0)) > ssoCodeTimeout {
-		return nil, errSSOFailed
+		return nil, errStale
 	}
 	user, _, err := s.Reader.UserByLogin(ctx, m.GetString(ctx, keySSOUser))
 	if err != nil {
 		return nil, err
 	}
-	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice, keySSOToken, keySSOSession)
+	return s.signIn(ctx, user, in.Code, in.Notice, keySSOToken, keySSOSession, keyWorkplace)
 }
 
-// authenticateSSO stores the account that the provider has authenticated in a new session that is not yet signed in.
+// vouch stores an authenticated account and the given values in a new session that is not yet signed in.
+func (s *Service) vouch(ctx context.Context, user string, values map[string]string) error {
+	m := manager(ctx)
+	err := errors.Join(m.Clear(ctx), m.RenewToken(ctx))
+	m.Put(ctx, keySSOUser, user)
+	m.Put(ctx, keyStarted, s.Clock.Engine().Unix())
+	for key, value := range values {
+		m.Put(ctx, key, value)
+	}
+	return err
+}
+
+// asSelf makes a user who is about to sign in the actor of what is recorded.
+func (s *Service) asSelf(ctx context.Context, u record.User) context.Context {
+	self := s.Access.AuditActor(rest.RequestOf(ctx), nil)
+	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
+	return record.WithAuditActor(ctx, self)
+}
+
+// authenticateSSO vouches for the account that the provider has authenticated.
 func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	a, err := s.ssoAttempt(ctx, in.Secret)
 	if err != nil {
@@ -130,13 +159,7 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), err)
 	}
-	m := manager(ctx)
-	err = errors.Join(m.Clear(ctx), m.RenewToken(ctx))
-	m.Put(ctx, keySSOUser, user)
-	m.Put(ctx, keyStarted, s.Clock.Engine().Unix())
-	m.Put(ctx, keySSOToken, who.Token)
-	m.Put(ctx, keySSOSession, who.Session)
-	return err
+	return s.vouch(ctx, user, map[string]string{keySSOToken: who.Token, keySSOSession: who.Session})
 }
 
 func (s *Service) auditFailedSSO(ctx context.Context) error {
@@ -165,9 +188,7 @@ func (s *Service) accountOf(ctx context.Context, who sso.Identity) (string, erro
 	if err != nil {
 		return "", err
 	}
-	self := s.Access.AuditActor(rest.RequestOf(ctx), nil)
-	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
-	return u.ID, s.Logins.BindIdentity(record.WithAuditActor(ctx, self), who.Issuer, who.Subject, u, missing)
+	return u.ID, s.Logins.BindIdentity(s.asSelf(ctx, u), who.Issuer, who.Subject, u, missing)
 }
 
 // leaveSSO ends the session whether or not the provider answers.

@@ -31,6 +31,9 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	_, listed, _ := strings.Cut(out, "二、清单（")
 	listed, mended, _ := strings.Cut(listed, "三、处置")
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
+		if k == ops.Workplace { // the demonstration has no app
+			continue
+		}
 		require.Contains(t, listed, "【"+k.Title()+"】", "found")
 		require.Contains(t, mended, "【"+k.Title()+"】", "mended")
 	}

@@ -1,0 +1,110 @@
+package workplace
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// Config holds the settings of the app, as texts.
+type Config struct {
+	Vendor       string // GONGZHI_WORKPLACE: wecom or dingtalk; empty: there is no app
+	CorpID       string // GONGZHI_WORKPLACE_CORP_ID
+	AgentID      string // GONGZHI_WORKPLACE_AGENT_ID
+	ClientID     string // GONGZHI_WORKPLACE_CLIENT_ID: 钉钉 only
+	Secret       string // GONGZHI_WORKPLACE_SECRET
+	API          string // GONGZHI_WORKPLACE_API_URL: below it lie /cgi-bin (企业微信) or /v1.0 (钉钉)
+	OldAPI       string // GONGZHI_WORKPLACE_OAPI_URL: 钉钉 only; below it lies /topapi
+	Authorize    string // GONGZHI_WORKPLACE_AUTHORIZE_URL: 企业微信 only; where the browser gets its code
+	UserPath     string // GONGZHI_WORKPLACE_USER_PATH: the call that exchanges a code for an account
+	MonthlyCalls string // GONGZHI_WORKPLACE_MONTHLY_CALLS: 钉钉 only; 0: unlimited
+	Verification string // GONGZHI_WORKPLACE_VERIFY: the content of WW_verify_….txt
+}
+
+// standardQuota is the monthly quota of 钉钉's standard edition.
+const standardQuota = 10_000
+
+// On reports whether an app is configured.
+func (c Config) On() bool { return c.Vendor != "" }
+
+func (c Config) vendor() Vendor { return Vendor(c.Vendor) }
+
+func (c Config) agent() int64 { n, _ := strconv.ParseInt(c.AgentID, 10, 64); return n }
+
+// Quota returns the monthly quota of calls, or 0 if there is none.
+func (c Config) Quota() int {
+	if c.vendor() != DingTalk {
+		return 0
+	}
+	if n, err := strconv.Atoi(c.MonthlyCalls); err == nil {
+		return n
+	}
+	return standardQuota
+}
+
+// Address returns the base URL of the API, or "" if the settings are wrong.
+func (c Config) Address() string {
+	c, err := c.complete()
+	if err != nil {
+		return ""
+	}
+	return c.API
+}
+
+// Check reports every mistake in the settings.
+func (c Config) Check() error {
+	if c == (Config{}) {
+		return nil
+	}
+	_, err := c.complete()
+	return err
+}
+
+var verification = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
+
+// complete validates the settings and fills in the defaults. With an address of its own for the API, a private deployment has no default
+// that points to the vendor's public servers.
+func (c Config) complete() (Config, error) {
+	if c.vendor() != WeCom && c.vendor() != DingTalk {
+		return c, errors.New("GONGZHI_WORKPLACE 应写作 wecom（企业微信）或者 dingtalk（钉钉）；不用的，GONGZHI_WORKPLACE_ 开头的设置都不要写")
+	}
+	var errs []error
+	require := func(ok bool, name, should string) {
+		if !ok {
+			errs = append(errs, fmt.Errorf("GONGZHI_WORKPLACE_%s %s", name, should))
+		}
+	}
+	require(c.CorpID != "", "CORP_ID", "没有设置")
+	require(c.Secret != "", "SECRET", "没有设置")
+	require(c.agent() > 0, "AGENT_ID", "应是应用的 AgentId，一串数字")
+	require(c.vendor() != DingTalk || c.ClientID != "", "CLIENT_ID", "没有设置")
+	require(c.Verification == "" || verification.MatchString(c.Verification), "VERIFY", "应是 WW_verify_ 开头的那个文件里的一行字母和数字")
+	calls, err := strconv.Atoi(cmp.Or(c.MonthlyCalls, "0"))
+	require(err == nil && calls >= 0, "MONTHLY_CALLS", "须为整数，0 是不限")
+	require(c.UserPath == "" || strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# "), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
+	require(isBase(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
+	require(isBase(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
+	require(isBase(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
+
+	c.API, c.OldAPI = strings.TrimRight(c.API, "/"), strings.TrimRight(c.OldAPI, "/")
+	if c.vendor() == DingTalk {
+		c.OldAPI = strings.TrimSuffix(cmp.Or(c.OldAPI, c.API, "https://oapi.dingtalk.com"), "/topapi")
+		c.API = strings.TrimSuffix(cmp.Or(c.API, "https://api.dingtalk.com"), "/v1.0")
+		c.UserPath = cmp.Or(c.UserPath, "/topapi/v2/user/getuserinfo")
+	} else {
+		c.API = strings.TrimSuffix(c.API, "/cgi-bin")
+		c.Authorize = cmp.Or(c.Authorize, cmp.Or(c.API, "https://open.weixin.qq.com")+"/connect/oauth2/authorize")
+		c.API = cmp.Or(c.API, "https://qyapi.weixin.qq.com")
+		c.UserPath = cmp.Or(c.UserPath, "/cgi-bin/auth/getuserinfo")
+	}
+	return c, errors.Join(errs...)
+}
+
+func isBase(address string) bool {
+	u, err := url.Parse(address)
+	return address == "" || err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil && !strings.ContainsAny(address, "?#")
+}

@@ -1,0 +1,243 @@
+package workplace
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// dingTalk is the client of an internal app (企业内部应用) of 钉钉.
+type dingTalk struct {
+	*transport
+	config Config
+	meter  Meter
+}
+
+const (
+	dingTalkPerSecond = 15   // of 20
+	dingTalkMessage   = 2048 // bytes of JSON
+	dingTalkTitle     = 100  // characters
+	dingTalkText      = 500
+	dingTalkRoot      = 1 // department
+	dingTalkPage      = 100
+	// maxPages ends the reading of a list whose cursor does not advance.
+	maxPages = 100
+)
+
+var (
+	monthUsedUp   = meaning{Exhausted, "本月的接口调用量已经用完", "钉钉开发者后台的用量：增购，或者等到下个月"}
+	dingTalkCodes = map[string]meaning{
+		"-1": busy, "90002": busy, "90018": busy, "143103": busy, "143104": busy,
+		"40014": tokenEnded, "42001": tokenEnded, "InvalidAuthentication": tokenEnded,
+		"33012": noMember, "40003": noMember, "60121": noMember, "50002": noMember,
+		"40078": codeUsed, "40029": codeUsed,
+		"90020":          monthUsedUp,
+		"invalid.client": {Setup, "不认应用的 Client ID 或者密钥", " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID"},
+		"40056":          {Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"},
+		"50004":          {Setup, "没有让应用读这个部门", "通讯录权限的范围，应是全部员工"},
+		"60011":          noPermission, "60020": untrustedIP,
+	}
+	// dingTalkFamilies explain the codes of the new API by a part of their names.
+	dingTalkFamilies = []struct {
+		part string
+		meaning
+	}{
+		{"QpsLimit", busy}, {"flowControlError", busy}, {"lockError", busy}, {"ApiCountLimit", monthUsedUp}, {"IpNotInWhiteList", untrustedIP},
+		{"PermissionDenied", meaning{Setup, noPermission.reason, "应用的权限 Todo.Todo.Write 和 Todo.Todo.Read"}},
+	}
+)
+
+func newDingTalk(c Config, meter Meter, now func() time.Time) *dingTalk {
+	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, now), c, meter}
+	d.issue = func(ctx context.Context) (string, int, error) {
+		var got struct {
+			Token   string `json:"access_token"`
+			Seconds int    `json:"expires_in"`
+		}
+		err := d.withStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
+			body: object{"client_id": c.ClientID, "client_secret": c.Secret, "grant_type": "client_credentials"}}, &got)
+		return got.Token, got.Seconds, err
+	}
+	return d
+}
+
+// withStatus makes a call of the new API, which refuses with an HTTP status and a code.
+func (d *dingTalk) withStatus(ctx context.Context, r request, answer any) error {
+	var said struct{ Code, Message string }
+	status, err := d.exchange(ctx, r, &said, answer)
+	switch {
+	case err != nil || status/100 == 2:
+		return err
+	case said.Code == "":
+		return d.unreadable(status)
+	}
+	for _, f := range dingTalkFamilies {
+		if strings.Contains(said.Code, f.part) {
+			return DingTalk.refusal(map[string]meaning{said.Code: f.meaning}, said.Code, said.Message)
+		}
+	}
+	return DingTalk.refusal(dingTalkCodes, said.Code, said.Message)
+}
+
+// old calls the old API.
+func (d *dingTalk) old(ctx context.Context, path string, body object, answer any) error {
+	return d.authorised(ctx, func(token string) error {
+		return d.withErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
+			dingTalkCodes, answer)
+	})
+}
+
+// metered counts a call against the monthly quota, if it was served. Tokens, sign-in and the directory are free.
+func (d *dingTalk) metered(ctx context.Context, err error) error {
+	if d.meter != nil && (err == nil || ClassOf(err) == Refused || ClassOf(err) == NoMember) {
+		d.meter(context.WithoutCancel(ctx))
+	}
+	return err
+}
+
+func (*dingTalk) Vendor() Vendor { return DingTalk }
+
+func (*dingTalk) Limits() []Limit { return []Limit{{500, 24 * time.Hour, "天"}} }
+
+func (d *dingTalk) Entry(_, _ string) Entry {
+	return Entry{CorpID: d.config.CorpID, ClientID: d.config.ClientID}
+}
+
+type dingTalkMember struct {
+	Account string `json:"userid"`
+	UnionID string `json:"unionid"`
+	Name    string `json:"name"`
+	Title   string `json:"title"`
+	Phone   string `json:"mobile"`
+	Country string `json:"state_code"`
+	Mail    string `json:"email"`
+	OrgMail string `json:"org_email"`
+	Closed  bool   `json:"disable_status"`
+}
+
+func (*dingTalk) noMember() *Error {
+	return &Error{Class: NoMember, Reason: DingTalk.Title() + noMember.reason}
+}
+
+// member reads a member who is active.
+func (d *dingTalk) member(ctx context.Context, account string) (dingTalkMember, error) {
+	var got struct{ Result dingTalkMember }
+	err := d.old(ctx, "/topapi/v2/user/get", object{"userid": account}, &got)
+	if err == nil && got.Result.Closed {
+		err = d.noMember()
+	}
+	return got.Result, err
+}
+
+func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
+	var got struct{ Result dingTalkMember }
+	if err := d.old(ctx, d.config.UserPath, object{"code": code}, &got); err != nil {
+		return "", err
+	}
+	if got.Result.Account == "" {
+		return "", &Error{Class: Outsider, Reason: "不是本单位钉钉的成员"}
+	}
+	_, err := d.member(ctx, got.Result.Account)
+	return got.Result.Account, err
+}
+
+// Send sends an OA message, whose text is not read as Markdown.
+func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, error) {
+	if strings.Contains(account, ",") { // a list of people
+		return "", d.noMember()
+	}
+	message := func(text string) object {
+		return object{"msgtype": "oa", "oa": object{"message_url": c.Link, "pc_message_url": c.Link, "head": object{"bgcolor": "FFBBBBBB", "text": "共治"},
+			"body": object{"title": cut(line(c.Title), dingTalkTitle, runes), "content": text, "author": c.Footer}}}
+	}
+	text := cut(cut(plain(c.Text), dingTalkText, runes), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
+	var got struct {
+		Task json.Number `json:"task_id"`
+	}
+	err := d.old(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{"agent_id": d.config.agent(), "userid_list": account, "msg": message(text)}, &got)
+	return got.Task.String(), d.metered(ctx, err)
+}
+
+// Outcome implements Receipts.
+func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dropped string, err error) {
+	var got struct {
+		Result struct {
+			Invalid   []string `json:"invalid_user_id_list"`
+			Forbidden []string `json:"forbidden_user_id_list"`
+			Failed    []string `json:"failed_user_id_list"`
+			Read      []string `json:"read_user_id_list"`
+			Unread    []string `json:"unread_user_id_list"`
+			Causes    []struct {
+				Code json.Number `json:"code"`
+			} `json:"forbidden_list"`
+		} `json:"send_result"`
+	}
+	err = d.metered(ctx, d.old(ctx, "/topapi/message/corpconversation/getsendresult", object{"agent_id": d.config.agent(), "task_id": json.Number(receipt)}, &got))
+	switch r := got.Result; {
+	case err != nil:
+		return false, "", err
+	case len(r.Invalid) > 0:
+		return true, d.noMember().Reason, nil
+	case len(r.Causes) > 0 && r.Causes[0].Code == "143106": // every card has its own footer, so this very card has arrived before
+		return true, "", nil
+	case len(r.Causes) > 0 && r.Causes[0].Code == "143105":
+		return true, "钉钉收下以后没有送出：今天发给这个人的消息超过了上限（代码 143105）", nil
+	case len(r.Causes) > 0:
+		return true, "钉钉收下以后没有送出（代码 " + r.Causes[0].Code.String() + "）", nil
+	case len(r.Forbidden)+len(r.Failed) > 0:
+		return true, "钉钉收下以后没有送出", nil
+	default:
+		return len(r.Read)+len(r.Unread) > 0, "", nil
+	}
+}
+
+// Roots returns the top department, after a call that shows whether it can be read.
+func (d *dingTalk) Roots(ctx context.Context) ([]Department, error) {
+	var got struct{ Result struct{ Name string } }
+	err := d.old(ctx, "/topapi/v2/department/get", object{"dept_id": dingTalkRoot}, &got)
+	return []Department{{ID: dingTalkRoot, Path: []string{got.Result.Name}}}, err
+}
+
+func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, below []Department, err error) {
+	var subs struct {
+		Result []struct {
+			ID   int64 `json:"dept_id"`
+			Name string
+		}
+	}
+	if err := d.old(ctx, "/topapi/v2/department/listsub", object{"dept_id": of.ID}, &subs); err != nil {
+		return nil, nil, err
+	}
+	for _, s := range subs.Result {
+		below = append(below, Department{ID: s.ID, Path: append(slices.Clone(of.Path), s.Name)})
+	}
+	cursor := int64(0)
+	for range maxPages {
+		var got struct {
+			Result struct {
+				More bool  `json:"has_more"`
+				Next int64 `json:"next_cursor"`
+				List []dingTalkMember
+			}
+		}
+		if err := d.old(ctx, "/topapi/v2/user/list", object{"dept_id": of.ID, "cursor": cursor, "size": dingTalkPage}, &got); err != nil {
+			return nil, nil, err
+		}
+		for _, m := range got.Result.List {
+			if m.Phone != "" && m.Country != "" && m.Country != "86" {
+				m.Phone = "+" + m.Country + m.Phone
+			}
+			members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.OrgMail),
+				Department: of.Path, Closed: m.Closed})
+		}
+		if cursor = got.Result.Next; !got.Result.More {
+			return members, below, nil
+		}
+	}
+	return nil, nil, &Error{Class: Refused, Reason: "钉钉的一个部门里人太多，没有读完"}
+}

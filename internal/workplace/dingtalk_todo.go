@@ -1,0 +1,95 @@
+package workplace
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"strings"
+)
+
+const dingTalkSubject = 1024 // characters
+
+func (d *dingTalk) todoCall(ctx context.Context, method, owner, path string, body object, answer any) error {
+	return d.metered(ctx, d.authorised(ctx, func(token string) error {
+		return d.withStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
+	}))
+}
+
+// says reports whether the vendor has refused with these words. All mistakes in a to-do have the same code.
+func says(err error, words string) bool {
+	e, ok := err.(*Error)
+	return ok && strings.Contains(e.words, words)
+}
+
+// Owner implements TodoList.
+func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
+	m, err := d.member(ctx, account)
+	if err == nil && m.UnionID == "" {
+		err = d.unreadable(http.StatusOK)
+	}
+	return m.UnionID, err
+}
+
+// CreateTodo implements TodoList.
+func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
+	body := object{"sourceId": t.Source, "subject": cut(line(t.Subject), dingTalkSubject, runes), "executorIds": []string{t.Owner},
+		"detailUrl": object{"appUrl": t.Link, "pcUrl": t.Link}, "isOnlyShowExecutor": true}
+	if !t.Due.IsZero() {
+		body["dueTime"] = t.Due.UnixMilli()
+	}
+	var got struct{ ID string }
+	err := d.todoCall(ctx, http.MethodPost, t.Owner, "/tasks", body, &got)
+	switch {
+	case says(err, "task exist"):
+		return d.FindTodo(ctx, t)
+	case err == nil && got.ID == "":
+		return "", d.unreadable(http.StatusOK)
+	}
+	return got.ID, err
+}
+
+// FindTodo implements TodoList.
+func (d *dingTalk) FindTodo(ctx context.Context, t Todo) (string, error) {
+	query := object{"isDone": false}
+	for range maxPages {
+		var got struct {
+			NextToken string
+			TodoCards []struct{ TaskID, SourceID string }
+		}
+		if err := d.todoCall(ctx, http.MethodPost, t.Owner, "/org/tasks/query", query, &got); err != nil {
+			return "", err
+		}
+		for _, c := range got.TodoCards {
+			if c.SourceID == t.Source {
+				return c.TaskID, nil
+			}
+		}
+		if got.NextToken == "" || len(got.TodoCards) == 0 {
+			break
+		}
+		query["nextToken"] = got.NextToken
+	}
+	return "", nil
+}
+
+// PostponeTodo implements TodoList.
+func (d *dingTalk) PostponeTodo(ctx context.Context, t Todo) error {
+	return d.updateTodo(ctx, t, object{"dueTime": t.Due.UnixMilli()})
+}
+
+// CloseTodo implements TodoList.
+func (d *dingTalk) CloseTodo(ctx context.Context, t Todo) error {
+	return d.updateTodo(ctx, t, object{"done": true})
+}
+
+func (d *dingTalk) updateTodo(ctx context.Context, t Todo, change object) error {
+	var got struct{ Result bool }
+	err := d.todoCall(ctx, http.MethodPut, t.Owner, "/tasks/"+url.PathEscape(t.Remote), change, &got)
+	switch {
+	case says(err, "task not exist"): // its owner has deleted it
+		return nil
+	case err == nil && !got.Result:
+		return &Error{Class: Refused, Reason: "钉钉没有修改这条待办"}
+	}
+	return err
+}

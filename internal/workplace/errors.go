@@ -1,0 +1,69 @@
+package workplace
+
+import "errors"
+
+// Class says who can do something about an error.
+type Class int
+
+// The classes.
+const (
+	Down      Class = iota // no usable answer: the call may have had its effect
+	Busy                   // a rate limit: try again later
+	Setup                  // the operator must correct a setting, here or at the vendor
+	Exhausted              // the monthly quota is used up
+	NoMember               // the account is unknown, closed, or outside of the app's range
+	Outsider               // whoever signs in does not belong to the organisation
+	BadCode                // the authorisation code is used, expired or forged
+	Refused                // the vendor refuses this request for another reason
+	expired                // the access token has ended
+)
+
+// Error is a failed call, in words for the operator.
+type Error struct {
+	Class  Class
+	Reason string
+	Advice string // what to check; may be empty
+	// code and words are the vendor's own. words may repeat the request, so they are matched and never shown.
+	code, words string
+}
+
+// Error returns reason and advice.
+func (e *Error) Error() string {
+	if e.Advice == "" {
+		return e.Reason
+	}
+	return e.Reason + "。请检查" + e.Advice
+}
+
+// ClassOf returns the class of an error, and Down for one of another type.
+func ClassOf(err error) Class {
+	if e := (*Error)(nil); errors.As(err, &e) {
+		return e.Class
+	}
+	return Down
+}
+
+// meaning is what an error code of a vendor means.
+type meaning struct {
+	class          Class
+	reason, advice string
+}
+
+// refusal explains an error code. Its reason begins with the vendor's name.
+func (v Vendor) refusal(meanings map[string]meaning, code, words string) *Error {
+	m, known := meanings[code]
+	if !known {
+		m = meaning{class: Refused, reason: "拒绝了请求"}
+	}
+	return &Error{Class: m.class, Reason: v.Title() + m.reason + "（代码 " + cut(code, 80, runes) + "）", Advice: m.advice, code: code, words: words}
+}
+
+// Meanings that both vendors have.
+var (
+	busy         = meaning{Busy, "繁忙，或者调用太快", ""}
+	tokenEnded   = meaning{expired, "不认刚发的访问凭证", "接口地址的设置"}
+	noMember     = meaning{NoMember, "里没有这个账号，或者它已停用、不在应用的可见范围", ""}
+	codeUsed     = meaning{BadCode, "的登录凭证已经用过或者过时", ""}
+	untrustedIP  = meaning{Setup, "不接受本机的出口 IP", "应用的可信 IP 名单"}
+	noPermission = meaning{Setup, "没有给应用这项权限", "应用的权限和可见范围"}
+)

@@ -1,0 +1,78 @@
+package workplace
+
+import (
+	"context"
+	"log/slog"
+	"net/url"
+	"time"
+)
+
+// Link is the installation's connection to its app. It is the notification channel, and it records failures for the operator.
+type Link struct {
+	App       App
+	Store     Store
+	Quota     int    // calls a month; 0: unlimited
+	PublicURL string // without a final slash
+	Now       func() time.Time
+	Logger    *slog.Logger
+}
+
+// Store keeps what all processes share. All times are engine time.
+type Store interface {
+	// CountWorkplaceCall counts a call in a month, such as 2026-12.
+	CountWorkplaceCall(ctx context.Context, month string) error
+	// NoteWorkplaceFault stores the last failure of a part; a fault without a reason clears it.
+	NoteWorkplaceFault(ctx context.Context, f Fault) error
+	WorkplaceStatus(ctx context.Context, month string, now time.Time) (Status, error)
+
+	// WorkplaceSends returns the times at which messages to a user were accepted in the last two days, newest first, and how often the
+	// vendor has answered about one delivery.
+	WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error)
+	NoteWorkplaceSend(ctx context.Context, s Sent) error
+	// ClaimReceipts returns the messages whose outcome is to be asked for, and leases them until a time.
+	ClaimReceipts(ctx context.Context, now, until time.Time, limit int) ([]Sent, error)
+	// SettleReceipt stores when to ask again (zero: never). With a reason the delivery fails if failed is set, and otherwise only shows it.
+	SettleReceipt(ctx context.Context, s Sent, failed bool, reason string) error
+	ForgetWorkplaceSends(ctx context.Context, before time.Time) error
+
+	// WantTodo notes that a user should have a to-do for a task, unless he has one.
+	WantTodo(ctx context.Context, t Todo) error
+	// ClaimTodos returns the to-dos that differ from their tasks on a day of case time, and leases them until a time.
+	ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) ([]Todo, error)
+	SaveTodo(ctx context.Context, t Todo) error
+	DeleteTodo(ctx context.Context, source string) error
+}
+
+// Open returns the link for settings that name an app.
+func Open(c Config, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
+	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
+	var err error
+	l.App, err = New(c, func(ctx context.Context) { l.logged(ctx, s.CountWorkplaceCall(ctx, monthOf(now()))) }, now)
+	return l, err
+}
+
+// logged logs a failed write whose loss changes no outcome.
+func (l *Link) logged(ctx context.Context, err error) {
+	if err != nil && ctx.Err() == nil {
+		l.Logger.WarnContext(ctx, "workplace app", "error", err)
+	}
+}
+
+// Vendor returns the app's vendor.
+func (l *Link) Vendor() Vendor { return l.App.Vendor() }
+
+// Entry is App.Entry.
+func (l *Link) Entry(back, state string) Entry { return l.App.Entry(back, state) }
+
+// Identify is App.Identify, with a record of failures that concern everybody. A failed connection is not recorded: anybody can cause an
+// attempt, and only a later sign-in would clear the record.
+func (l *Link) Identify(ctx context.Context, code string) (string, error) {
+	account, err := l.App.Identify(ctx, code)
+	if err == nil || ClassOf(err) == Setup {
+		l.note(ctx, SignIn, err)
+	}
+	return account, err
+}
+
+// taskLink returns the address that opens a task on the page of its case.
+func taskLink(caseLink, task string) string { return caseLink + "?act=" + url.QueryEscape(task) }

@@ -1,0 +1,111 @@
+package workplace
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+)
+
+// Sent is an attempt at a delivery that the vendor has answered.
+type Sent struct {
+	Delivery string
+	N        int // counts the answered attempts at the delivery, from 0
+	User     string
+	At       time.Time
+	Receipt  string    // to ask for the outcome with; empty: the answer was final
+	Asked    int       // how often that was done
+	Next     time.Time // when it is done next; zero: never
+}
+
+var errStore = errors.New("数据库没有回答，没有发出")
+
+// Station implements notify.Sender.
+func (*Link) Station(notify.Parcel) string { return "" }
+
+// Send implements notify.Sender. After a failure that concerns everybody, the remaining parcels are not attempted.
+func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
+	errs := make([]error, len(parcels))
+	var stop error
+	for i, p := range parcels {
+		if errs[i] = l.wantTodo(ctx, p); errs[i] != nil {
+			continue
+		}
+		if errs[i] = stop; stop != nil {
+			continue
+		}
+		err := l.send(ctx, p)
+		failure, ok := err.(*Error)
+		switch errs[i] = err; {
+		case !ok:
+		case failure.Class == Exhausted:
+			stop = &notify.PermanentError{Reason: failure.Reason, Channel: true}
+			errs[i] = stop
+		case failure.Class == NoMember || failure.Class == Refused:
+			errs[i] = &notify.PermanentError{Reason: failure.Reason}
+		default: // retried, so that they go out once the operator has corrected the cause
+			stop = &notify.Postponed{Reason: failure.Error()}
+		}
+	}
+	return errs
+}
+
+func (l *Link) send(ctx context.Context, p notify.Parcel) error {
+	times, answered, err := l.Store.WorkplaceSends(ctx, p.Person.User, p.ID)
+	if err != nil {
+		return errStore
+	}
+	for _, limit := range l.App.Limits() {
+		if len(times) < limit.Most {
+			continue
+		}
+		if free := times[limit.Most-1].Add(limit.Within); free.After(l.Now()) {
+			return &notify.Postponed{Until: free, Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发", l.Vendor().Title(), limit.Title, limit.Most)}
+		}
+	}
+	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.card(p, answered))
+	l.note(ctx, Messages, err)
+	if err == nil || ClassOf(err) == NoMember {
+		s := Sent{Delivery: p.ID, N: answered, User: p.Person.User, At: l.Now(), Receipt: receipt}
+		if receipt != "" {
+			s.Next = s.At.Add(askAfter[0])
+		}
+		ctx := context.WithoutCancel(ctx)
+		l.logged(ctx, l.Store.NoteWorkplaceSend(ctx, s))
+	}
+	return err
+}
+
+// card returns the card of a parcel. Both vendors drop a message that repeats an earlier one, so the footer makes each delivery differ from
+// all others, and from its own attempts that are known to have failed. After a lost answer the card is the same, and arrives once.
+func (l *Link) card(p notify.Parcel, answered int) Card {
+	c := Card{Title: p.Subject, Text: p.Text, Link: p.Link, Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
+	if answered > 0 {
+		c.Footer += fmt.Sprintf("-%d", answered)
+	}
+	switch {
+	case c.Link == "":
+		c.Link = l.PublicURL + "/desk"
+	case forHolder(p):
+		c.Link = taskLink(c.Link, p.Task)
+	}
+	return c
+}
+
+// forHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior, and a digest covers many tasks.
+func forHolder(p notify.Parcel) bool {
+	return p.Task != "" && p.Kind != notify.Escalated && p.Kind != notify.Digest
+}
+
+func (l *Link) wantTodo(ctx context.Context, p notify.Parcel) error {
+	if _, has := l.App.(TodoList); !has || !forHolder(p) {
+		return nil
+	}
+	if l.Store.WantTodo(ctx, Todo{Source: p.ID, Task: p.Task, User: p.Person.User, Account: p.Choice.Workplace}) != nil {
+		return errStore
+	}
+	return nil
+}

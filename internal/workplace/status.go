@@ -1,0 +1,95 @@
+package workplace
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Part is a use of the app that can fail by itself.
+type Part string
+
+// The parts.
+const (
+	SignIn   Part = "signin"
+	Messages Part = "messages"
+	Outcomes Part = "outcomes"
+	Todos    Part = "todos"
+	Calls    Part = "calls" // the monthly quota
+)
+
+var consequences = map[Part]string{SignIn: "不能从应用里登录", Messages: "消息发不出去", Outcomes: "查不到消息有没有送达", Calls: "消息和待办都发不出去"}
+
+// Fault is the last failure of a part. It is reported until the part works again, or at most until Until.
+type Fault struct {
+	Part   Part
+	Reason string
+	Until  time.Time
+}
+
+// Status is what the store knows of the app's condition.
+type Status struct {
+	Calls       int // of this month
+	Faults      []Fault
+	StuckTodos  int    // whose last call has failed
+	StuckReason string // of one of them
+}
+
+// Trouble is something that the operator should know.
+type Trouble struct {
+	Part Part
+	Text string
+}
+
+const (
+	// faultLife is how long a failure is reported if nothing is tried again.
+	faultLife = 24 * time.Hour
+	// quotaWarning is the share of the monthly quota, in percent, from which its use is reported.
+	quotaWarning = 80
+)
+
+func monthOf(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
+
+// note records whether a part works. Errors about one person or one request show that it does.
+func (l *Link) note(ctx context.Context, p Part, err error) {
+	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
+		return
+	}
+	now := l.Now()
+	faults := []Fault{{Part: p}}
+	switch class := ClassOf(err); {
+	case err == nil && p != SignIn: // sign-in is not charged
+		faults = append(faults, Fault{Part: Calls})
+	case err == nil:
+	case class == Busy:
+		return
+	case class == Exhausted:
+		year, month, _ := now.In(calendar.Zone).Date()
+		faults = append(faults, Fault{Calls, err.Error(), time.Date(year, month+1, 1, 0, 0, 0, 0, calendar.Zone)})
+	case p != Todos && (class == Down || class == Setup): // each to-do keeps its own failure
+		faults[0] = Fault{p, err.Error(), now.Add(faultLife)}
+	}
+	for _, f := range faults {
+		l.logged(ctx, l.Store.NoteWorkplaceFault(ctx, f))
+	}
+}
+
+// Troubles returns what is wrong now, and the calls counted in this month.
+func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err error) {
+	now, name := l.Now(), l.Vendor().Title()
+	s, err := l.Store.WorkplaceStatus(ctx, monthOf(now), now)
+	exhausted := false
+	for _, f := range s.Faults {
+		list = append(list, Trouble{f.Part, f.Reason + "。现在" + consequences[f.Part]})
+		exhausted = exhausted || f.Part == Calls
+	}
+	if s.StuckTodos > 0 {
+		list = append(list, Trouble{Todos, fmt.Sprintf("%d 条%s待办还没有建立或者关闭，会自动重试：%s", s.StuckTodos, name, s.StuckReason)})
+	}
+	if !exhausted && l.Quota > 0 && s.Calls*100 >= l.Quota*quotaWarning {
+		list = append(list, Trouble{Calls, fmt.Sprintf("%s每月可以调用 %d 次，本系统这个月已经用了 %d 次（不含本单位的其他应用）。用完以后消息和待办都发不出去", name, l.Quota, s.Calls)})
+	}
+	return list, s.Calls, err
+}

@@ -1,0 +1,174 @@
+package workplace
+
+import (
+	"cmp"
+	"context"
+	"html"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// weCom is the client of a self-built app (自建应用) of 企业微信, or of a private deployment with the same API.
+type weCom struct {
+	*transport
+	config Config
+}
+
+const (
+	weComPerSecond = 100 // of 10,000 a minute
+	weComTitle     = 128 // characters
+	weComText      = 512
+	// weComRepeats is the longest period, in seconds, in which the vendor drops a repeated request.
+	weComRepeats = 4 * 3600
+)
+
+var weComCodes = map[string]meaning{
+	"-1": busy, "45009": busy, "45033": busy,
+	"40014": tokenEnded, "42001": tokenEnded,
+	"40003": noMember, "46004": noMember, "60111": noMember, "60021": noMember, "81013": noMember,
+	"40029": codeUsed, "42003": codeUsed,
+	"40001": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
+	"40091": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
+	"40013": {Setup, "不认企业 ID", " GONGZHI_WORKPLACE_CORP_ID"},
+	"40056": {Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"},
+	"50001": {Setup, "不认本系统的域名", "应用的可信域名，端口也要一致"},
+	"48002": noPermission, "60011": noPermission, "60020": untrustedIP,
+}
+
+func newWeCom(c Config, now func() time.Time) *weCom {
+	w := &weCom{newTransport(WeCom, weComPerSecond, now), c}
+	w.issue = func(ctx context.Context) (string, int, error) {
+		var got struct {
+			Token   string `json:"access_token"`
+			Seconds int    `json:"expires_in"`
+		}
+		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}
+		err := w.withErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
+		return got.Token, got.Seconds, err
+	}
+	return w
+}
+
+func (w *weCom) get(ctx context.Context, path string, query url.Values, answer any) error {
+	return w.call(ctx, http.MethodGet, path, query, nil, answer)
+}
+
+func (w *weCom) call(ctx context.Context, method, path string, query url.Values, body, answer any) error {
+	return w.authorised(ctx, func(token string) error {
+		query.Set("access_token", token)
+		return w.withErrcode(ctx, request{method: method, url: w.config.API + path + "?" + query.Encode(), body: body}, weComCodes, answer)
+	})
+}
+
+func (*weCom) Vendor() Vendor { return WeCom }
+
+func (*weCom) Limits() []Limit {
+	return []Limit{{30, time.Minute, "分钟"}, {1000, time.Hour, "小时"}}
+}
+
+// Entry has the parameters in the documented order, which the vendor's page checks.
+func (w *weCom) Entry(back, state string) Entry {
+	return Entry{URL: w.config.Authorize + "?appid=" + url.QueryEscape(w.config.CorpID) + "&redirect_uri=" + url.QueryEscape(back) +
+		"&response_type=code&scope=snsapi_base&state=" + url.QueryEscape(state) + "&agentid=" + w.config.AgentID + "#wechat_redirect"}
+}
+
+type weComMember struct {
+	Account string `json:"userid"` // private deployments write UserId, which matches too
+	Name    string `json:"name"`
+	Title   string `json:"position"`
+	Phone   string `json:"mobile"`
+	Mail    string `json:"email"`
+	BizMail string `json:"biz_mail"`
+	Main    int64  `json:"main_department"`
+	Status  int    `json:"status"`
+}
+
+// closed reports whether the member is disabled (2) or has left (5).
+func (m weComMember) closed() bool { return m.Status == 2 || m.Status == 5 }
+
+// Identify also reads the member, because a code is exchanged even for one outside of the app's range.
+func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
+	var who, member weComMember
+	if err := w.get(ctx, w.config.UserPath, url.Values{"code": {code}}, &who); err != nil {
+		return "", err
+	}
+	if who.Account == "" || strings.Contains(who.Account, "/") { // an openid only, or CorpId/userid of a linked organisation
+		return "", &Error{Class: Outsider, Reason: "不是本单位企业微信的成员"}
+	}
+	err := w.get(ctx, "/cgi-bin/user/get", url.Values{"userid": {who.Account}}, &member)
+	if e, ok := err.(*Error); ok && e.code == "60011" || err == nil && member.closed() {
+		return "", w.noMember()
+	}
+	return who.Account, err
+}
+
+func (*weCom) noMember() *Error {
+	return &Error{Class: NoMember, Reason: WeCom.Title() + noMember.reason}
+}
+
+func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error) {
+	if strings.Contains(account, "|") || strings.EqualFold(account, "@all") { // these address other people
+		return "", w.noMember()
+	}
+	description := func(text string) string {
+		return `<div class="normal">` + strings.ReplaceAll(html.EscapeString(text), "\n", "<br>") + `</div><div class="gray">` + html.EscapeString(c.Footer) + `</div>`
+	}
+	text := cut(plain(c.Text), weComText, func(text string) int { return runes(description(text)) })
+	var got struct {
+		Invalid    string `json:"invaliduser"`
+		Unlicensed string `json:"unlicenseduser"`
+	}
+	err := w.call(ctx, http.MethodPost, "/cgi-bin/message/send", url.Values{}, object{
+		"touser": account, "agentid": w.config.agent(), "msgtype": "textcard", "enable_duplicate_check": 1, "duplicate_check_interval": weComRepeats,
+		"textcard": object{"title": cut(line(c.Title), weComTitle, runes), "description": description(text), "url": c.Link, "btntxt": "查看"},
+	}, &got)
+	if err == nil && got.Invalid+got.Unlicensed != "" {
+		return "", w.noMember()
+	}
+	return "", err
+}
+
+// Roots returns every department in the app's range.
+func (w *weCom) Roots(ctx context.Context) ([]Department, error) {
+	type department struct {
+		ID     int64  `json:"id"`
+		Parent int64  `json:"parentid"`
+		Name   string `json:"name"`
+	}
+	var got struct {
+		List []department `json:"department"`
+	}
+	if err := w.get(ctx, "/cgi-bin/department/list", url.Values{}, &got); err != nil {
+		return nil, err
+	}
+	byID := map[int64]department{}
+	for _, d := range got.List {
+		byID[d.ID] = d
+	}
+	list := make([]Department, len(got.List))
+	for i, d := range got.List {
+		list[i].ID = d.ID
+		for known := true; known && len(list[i].Path) < maxDepth; d, known = byID[d.Parent] {
+			list[i].Path = append([]string{d.Name}, list[i].Path...)
+		}
+	}
+	return list, nil
+}
+
+// maxDepth ends the walk up a directory whose parents form a cycle. The vendor allows 15 levels.
+const maxDepth = 30
+
+func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []Department, err error) {
+	var got struct {
+		List []weComMember `json:"userlist"`
+	}
+	err = w.get(ctx, "/cgi-bin/user/list", url.Values{"department_id": {strconv.FormatInt(d.ID, 10)}}, &got)
+	for _, m := range got.List {
+		members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.BizMail),
+			Department: d.Path, Main: m.Main == d.ID, Closed: m.closed()})
+	}
+	return members, nil, err
+}

@@ -1,0 +1,134 @@
+package auth
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"net/http"
+
+	"gongzhi/internal/record"
+	"gongzhi/internal/workplace"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// WorkplaceApp is the installation's app in 企业微信 or 钉钉: see workplace.App.
+type WorkplaceApp interface {
+	Vendor() workplace.Vendor
+	Entry(back, state string) workplace.Entry
+	Identify(ctx context.Context, code string) (account string, err error)
+}
+
+// WorkplaceAccounts finds the account for which an administrator has entered a workplace account.
+type WorkplaceAccounts interface {
+	// WorkplaceUser returns its login, or "".
+	WorkplaceUser(ctx context.Context, account string) (string, error)
+	// UseWorkplace records a sign-in that way.
+	UseWorkplace(ctx context.Context, login string) error
+}
+
+// WorkplaceWay says how a page inside the app gets its authorisation code.
+type WorkplaceWay struct {
+	Secret   string `json:"secret" doc:"kept by the page until it has the code"`
+	URL      string `json:"url,omitempty" doc:"企业微信: where the browser goes"`
+	CorpID   string `json:"corp_id,omitempty" doc:"钉钉: an argument of requestAuthCode"`
+	ClientID string `json:"client_id,omitempty" doc:"钉钉: an argument of requestAuthCode"`
+}
+
+// keyWorkplace marks a session that the app has started, without asking its user for anything.
+const keyWorkplace = "workplace"
+
+func byWorkplace(ctx context.Context) bool { return manager(ctx).Exists(ctx, keyWorkplace) }
+
+// workplaceState binds a redirect to the browser that holds the secret. 企业微信 accepts only letters and digits.
+func workplaceState(secret string) string {
+	sum := sha256.Sum256([]byte("workplace state " + secret))
+	return hex.EncodeToString(sum[:16])
+}
+
+// workplaceEntry refuses where there is no app, or where no session may start.
+func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
+	if s.Workplace == nil {
+		return workplace.Entry{}, rest.Conflict("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
+	}
+	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)), s.MayHaveSession(rest.RequestOf(ctx))
+}
+
+func (s *Service) beginWorkplace(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceWay], error) {
+	secret := rest.NewID()
+	e, err := s.workplaceEntry(ctx, secret)
+	return rest.Answer(WorkplaceWay{Secret: secret, URL: e.URL, CorpID: e.CorpID, ClientID: e.ClientID}), err
+}
+
+func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) (*rest.Reply[Me], error) {
+	return s.finishExternal(ctx, in.Body, s.authenticateWorkplace, errWorkplaceFailed)
+}
+
+var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed", "这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
+
+// authenticateWorkplace is authenticateSSO for the app.
+func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error {
+	entry, err := s.workplaceEntry(ctx, in.Secret)
+	if err != nil {
+		return err
+	}
+	if in.Grant == "" || entry.URL != "" && in.State != workplaceState(in.Secret) {
+		return errWorkplaceFailed
+	}
+	// Each attempt is a call to the vendor, whose rate limit the messages need too. A whole office may share one address.
+	minute := s.Clock.Engine().Format("workplace 15:04")
+	allowed, err := s.Throttle(ctx, minute, s.Proxies.Client(rest.RequestOf(ctx)), LockFor, workplaceAttempts)
+	if err != nil || !allowed {
+		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy", "这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
+	}
+	user, err := s.workplaceUser(ctx, in.Grant)
+	if err != nil {
+		failed := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：" + s.Workplace.Vendor().Title(), Area: record.Everywhere}
+		return cmp.Or(s.Audit.WriteAudit(ctx, failed), err)
+	}
+	if err := s.WorkplaceAccounts.UseWorkplace(s.asSelf(ctx, user), user.ID); err != nil {
+		return err
+	}
+	return s.vouch(ctx, user.ID, map[string]string{keyWorkplace: string(s.Workplace.Vendor())})
+}
+
+// workplaceAttempts is how many sign-ins one address may attempt in a minute.
+const workplaceAttempts = 120
+
+// workplaceUser returns the account of whoever an authorisation code belongs to, or a refusal that tells him what to do.
+func (s *Service) workplaceUser(ctx context.Context, code string) (u record.User, err error) {
+	vendor := s.Workplace.Vendor().Title()
+	forbid := func(code, format string, args ...any) (record.User, error) {
+		return u, procedure.Errorf(procedure.Forbidden, code, format, args...)
+	}
+	account, err := s.Workplace.Identify(ctx, code)
+	switch class := workplace.ClassOf(err); {
+	case err == nil:
+	case class == workplace.Outsider:
+		return forbid("workplace.outsider", "您不是本单位%s的成员，上下游或者互联企业的账号也不能登录。请在%[1]s里切换到本单位再打开，或者用账号和密码登录。", vendor)
+	case class == workplace.NoMember:
+		return forbid("workplace.no_member", "您的%s账号已经停用，或者不在这个应用的可见范围里。请联系本单位的%[1]s管理员，或者用账号和密码登录。", vendor)
+	case class == workplace.BadCode:
+		return u, errWorkplaceFailed
+	default:
+		s.Logger.WarnContext(ctx, "workplace app", "error", err)
+		reason := vendor + "没有回答"
+		if failure := (*workplace.Error)(nil); errors.As(err, &failure) {
+			reason = failure.Reason
+		}
+		return u, rest.Conflict("workplace.down", "现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
+	}
+	login, err := s.WorkplaceAccounts.WorkplaceUser(ctx, account)
+	if err != nil {
+		return u, err
+	}
+	if login == "" {
+		return forbid("workplace.no_account", "您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；已经有账号和密码的，可以先用它登录。", vendor, account)
+	}
+	if u, _, err = s.Reader.UserByLogin(ctx, login); err == nil && u.Disabled {
+		return forbid("workplace.disabled", "您在本系统的账号 %s 已经停用。还要使用的，请联系系统管理员。", login)
+	}
+	return u, err
+}

@@ -1,0 +1,119 @@
+// Package workplaceapi is the module of the app in 企业微信 or 钉钉: it reads the directory for the staff import, serves the file that proves the
+// domain, follows messages and to-dos up, and reports failures. Sign-in is in package auth.
+package workplaceapi
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/workplace"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required unless they say otherwise.
+type Deps struct {
+	Link         *workplace.Link // nil: there is no app
+	Verification string          // the content of the file that proves the domain; may be empty
+	Reader       staff.Directory
+	Audit        AuditLog
+	Clock        clock.Clock
+	Logger       *slog.Logger
+}
+
+// AuditLog is the audit log (管理记录).
+type AuditLog interface {
+	WriteAudit(ctx context.Context, d record.AuditEntry) error
+}
+
+// Service holds the handlers.
+type Service struct{ Deps }
+
+// New returns the service.
+func New(d Deps) *Service { return &Service{d} }
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	m := module.Module{Name: "workplace", Detectors: []ops.Detector{detector{s.Link}}, Routes: []rest.Route{
+		rest.Get("/workplace", "workplace", rest.Policy{Who: rest.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.status)),
+		rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录", rest.Bind(s.readDirectory)).WithoutKey().
+			Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
+		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.directoryTable)).WithoutKey().
+			Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
+	}}
+	if s.Link == nil {
+		return m
+	}
+	m.Checks = []module.Check{{What: s.Link.Vendor().Title() + "的情况", Run: s.conditions}}
+	m.Run = func(ctx context.Context) error { return module.Every(ctx, workplace.FollowEvery, s.followUp) }
+	if s.Verification != "" {
+		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.verify)}}
+	}
+	return m
+}
+
+func (s *Service) verify(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	_, _ = io.WriteString(w, s.Verification) // the vendor asks again
+}
+
+func (s *Service) followUp(ctx context.Context) {
+	if err := s.Link.FollowUp(ctx, s.Clock.Today()); err != nil && ctx.Err() == nil {
+		s.Logger.WarnContext(ctx, "workplace app", "error", err)
+	}
+}
+
+// WorkplaceStatus is the condition of the app.
+type WorkplaceStatus struct {
+	Title    string   `json:"title" doc:"of the vendor; empty: there is no app"`
+	Calls    int      `json:"calls" doc:"of this installation in this month, as far as they count against the quota"`
+	Quota    int      `json:"quota" doc:"calls a month; 0: unlimited"`
+	Troubles []string `json:"troubles"`
+}
+
+func (s *Service) status(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceStatus], error) {
+	v := WorkplaceStatus{Troubles: []string{}}
+	if s.Link == nil {
+		return rest.Answer(v), nil
+	}
+	troubles, calls, err := s.Link.Troubles(ctx)
+	v.Title, v.Calls, v.Quota = s.Link.Vendor().Title(), calls, s.Link.Quota
+	for _, t := range troubles {
+		v.Troubles = append(v.Troubles, t.Text)
+	}
+	return rest.Answer(v), err
+}
+
+func (s *Service) conditions(ctx context.Context) (list []module.Condition, err error) {
+	troubles, _, err := s.Link.Troubles(ctx)
+	for _, t := range troubles {
+		list = append(list, module.Condition{Level: module.LevelDegraded, Text: t.Text})
+	}
+	return list, err
+}
+
+// detector opens one incident for each use of the app that fails. It also runs without an app, to end the incidents of a former one.
+type detector struct{ link *workplace.Link }
+
+func (detector) Kind() ops.Kind { return ops.Workplace }
+
+func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
+	if d.link == nil {
+		return nil, nil
+	}
+	troubles, _, err := d.link.Troubles(ctx)
+	for _, t := range troubles {
+		said := procedure.Sentence{Text: t.Text + "。", Parts: []procedure.Phrase{{Text: t.Text + "。"}}, Tone: procedure.ToneYellow}
+		found = append(found, ops.Finding{Cause: string(t.Part), Court: "运维", Sentence: said})
+	}
+	return found, err
+}

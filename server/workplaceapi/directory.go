@@ -1,0 +1,101 @@
+package workplaceapi
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/internal/staff"
+	"gongzhi/internal/workplace"
+	"gongzhi/server/rest"
+)
+
+// A district's directory takes longer to read than a request may last, so the page reads it in steps. The server keeps nothing between them.
+const (
+	departmentsPerStep = 20
+	parallelReads      = 4
+)
+
+var errOff = rest.Conflict("workplace.off", "本系统没有接入企业微信或者钉钉。")
+
+// DirectoryStep names the departments that are still to be read.
+type DirectoryStep struct {
+	Pending []workplace.Department `json:"pending" maxItems:"20" required:"false" doc:"none: start at the top"`
+}
+
+// DirectoryPart is the answer to a DirectoryStep.
+type DirectoryPart struct {
+	Members []workplace.Member     `json:"members" doc:"once for each of a member's departments"`
+	Pending []workplace.Department `json:"pending" doc:"departments found in this step"`
+}
+
+func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep]) (*rest.Reply[DirectoryPart], error) {
+	if s.Link == nil {
+		return nil, errOff
+	}
+	app, pending := s.Link.App, in.Body.Pending[:min(len(in.Body.Pending), departmentsPerStep)]
+	if len(pending) == 0 {
+		roots, err := app.Roots(ctx)
+		if err != nil {
+			return nil, unread(err)
+		}
+		read := record.AuditEntry{Kind: record.AuditAccount, What: "读取" + app.Vendor().Title() + "通讯录"}
+		return rest.Answer(DirectoryPart{Members: []workplace.Member{}, Pending: roots}), s.Audit.WriteAudit(ctx, read)
+	}
+	members, below := make([][]workplace.Member, len(pending)), make([][]workplace.Department, len(pending))
+	reads, reading := errgroup.WithContext(ctx)
+	reads.SetLimit(parallelReads)
+	for i, d := range pending {
+		reads.Go(func() (err error) {
+			members[i], below[i], err = app.Read(reading, d)
+			return err
+		})
+	}
+	if err := reads.Wait(); err != nil {
+		return nil, unread(err)
+	}
+	return rest.Answer(DirectoryPart{Members: slices.Concat(members...), Pending: slices.Concat(below...)}), nil
+}
+
+func unread(err error) error {
+	return rest.Conflict("workplace.directory", "通讯录没有读完，什么都没有改动：%s。", err)
+}
+
+type tableInput struct {
+	RawBody huma.MultipartFormFiles[struct {
+		File huma.FormFile `form:"file" required:"true"`
+	}]
+}
+
+func (s *Service) directoryTable(ctx context.Context, in *tableInput) (*rest.Reply[staff.DirectoryTable], error) {
+	if s.Link == nil {
+		return nil, errOff
+	}
+	content, err := rest.Upload(in.RawBody.Data().File, staff.MaxBytes)
+	if err != nil {
+		return nil, err
+	}
+	var members []workplace.Member
+	if json.Unmarshal(content, &members) != nil {
+		return nil, rest.Invalid("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
+	}
+	known, err := staff.Know(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	listed := make([]staff.Listed, len(members))
+	for i, m := range members {
+		listed[i] = staff.Listed(m)
+	}
+	t, err := staff.FromDirectory(listed, known)
+	if err != nil {
+		return nil, fmt.Errorf("make a table of the directory: %w", err)
+	}
+	return rest.Answer(t), nil
+}

@@ -24,6 +24,7 @@ require (
 	github.com/prometheus/client_golang v1.21.0 // metrics
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
 	github.com/spf13/cobra v1.10.2 // command lines
+	github.com/standard-webhooks/standard-webhooks/libraries v1.3.0 // signs the events of subscriptions
 	github.com/stretchr/testify v1.12.1 // tests
 	github.com/wneessen/go-mail v0.8.1 // mail
 	github.com/xuri/excelize/v2 v2.11.1 // Excel: rolls, lists, reports
@@ -42,7 +43,7 @@ require (
 	golang.org/x/oauth2 v0.36.0 // the flow beneath OpenID Connect
 	golang.org/x/sync v0.24.0 // work side by side that ends together
 	golang.org/x/text v0.43.0 // Chinese text as people type it, and its old encodings
-	golang.org/x/time v0.16.0 // keeps calls to 企业微信 and 钉钉 within their rate limits
+	golang.org/x/time v0.16.0 // rate limits
 	google.golang.org/grpc v1.84.0 // asks the embedded engine whether it is ready
 	google.golang.org/protobuf v1.36.12 // what goes through Temporal, encrypted
 	gorm.io/driver/postgres v1.6.3

@@ -31,6 +31,8 @@ type Filing struct {
 	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them: not because one of
 	// them entered it, nor as somebody's deputy.
 	KeptFrom string `json:"kept_from,omitempty"`
+	// Reference is the number that the case has in the system that filed it.
+	Reference string `json:"reference,omitempty"`
 	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal, so that replay needs
 	// no database and the event log stores only the digest.
 	Definition string          `json:"definition,omitempty"`
@@ -111,6 +113,8 @@ type Actor struct {
 	// Preparer is the user who prepared the filing or answer that User has submitted (代拟).
 	Preparer     string `json:"preparer,omitempty"`
 	PreparerName string `json:"preparer_name,omitempty"`
+	// Responsible is the login of the person who was responsible for a service account when it acted.
+	Responsible string `json:"responsible,omitempty"`
 }
 
 // The system's own actors.

@@ -127,7 +127,7 @@ func (d Snapshot) mayWithdraw(by Actor) *Error {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
-	post := by.Unit == i.Unit && (by.Role == i.Role || i.Role == "" && d.Of.Starts(by.Role))
+	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || i.Role == "" && d.Of.Starts(by.Role))
 	switch {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")

@@ -49,7 +49,7 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
 	}
-	own := p.Opens(s.Seat.Role) && (filedAs == "" || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
+	own := p.Opens(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
 	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role
 }
 
@@ -89,6 +89,8 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 	case a == nil:
 	case who.User != "" && (who.User == a.User || who.User == a.For):
 		return "是本件的申请人"
+	case who.User != "" && who.User == a.Responsible: // he has the token
+		return "是发起本件的对接系统的负责人"
 	case postUnit != a.Unit && slices.Contains(who.Units, a.Unit):
 		return "属于本件的申请单位"
 	}

@@ -50,6 +50,7 @@ var roleTitles = map[Role]string{
 	StreetHead: "街道负责人", StreetCounsel: "法律顾问", PurchaseReview: "采购审查小组", PurchaseOffice: "政府采购监管",
 	PartySecretary: "社区党组织书记", OwnersCommittee: "业委会主任", Witness: "居务监督委员会主任", ElectionCommittee: "选举委员会主任",
 	GridWorker: "网格员", StreetParty: "街道党建办", Organisation: "区委组织部", Hotline: "区城运中心", Resident: "居民", Supplier: "供应商",
+	Service:  "对接系统",
 	Operator: "运行监控", Admin: "系统管理", Auditor: "审计",
 	Assistant: "代拟", UnitReader: "本单位查阅", DistrictReader: "全区查阅", Member: "工作人员", PurchaseAgent: "采购代理",
 }

@@ -39,6 +39,7 @@ func apiConfig(registry huma.Registry) huma.Config {
 			Schemas: registry,
 			SecuritySchemes: map[string]*huma.SecurityScheme{
 				"session": {Type: "apiKey", In: "cookie", Name: auth.SecureCookie},
+				"token":   {Type: "http", Scheme: "bearer", Description: "对接系统的令牌"},
 			},
 		},
 	}
@@ -87,6 +88,9 @@ func (s *Server) operation(r rest.Route) huma.Operation {
 	}
 	if r.Policy.Who != rest.Public {
 		op.Security = []map[string][]string{{"session": {}}}
+	}
+	for _, scope := range r.Policy.Scopes {
+		op.Security = append(op.Security, map[string][]string{"token": {scope}})
 	}
 	if r.NeedsKey() {
 		op.Parameters = append(op.Parameters, rest.KeyParam())

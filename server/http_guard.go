@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"net/http"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
@@ -44,8 +45,23 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	}
 }
 
+// caller returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
+// a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
+func (s *Server) caller(r *http.Request, p rest.Policy) (*access.Principal, error) {
+	token, sent := access.Bearer(r)
+	if sent = sent && p.Who != rest.Public; !sent || !strings.HasPrefix(token, access.TokenPrefix) {
+		if who, err := s.Auth.Principal(r.Context()); who != nil || err != nil || !sent || len(p.Scopes) == 0 {
+			return who, err
+		}
+	}
+	if s.Auth.MayHaveSession(r) != nil {
+		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure", "当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
+	}
+	return s.Access.ByToken(r.Context(), token, s.Proxies.Client(r))
+}
+
 func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c rest.Call, err error) {
-	if who, err = s.Auth.Principal(g.Request.Context()); err != nil {
+	if who, err = s.caller(g.Request, r.Policy); err != nil {
 		return who, c, err
 	}
 	if err = access.Admit(r.Policy, who); err != nil {

@@ -72,6 +72,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		), valid AS (
 			SELECT posts.unit AS u, posts.role AS r, users.id AS p, users.disabled AS disabled FROM posts
 			JOIN users ON users.id = posts.user_id WHERE posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+			UNION ALL SELECT unit, 'service', 'service:' || code, FALSE FROM service_accounts WHERE NOT disabled AND scopes LIKE '%tasks:answer%'
 		), vacant AS (
 			SELECT u, r, p, coalesce((SELECT min(valid.p) FROM valid
 				WHERE valid.u = held.u AND valid.r = held.r AND valid.disabled), '') AS disabled

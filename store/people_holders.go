@@ -15,6 +15,9 @@ import (
 // a seat without a person is an incident for the case, never a reason to pass the unit over. In a district only units
 // in use that have such a post are meant; everywhere else the units are given, and are returned even without one.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
+	if q.Seat.Role == procedure.Service {
+		return r.serviceHolders(ctx, q)
+	}
 	units, err := r.seatUnits(ctx, q)
 	if err != nil || len(units) == 0 {
 		return nil, err
@@ -133,6 +136,10 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 // Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, or the named person is active and
 // holds any post.
 func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
+	if _, system := procedure.ServiceCode(h.User); system {
+		able, err := r.serviceIncumbents(ctx, h.User)
+		return len(able) > 0, err
+	}
 	q := valid(r.db.Read(ctx).Table("posts"), day).
 		Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ?", false)
 	if h.User != "" {

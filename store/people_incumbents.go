@@ -11,6 +11,9 @@ import (
 
 // Incumbents implements procedure.Staffing. Each comes with all the units in which he holds a post that day.
 func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
+	if _, system := procedure.ServiceCode(h.User); system {
+		return r.serviceIncumbents(ctx, h.User)
+	}
 	type row struct{ user, name, unit, role, from string }
 	scan := func(rows *sql.Rows) (v row, err error) {
 		err = rows.Scan(&v.user, &v.name, &v.unit, &v.role, &v.from)

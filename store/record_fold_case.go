@@ -23,13 +23,14 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	f.c.Case = record.Case{
 		Number: f.number, Kind: p.Filing.Kind, Version: p.Filing.Version, Title: p.Title, State: procedure.Running,
 		District: p.Filing.District, Unit: by.Unit, Initiator: by.User, InitiatorName: by.Name, InitiatorRole: by.Role, StartedAt: db.Clean(e.At),
+		Reference: p.Filing.Reference, Responsible: by.Responsible,
 	}
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case
 	}
 	if unit := p.Filing.KeptFrom; unit != "" {
 		f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
-		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street {
+		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
 			by.Unit = p.Filing.District // whoever has entered it sees it, his unit does not
 		}
 	}

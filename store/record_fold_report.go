@@ -54,7 +54,8 @@ func (f *fold) keepFrom(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
-	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident {
+	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
+		filer.Role == procedure.Service {
 		filer.Unit = f.c.District
 	}
 	f.hold(filer)

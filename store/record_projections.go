@@ -185,11 +185,15 @@ type returned struct {
 
 func newCaseRow(c caseDoc) (caseRow, error) {
 	body, err := db.Encode(c)
+	words := []string{c.Number, c.Title, c.Initiator, c.InitiatorName}
+	if c.Reference != "" {
+		words = append(words, c.Reference)
+	}
 	return caseRow{
 		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
 		District: c.District, Unit: c.Unit, Initiator: c.Initiator, Card: c.Card,
 		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
-		Returned: c.maxReturned(), Search: folded(c.Number, c.Title, c.Initiator, c.InitiatorName), Body: body,
+		Returned: c.maxReturned(), Search: folded(words...), Body: body,
 	}, err
 }
 

@@ -100,6 +100,9 @@ func (o *reorganiser) mergePosts() error {
 	if err := o.tx.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
 		return fmt.Errorf("move the accounts: %w", err)
 	}
+	if err := o.mergeServices(); err != nil {
+		return err
+	}
 	return inheritPosts(o.tx, o.To)
 }
 

@@ -51,7 +51,10 @@ func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 		}
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
 		if o.Who == nil {
-			stage.Seat.Role, givesUp = c.filing.Initiator.Role, "申请单位"+givesUp
+			givesUp = "申请单位" + givesUp
+			if role := c.filing.Initiator.Role; role != procedure.Service { // a system's case goes to the first post that may start it
+				stage.Seat.Role = role
+			}
 		}
 		if !c.askToFile(stage, &sub, failure, procedure.FullStop(failure)+givesUp) {
 			return over

@@ -20,7 +20,8 @@ type Directory struct {
 	Clock    clock.Clock
 	Proxies  rest.Proxies
 
-	cache cache
+	cache  cache
+	limits limits
 }
 
 // Reader is the part of the store that this package reads.
@@ -35,14 +36,18 @@ type Reader interface {
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	ServiceAccount(ctx context.Context, code string) (record.ServiceAccount, error)
+	// ServiceToken returns the token with a digest, or nil.
+	ServiceToken(ctx context.Context, digest string) (*record.ServiceToken, error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	Units(ctx context.Context) ([]record.Unit, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 }
 
-// Controls stores what the check of a two-person step finds.
+// Controls stores what the checks of two-person steps and of tokens find.
 type Controls interface {
 	// AskToVerify tells each officer, once for a source, that a step waits for the accounts of the named people.
 	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error
 	MarkControls(ctx context.Context, number string, marks []record.ControlMark) error
+	NoteTokenUse(ctx context.Context, id, from string, at time.Time) error
 }

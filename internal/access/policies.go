@@ -16,6 +16,9 @@ func Admit(p rest.Policy, who *Principal) error {
 	if who == nil {
 		return errSignedOut
 	}
+	if who.Service != nil {
+		return admitService(p, *who.Service)
+	}
 	if who.First != "" && !p.BeforeSetup {
 		return errSetupFirst(who.First)
 	}

@@ -20,6 +20,8 @@ type Principal struct {
 	First       string       // what the person has to do before anything else: FirstPassword, FirstFactor
 	Disabled    bool         // the unit of the active post is out of use: nothing new is started there
 
+	Service *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
+
 	usable []assignment // see Usable
 	kase   record.Case  // to which ForCase has narrowed them
 }
@@ -42,7 +44,11 @@ func holder(p record.Post) procedure.Holder {
 
 // Actor returns the user as an actor in the active post.
 func (p *Principal) Actor() procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
+	a := procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
+	if p.Service != nil {
+		a.Responsible = p.Service.Responsible
+	}
+	return a
 }
 
 // as is the person in a post of somebody whom the person represents.
@@ -53,6 +59,9 @@ func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
 // ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. Own posts take
 // precedence over delegations. A task that is held by name is done in the post through which it came.
 func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
+	if p.Service != nil && h.User != p.User.ID { // it does not act for another system of its unit
+		return procedure.Actor{}, false
+	}
 	inUnit := p.Prefer(func(post record.Post) bool { return post.Unit == h.Unit })
 	if a := inUnit.Prefer(func(post record.Post) bool { return post.Unit == h.Unit && post.Role == h.Role }).Actor(); h.Competent(a) {
 		return a, true

@@ -84,7 +84,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		ReturnTo: b.ReturnTo, Mode: b.Mode, Removed: b.Removed, Days: b.Days, Join: b.Join}
 	c.Actor = m.actor(c)
 	ctx = m.actingAs(ctx, c.Actor)
-	if no := m.snapshot.May(c); no != nil {
+	if no := cmp.Or(m.closedToSystem(c), m.snapshot.May(c)); no != nil {
 		return a, no
 	}
 	if a.action, err = FindAction(m.TaskActions(t), b.Action, b.Answer); err == nil && a.action.refusal != nil {

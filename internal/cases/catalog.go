@@ -65,6 +65,12 @@ func ErrRetired(p procedure.Procedure) *procedure.Error {
 
 // MayStartKind returns why a principal may not start a procedure in its active post, or nil. posts reports which roles may.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
+	if who.Service != nil {
+		if no := systemMayStart(*who.Service, p); no != nil {
+			return no
+		}
+		posts = func(procedure.Role) bool { return true }
+	}
 	switch {
 	case p.Retired:
 		return ErrRetired(p)
@@ -125,6 +131,11 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 		return nil, procedure.Filer{}, err
 	}
 	who := starters[0]
+	if who.Service != nil { // the definition may have changed since the account was allowed to start it
+		if no := FitsSystem(p, units[who.Active.Unit]); no != nil {
+			return nil, procedure.Filer{}, no
+		}
+	}
 	filer, err := s.FilerIn(ctx, who.District, who.Actor())
 	return FilingIntake{intake, p, units}, filer, err
 }

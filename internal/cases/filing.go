@@ -50,6 +50,9 @@ func (s *Service) Start(ctx context.Context, in CaseInput) (*rest.StatusReply[Fi
 	if in.Preparation != nil {
 		return s.startPrepared(ctx, in)
 	}
+	if in.Reference != "" {
+		return s.startReferenced(ctx, in)
+	}
 	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
 	if err != nil {
 		return nil, err
@@ -110,7 +113,7 @@ func (s *Service) storeFiling(ctx context.Context, intake procedure.Intake, in C
 	if filing.Definition == "" { // otherwise it has the version that has judged it, although another may be in force by now
 		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, who.District
 	}
-	filing.Initiator, filing.Command, filing.Clock = who.Actor, call.Key, s.Clock.Mapping()
+	filing.Initiator, filing.Command, filing.Clock, filing.Reference = who.Actor, call.Key, s.Clock.Mapping(), in.Reference
 	if parent != nil { // otherwise the application may name the case that it is about
 		filing.Parent = parent
 	}

@@ -11,6 +11,7 @@ type CaseInput struct {
 	Kind        procedure.Kind  `json:"kind" minLength:"1" maxLength:"64"`
 	Form        json.RawMessage `json:"form"`
 	Files       []string        `json:"files" maxItems:"50" required:"false"`
+	Reference   string          `json:"reference,omitempty" maxLength:"64" doc:"a service account's own number for the case; it files one case for each"`
 	Draft       string          `json:"draft,omitempty" maxLength:"80" doc:"the draft it was written in, removed when the case is filed"`
 	Preparation *PreparationRef `json:"preparation,omitempty" doc:"the assistant's filing that this one submits; the record names both"`
 }

@@ -100,6 +100,8 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 		who, why = "「"+first.Holder.PostTitle()+"」岗位", "还没有任何单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
+	case first.Holder.User != "" && first.Holder.Role == procedure.Service:
+		who, why = first.Holder.Title(), "已停用或者没有答复的权限"
 	case first.Holder.User != "":
 		who, why = first.Holder.Title(), "已没有岗位"
 	case len(units) > 1:

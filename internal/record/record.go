@@ -42,6 +42,9 @@ type Case struct {
 	Suspended *procedure.Suspension `json:"suspended,omitempty"`
 	Parent    string                `json:"parent,omitempty"` // number of the case that opened it
 
+	Reference   string `json:"reference,omitempty" doc:"its number in the system that filed it"`
+	Responsible string `json:"responsible,omitempty" doc:"who was responsible for that system then"`
+
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty"`
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
@@ -49,7 +52,7 @@ type Case struct {
 
 // Filer returns who filed the case, with unit and role.
 func (c Case) Filer() procedure.Actor {
-	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole}
+	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole, Responsible: c.Responsible}
 }
 
 // Family are the cases linked with a case (关联办件), in the order in which they were opened.

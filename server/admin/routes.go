@@ -2,6 +2,7 @@ package admin
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -9,7 +10,7 @@ import (
 func (s *Service) routes() []rest.Route {
 	officers := rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}
 	return []rest.Route{
-		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)),
+		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)).ForSystems(record.Scopes()...),
 		rest.Post("/units", "createUnit", access.Administers, "新建单位", rest.Once(s.createUnit)),
 		rest.Put("/units/{code}", "changeUnit", access.Administers, "修改单位", rest.Once(s.changeUnit)).
 			Described("没写的不变。改名立即生效，已经写进记录的名称不变。停用的单位办完手上的待办，不再发起，也不再接收办件、待办、任职和下级单位。" +

@@ -2,14 +2,16 @@ package caseapi
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
 
 func (s *Service) routes() []rest.Route {
+	all := record.Scopes()
 	return []rest.Route{
-		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)),
-		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)),
-		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.check)).WithoutKey().
+		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)).ForSystems(all...),
+		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)).ForSystems(all...),
+		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.check)).ForSystems(record.ScopeStart).WithoutKey().
 			Described("什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
 				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
 		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.formForecast)).WithoutKey(),
@@ -30,16 +32,16 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/tasks/{id}/preparation", "preparingDetail", access.Acts, "代拟意见时看到的办件", rest.Bind(s.preparingDetail)),
 		rest.Put("/tasks/{id}/preparation", "prepareAnswer", access.Acts, "代拟意见，交办理人签发", rest.Once(s.prepareAnswer)).
 			Described("办理人照常 POST /tasks/{id}/actions，带上 preparation，记录里写两个人的名字。"),
-		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)),
-		rest.Get("/attachments/{id}/about", "aboutAttachment", access.Sees, "附件的名称和大小", rest.Bind(s.aboutAttachment)),
-		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)),
+		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)).ForSystems(record.ScopeStart, record.ScopeAnswer),
+		rest.Get("/attachments/{id}/about", "aboutAttachment", access.Sees, "附件的名称和大小", rest.Bind(s.aboutAttachment)).ForSystems(all...),
+		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)).ForSystems(all...),
 
-		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.Bind(s.startCase)).Creating().MayBePending(),
-		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)),
+		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.Bind(s.startCase)).ForSystems(record.ScopeStart).Creating().MayBePending(),
+		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)).ForSystems(all...),
 		rest.Get("/cases.xlsx", "casesXLSX", access.Sees, "下载办件列表", rest.Bind(s.casesXLSX)).
 			Described("筛选条件与办件列表相同，不分页。至多 20000 行，更多时 422 export.many。"),
-		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)),
-		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.caseEvents)),
+		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)).ForSystems(all...),
+		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.caseEvents)).ForSystems(all...),
 		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账", rest.Bind(s.caseDeadline)),
 		rest.Get("/cases/{number}/days", "caseDays", access.Sees, "按日期排定的计划", rest.Bind(s.caseDays)),
 		rest.Post("/cases/{number}/forecast", "caseForecast", access.Sees, "试算哪天办结", rest.Bind(s.caseForecast)).WithoutKey(),
@@ -53,19 +55,19 @@ func (s *Service) routes() []rest.Route {
 			Described("公布以后清单和公告的样子。"),
 		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.alikeCases)).
 			Described("相同工作的其他在办申请，只有编号、申请单位和状态。"),
-		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.Bind(s.actOnCase)).MayBePending(),
+		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.Bind(s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
 
-		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)),
+		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.counts)),
-		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)),
-		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.Bind(s.actOnTask)).MayBePending(),
+		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
+		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.Bind(s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.duplicates)),
-		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).WithoutKey(),
+		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
 		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),
 		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅", rest.Bind(s.readCopy)).MayBePending(),
-		rest.Get("/commands/{id}", "command", access.Owns, "操作结果", rest.Bind(s.getCommand)),
+		rest.Get("/commands/{id}", "command", access.Owns, "操作结果", rest.Bind(s.getCommand)).ForSystems(all...),
 
 		rest.Get("/lists", "lists", access.SignedIn, "清单版本", rest.Bind(s.listLists)),
 		rest.Get("/lists/{district}/versions/{version}", "list", access.SignedIn, "清单", rest.Bind(s.getList)),

@@ -35,6 +35,7 @@ type Problem struct {
 	Reference string         `json:"reference,omitempty" doc:"number under which a fault is found in the log"`
 
 	retryAfter string
+	challenge  string
 }
 
 // ProblemError describes one invalid field. Path is its path in the input, such as form.start.
@@ -58,7 +59,16 @@ func (p *Problem) GetHeaders() http.Header {
 	if p.retryAfter != "" {
 		h.Set("Retry-After", p.retryAfter)
 	}
+	if p.challenge != "" {
+		h.Set("WWW-Authenticate", p.challenge)
+	}
 	return h
+}
+
+// Challenging sets the WWW-Authenticate header.
+func (p *Problem) Challenging(challenge string) *Problem {
+	p.challenge = challenge
+	return p
 }
 
 // RetryIn sets the Retry-After header, in seconds.

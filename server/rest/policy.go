@@ -38,6 +38,8 @@ type Policy struct {
 	Roles       []procedure.Role // of InRole
 	Object      Object
 	BeforeSetup bool // also for a user who must first change the password or set up a second factor
+	// Scopes open the route to service accounts that have one of them. Without any it is for people only.
+	Scopes []string
 }
 
 // Declared reports whether the policy is complete and consistent. A route with any other policy cannot be registered.
@@ -46,7 +48,7 @@ func (p Policy) Declared() bool {
 	case Public, SignedIn:
 		return len(p.Roles) == 0
 	case InRole:
-		return len(p.Roles) > 0
+		return len(p.Roles) > 0 && len(p.Scopes) == 0
 	}
 	return false
 }

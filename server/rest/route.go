@@ -48,6 +48,9 @@ func (r Route) WithoutKey() Route { r.KeyExempt = true; return r }
 // WithSecretBody marks a body that holds a password, whose digest must not be stored.
 func (r Route) WithSecretBody() Route { r.SecretBody = true; return r }
 
+// ForSystems opens a route to the service accounts that have one of the scopes.
+func (r Route) ForSystems(scopes ...string) Route { r.Policy.Scopes = scopes; return r }
+
 // Creating sets the success status to 201.
 func (r Route) Creating() Route { r.Status = http.StatusCreated; return r }
 

@@ -1,0 +1,50 @@
+package access
+
+import (
+	"context"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// ServicePrincipal returns the principal of a service account, or nil if it is disabled. It sees the cases that name it, and with
+// record.ScopeRead those of its subtree, except complaints about its own unit. It sees nothing through its role, which other systems share.
+func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Principal, error) {
+	a, err := dir.Reader.ServiceAccount(ctx, code)
+	if err != nil || a.Disabled {
+		return nil, err
+	}
+	units, err := dir.Units(ctx)
+	if err != nil {
+		return nil, err
+	}
+	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}}}
+	if a.Has(record.ScopeRead) {
+		scope = append(scope, record.Grant{Paths: []string{a.Path}, DeputyIn: []string{a.Unit}})
+	}
+	post := record.Post{ID: a.User(), User: a.User(), Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title()}
+	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a}
+	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
+}
+
+// admitService is Admit for a service account: a route is closed to it unless its policy names one of its scopes.
+func admitService(p rest.Policy, a record.ServiceAccount) error {
+	if len(p.Scopes) == 0 {
+		return procedure.Errorf(procedure.Forbidden, "service.closed", "这项功能只能由工作人员登录后使用，不对对接系统开放。")
+	}
+	if a.Has(p.Scopes...) {
+		return nil
+	}
+	return MissingScope(a, p.Scopes...)
+}
+
+// MissingScope returns the refusal for an account that has none of the scopes.
+func MissingScope(a record.ServiceAccount, scopes ...string) *procedure.Error {
+	titles := make([]string, len(scopes))
+	for i, scope := range scopes {
+		titles[i] = record.ScopeTitle(scope)
+	}
+	return procedure.Errorf(procedure.Forbidden, "service.scope", "「%s」没有「%s」的权限。确有需要的，请联系系统管理员。", a.Name, strings.Join(titles, "」或「"))
+}

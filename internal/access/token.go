@@ -1,0 +1,130 @@
+package access
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"hash/crc32"
+	"math"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// A token is TokenPrefix, 32 random bytes and a CRC-32 of both, in hexadecimal. The checksum tells a token that was cut short or
+// mistyped from one that is unknown. Only its SHA-256 is stored.
+
+// TokenPrefix begins every token, so that scanners can find a leaked one.
+const TokenPrefix = "gzs_"
+
+const (
+	tokenBytes     = 32
+	checksumLength = 8
+)
+
+// NewToken returns a new token and its digest.
+func NewToken() (text, digest string) {
+	random := make([]byte, tokenBytes)
+	_, _ = rand.Read(random) // never fails
+	text = withChecksum(TokenPrefix + hex.EncodeToString(random))
+	return text, tokenDigest(text)
+}
+
+func withChecksum(text string) string {
+	return fmt.Sprintf("%s%08x", text, crc32.ChecksumIEEE([]byte(text)))
+}
+
+func tokenDigest(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return hex.EncodeToString(sum[:])
+}
+
+func wellFormed(text string) bool {
+	const body = len(TokenPrefix) + 2*tokenBytes
+	return len(text) == body+checksumLength && strings.HasPrefix(text, TokenPrefix) && withChecksum(text[:body]) == text
+}
+
+// Bearer returns the bearer token of a request. ok is false without one.
+func Bearer(r *http.Request) (token string, ok bool) {
+	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
+	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
+}
+
+// usePrecision keeps the last use to one write a minute.
+const usePrecision = time.Minute
+
+// ByToken returns the principal of a bearer token, and counts the request against its account's limit. Nothing is cached: a revoked token
+// fails at once on every server.
+func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principal, error) {
+	refuse := func(code, detail string) (*Principal, error) {
+		return nil, rest.NewProblem(http.StatusUnauthorized, code, detail).Challenging(`Bearer error="invalid_token"`)
+	}
+	if !wellFormed(text) {
+		return refuse("token.malformed", "令牌的格式不对，可能没有复制完整。令牌以 gzs_ 开头，共 76 个字符。")
+	}
+	now := dir.Clock.Engine()
+	t, err := dir.Reader.ServiceToken(ctx, tokenDigest(text))
+	switch {
+	case err != nil:
+		return nil, err
+	case t == nil:
+		return refuse("token.unknown", "本系统没有签发过这个令牌。请核对服务器的地址。")
+	case t.Revoked != nil:
+		return refuse("token.revoked", "令牌已吊销。请这个对接系统的负责人签发新的令牌。")
+	case !t.ValidAt(now):
+		return refuse("token.expired", "令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
+	}
+	who, err := dir.ServicePrincipal(ctx, t.Account)
+	if err != nil {
+		return nil, err
+	}
+	if who == nil {
+		return refuse("service.disabled", "这个对接系统已停用。请联系系统管理员。")
+	}
+	if wait := dir.limits.take(*who.Service, now); wait > 0 {
+		seconds := int(math.Ceil(wait.Seconds()))
+		detail := fmt.Sprintf("请求过于频繁：每分钟至多 %d 次。请过 %d 秒再试。", who.Service.PerMinute, seconds)
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", detail).RetryIn(seconds)
+	}
+	if t.Used == nil || now.Sub(*t.Used) >= usePrecision {
+		if err := dir.Controls.NoteTokenUse(ctx, t.ID, from, now); err != nil {
+			return nil, err
+		}
+	}
+	return who, nil
+}
+
+// limits has a token bucket for each service account, which holds a minute's requests.
+type limits struct {
+	mu      sync.Mutex
+	buckets map[string]*rate.Limiter
+}
+
+// take counts a request, or returns how long it must wait.
+func (l *limits) take(a record.ServiceAccount, now time.Time) time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	bucket := l.buckets[a.Code]
+	if bucket == nil || bucket.Burst() != a.PerMinute {
+		if l.buckets == nil {
+			l.buckets = map[string]*rate.Limiter{}
+		}
+		bucket = rate.NewLimiter(rate.Limit(a.PerMinute)/60, a.PerMinute)
+		l.buckets[a.Code] = bucket
+	}
+	slot := bucket.ReserveN(now, 1)
+	wait := slot.DelayFrom(now)
+	if wait > 0 {
+		slot.CancelAt(now)
+	}
+	return wait
+}

@@ -1,0 +1,120 @@
+package cases
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// What service accounts may do with cases. Only the server makes these checks.
+
+// FitsSystem returns why a service account in a unit cannot be allowed to start a procedure, or nil. Stages at the applying unit need its
+// posts, so the unit must be of a level at which people start the procedure.
+func FitsSystem(p procedure.Procedure, unit record.Unit) *procedure.Error {
+	level := unit.Level
+	if level != procedure.Community && level != procedure.Street {
+		level = procedure.Department
+	}
+	staffed := slices.ContainsFunc(append([]procedure.Role{p.Initiator}, p.Also...), func(r procedure.Role) bool { return r.Level() == level })
+	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return s.Seat.Where == procedure.AtInitiator })
+	switch {
+	case !p.TakesSystems():
+		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」只能由工作人员发起。", p.Name)
+	case atInitiator && (!staffed || unit.Level == procedure.District), !staffed && !p.Public:
+		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」由%s发起，设在%s的对接系统不能发起。", p.Name, p.Initiator.Title(), unit.Name)
+	}
+	return nil
+}
+
+// systemMayStart returns why a service account may not start a procedure, or nil.
+func systemMayStart(a record.ServiceAccount, p procedure.Procedure) *procedure.Error {
+	switch {
+	case !a.Has(record.ScopeStart):
+		return access.MissingScope(a, record.ScopeStart)
+	case !p.TakesSystems() || !slices.Contains(a.Kinds, p.Kind):
+		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」不能发起「%s」。确有需要的，请联系系统管理员。", a.Name, p.Name)
+	}
+	return nil
+}
+
+// closedToSystem refuses a service account every action but answering its own tasks and withdrawing its own cases.
+func (m Loaded) closedToSystem(c procedure.Command) *procedure.Error {
+	a := m.who.Service
+	if a == nil {
+		return nil
+	}
+	asked := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task && t.Holder.User == a.User() })
+	switch {
+	case c.Action == procedure.ActAnswer && asked && !a.Has(record.ScopeAnswer):
+		return access.MissingScope(*a, record.ScopeAnswer)
+	case c.Action == procedure.ActAnswer && asked, c.Action == procedure.ActWithdraw && m.Case.Initiator == a.User() && a.Has(record.ScopeStart):
+		return nil
+	}
+	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，撤销它自己发起的办件。")
+}
+
+// startReferenced is Start for a filing with the sender's own number. The number takes the place of the idempotency key, so that a system
+// that has lost its key still files only once.
+func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+	if access.From(ctx).Service == nil {
+		return nil, rest.Invalid("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
+	}
+	if in.Reference = strings.TrimSpace(in.Reference); in.Reference == "" {
+		return nil, rest.Invalid("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
+	}
+	call := rest.CallOf(ctx)
+	call.Key = "s-" + rest.Digest("reference", call.User, in.Reference)[:40]
+	// A sender that starts over uploads its files again, and they get other ids.
+	contents, err := s.fileContents(ctx, in.Files)
+	if err != nil {
+		return nil, err
+	}
+	call.Digest = rest.Digest(in.Kind, []byte(in.Form), contents)
+	ctx = rest.WithCall(ctx, call)
+	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
+	if errors.Is(err, ErrKeyReused) {
+		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
+			return nil, rest.Conflict("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。", in.Reference, first.Case)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s.Begin(ctx, *stored, "")
+}
+
+// fileContents returns the sorted hashes of the caller's files.
+func (s *Service) fileContents(ctx context.Context, ids []string) (hashes []string, err error) {
+	files, err := s.UsableFiles(ctx, ids)
+	for _, f := range files {
+		hashes = append(hashes, f.SHA256)
+	}
+	slices.Sort(hashes)
+	return hashes, err
+}
+
+// Reply is an answer that is meant for the resident (答复). A hotline passes it on to its caller.
+type Reply struct {
+	At    time.Time `json:"at"`
+	Unit  string    `json:"unit" doc:"by name"`
+	Label string    `json:"label"`
+	Text  string    `json:"text"`
+}
+
+// replies returns the answers that the resident reads, oldest first.
+func (m Loaded) replies() (all []Reply) {
+	for _, t := range m.Tasks {
+		if o, _ := (procedure.Stage{Options: t.Options}).Option(t.Answer); o.Told && t.State == record.TaskDone && t.Added == "" && t.ClosedAt != nil {
+			all = append(all, Reply{At: *t.ClosedAt, Unit: t.Holder.UnitName, Label: o.Word(), Text: t.Opinion})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Reply) int { return a.At.Compare(b.At) })
+	return all
+}

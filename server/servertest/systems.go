@@ -1,0 +1,25 @@
+package servertest
+
+import (
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// System creates a service account for which "clerk" is responsible, and returns a client with its token. The token's id is "t-" and the
+// code. With record.ScopeStart the account may start the World's procedure.
+func (w *World) System(code, unit string, scopes ...string) *Client {
+	w.T.Helper()
+	ctx, now := w.T.Context(), w.App.Clock.Engine()
+	require.NoError(w.T, w.CreateServiceAccount(ctx, record.ServiceAccount{Code: code, Name: "示例-" + code, Unit: unit, Responsible: "clerk",
+		Scopes: scopes, Kinds: []procedure.Kind{w.Kind.Kind}, PerMinute: 6000}))
+	text, digest := access.NewToken()
+	require.NoError(w.T, w.AddServiceToken(ctx, record.ServiceToken{ID: "t-" + code, Account: code, Digest: digest, Issuer: "clerk", Issued: now,
+		Expires: now.AddDate(0, 0, 90)}))
+	require.NoError(w.T, w.NoteTokenUse(ctx, "t-"+code, "127.0.0.1", now)) // so that a request that only reads writes nothing
+	c := w.Client()
+	c.Head.Set("Authorization", "Bearer "+text)
+	return c
+}

@@ -26,6 +26,7 @@ type Listed struct {
 type DirectoryTable struct {
 	People  int             `json:"people" doc:"in the directory"`
 	Phones  int             `json:"phones" doc:"of them, those whose mobile number it gives"`
+	Closed  int             `json:"closed" doc:"of them, those who are disabled or have left"`
 	Rows    int             `json:"rows" doc:"of the table"`
 	Table   []byte          `json:"table,omitempty" doc:"an .xlsx file for the staff import; absent without rows"`
 	Rest    []byte          `json:"rest,omitempty" doc:"an .xlsx file of those who are left out, to complete and import"`
@@ -71,6 +72,7 @@ func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
 	people := merge(listed)
 	out.People, out.Missing = len(people), d.missing(people)
 	people = slices.DeleteFunc(people, func(e *entry) bool { return e.Closed })
+	out.Closed = out.People - len(people)
 	claims := map[string][]*entry{}
 	for _, e := range people {
 		if e.Phone != "" {

@@ -50,6 +50,7 @@ func (s *Service) Module() module.Module {
 		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.directoryTable)).WithoutKey().
 			Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
 	}}
+	m.Schemas.Prefixes = map[string]string{rest.PackageOf[workplace.Member](): "Workplace"}
 	if s.Link == nil {
 		return m
 	}

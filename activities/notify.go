@@ -201,6 +201,10 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 	case p.PublicURL == "":
 	case d.Kind == notify.TermEnds:
 		return p.PublicURL + "/elections"
+	case d.Kind == notify.Feedback:
+		return p.PublicURL + "/feedback?tab=waiting"
+	case d.Kind == notify.FeedbackAnswer:
+		return p.PublicURL + "/feedback?tab=own"
 	case d.Kind == notify.Review:
 		return p.PublicURL + "/ops"
 	case d.Kind == notify.Prepared || d.Kind == notify.Returned:

@@ -15,6 +15,7 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/definitions"
+	"gongzhi/server/feedback"
 	"gongzhi/server/notifyapi"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/reporting"
@@ -98,6 +99,7 @@ func (c *services) assemble(list []feature) error {
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
 			Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
+		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock, Logger: c.log}).Module(),
 		messages,
 		c.ops.Module(),
 	}, c.features...)

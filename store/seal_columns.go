@@ -34,6 +34,8 @@ func (s *Store) SealedColumns() []rolls.Column {
 		column("动态口令", "factors", "secret", byOne(factorOwner), "user_id"),
 		column("动态口令", "factors", "prepared", byOne(factorOwner), "user_id"),
 		column("工作人员的手机和邮箱", "contacts", "addresses", byOne(contactOwner), "user_id"),
+		column("投诉建议", "feedback", "body", byOne(feedbackOwner), "id"),
+		column("投诉建议", "feedback", "answer", byOne(feedbackAnswerOwner), "id"),
 		column("近一天的请求", "onces", "digest", byTwo(onceOwner), "user_id", "id"),
 		column("近一天的请求", "onces", "answer", byTwo(onceOwner), "user_id", "id"),
 		{Title: "通知地址和机器人", Table: "notify_choices", Name: "body", Key: []string{"user_id"}, Renew: s.renewChoice},

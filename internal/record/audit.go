@@ -31,6 +31,7 @@ const (
 	AuditDefinition AuditKind = "definition" // a procedure that the district writes as data
 	AuditIndicators AuditKind = "indicators" // the indicator sheet of a district
 	AuditRegister   AuditKind = "register"   // an import into a register, or its withdrawal
+	AuditFeedback   AuditKind = "feedback"   // a complaint or suggestion
 	AuditLog        AuditKind = "record"     // of the record itself: its oldest part was removed
 )
 
@@ -38,6 +39,7 @@ var auditTitles = map[AuditKind]string{
 	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "模板", AuditTerm: "届满日期",
 	AuditDelegation: "委托", AuditSignIn: "登录", AuditRefusal: "越权被拒", AuditOperation: "运行监控", AuditLog: "管理记录", AuditRegister: "台账",
 	AuditSupplier: "供应商", AuditRoll: "查阅名单", AuditRetention: "保存期限", AuditExport: "导出档案", AuditDefinition: "事项设计", AuditIndicators: "指标",
+	AuditFeedback: "投诉建议",
 }
 
 // Title returns the display name of the kind.
@@ -51,7 +53,7 @@ type AuditEntry struct {
 	By      procedure.Actor `json:"by"`
 	Post    string          `json:"post,omitempty" doc:"unit and post of whoever did it, as they were called then"`
 	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself"`
-	Kind    AuditKind       `json:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,record"`
+	Kind    AuditKind       `json:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,feedback,record"`
 	What    string          `json:"what" doc:"what was done: 停用账号"`
 	Thing   string          `json:"thing,omitempty" doc:"to whom or what: a login, a code, an id"`
 	Name    string          `json:"name,omitempty" doc:"of that, as it was called then"`

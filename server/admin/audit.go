@@ -18,7 +18,7 @@ import (
 type AuditQuery struct {
 	Person string `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
 	Thing  string `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
-	Kind   string `query:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,record"`
+	Kind   string `query:"kind" enum:"account,post,unit,calendar,list,template,term,delegation,sign_in,refusal,operation,supplier,roll,retention,export,definition,indicators,feedback,record"`
 	From   string `query:"from" maxLength:"10" doc:"first day"`
 	To     string `query:"to" maxLength:"10" doc:"last day"`
 }

@@ -23,6 +23,7 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/definitions"
+	"gongzhi/server/feedback"
 	"gongzhi/server/notifyapi"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/reporting"
@@ -63,6 +64,7 @@ type Config struct {
 
 	PlainHTTP      bool
 	PublicURL      string
+	Site           rest.Site
 	TrustedProxies []string
 	Version        string
 	Console        http.Handler
@@ -110,7 +112,7 @@ func (w *World) assemble(c Config) {
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: c.Drafts, Files: f, Blobs: f, Inbox: f, Engine: f,
 		Catalog: c.Catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{f}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
-		Clock: k, Proxies: proxies, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
+		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
 	var features []module.Module
 	for _, add := range c.Features {
 		feature := add(w)
@@ -131,11 +133,12 @@ func (w *World) assemble(c Config) {
 		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),
 		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
 		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
+		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k, Logger: log}).Module(),
 	}, features...)
 	a.Cases.DocumentKinds = module.Documents(modules)
 	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, Inbox: f, Audit: f,
 		Idempotency: f, Clock: k, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,
-		Proxies: proxies, UnnamedProxy: unnamed, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})
+		Proxies: proxies, UnnamedProxy: unnamed, Site: c.Site, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})
 	require.NoError(w.T, err)
 	w.T.Cleanup(a.Server.Close)
 }

@@ -437,6 +437,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, electionSamples())
 	maps.Copy(all, opsSamples())
 	maps.Copy(all, faultSamples())
+	maps.Copy(all, feedbackSamples())
 	maps.Copy(all, notifySamples())
 	maps.Copy(all, reportSamples())
 	maps.Copy(all, registerSamples())

@@ -31,6 +31,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Private/Interrupted":  testPrivateInterrupted,
 	"Private/Migrated":     testPrivateAfterMigration,
 	"Migration/Orders":     testMigrationOrders,
+	"Feedback":             testFeedback,
 	"Schema/Grows":         testSchemaGrows,
 	"Rolls/Erased":         testErasure,
 	"Rolls/Held":           testErasureWaits,

@@ -23,7 +23,7 @@ var (
 	// services are what every handler builds on.
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
-	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/definitions", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
+	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
 		"gongzhi/server/reporting", "gongzhi/server/residents"}
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
@@ -135,6 +135,7 @@ var Table = []Rule{
 	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
+	{Folder: "server/feedback", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},

@@ -62,6 +62,7 @@ export const keys = {
   batchRemedies: (kind?: string) => ["batch-remedies", kind ?? ""] as const,
   views: (page: string) => ["views", page] as const,
   view: (id: string) => ["views", "one", id] as const,
+  feedback: (part?: string) => (part === undefined ? (["feedback"] as const) : (["feedback", part] as const)),
   messages: (filter?: unknown) => (filter === undefined ? (["messages"] as const) : (["messages", filter] as const)),
   notifyChoice: ["notify", "choice"] as const,
   notifyHealth: ["notify", "health"] as const,

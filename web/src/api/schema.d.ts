@@ -2199,6 +2199,63 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/feedback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 收到的投诉建议
+         * @description 不含本人写的和要求本人回避的。待答复的，等得最久的在前。
+         */
+        get: operations["receivedFeedback"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/feedback/count": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 待答复的投诉建议有几条 */
+        get: operations["feedbackCount"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/feedback/{id}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 答复投诉建议
+         * @description 只答复一次，不能修改（409 feedback.closed）。
+         */
+        post: operations["answerFeedback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/incidents": {
         parameters: {
             query?: never;
@@ -2667,6 +2724,64 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/me/feedback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 我的投诉建议 */
+        get: operations["ownFeedback"];
+        put?: never;
+        /**
+         * 提交投诉建议
+         * @description 没有人能答复 409 feedback.nobody；24 小时内超过 5 条 409 feedback.daily；同一方已有 10 条没有答复 409 feedback.waiting。
+         */
+        post: operations["writeFeedback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/me/feedback/desks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 投诉建议可以交给谁 */
+        get: operations["feedbackDesks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/me/feedback/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * 撤回投诉建议
+         * @description 只对还没有答复的。内容随即删除。
+         */
+        delete: operations["withdrawFeedback"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/me/messages": {
         parameters: {
             query?: never;
@@ -2735,7 +2850,7 @@ export interface paths {
         get: operations["notifyChoice"];
         /**
          * 修改我的通知设置
-         * @description 整体替换；secret 不写就不变，从不读出。站内总是开着。选了没有配置的渠道 422 notify.unconfigured。
+         * @description 整体替换；secret 不写就不变，从不读出。站内总是开着。follow 为真的，channels 以外再加本区为各种消息定的渠道；address、phone 不写就用账号上的。选了没有配置的渠道 422 notify.unconfigured。
          */
         put: operations["saveNotifyChoice"];
         post?: never;
@@ -2887,6 +3002,27 @@ export interface paths {
         /** 预览、打印公告 */
         get: operations["noticePage"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/notify/channels": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 本区各种消息的渠道 */
+        get: operations["notifyChannels"];
+        /**
+         * 修改本区各种消息的渠道
+         * @description 没写的不变。用于没有自己选渠道的人；区里没有改过的，照市里的。
+         */
+        put: operations["saveNotifyChannels"];
         post?: never;
         delete?: never;
         options?: never;
@@ -5000,6 +5136,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/{id}/contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 账号的联系方式 */
+        get: operations["userContact"];
+        /**
+         * 修改账号的联系方式
+         * @description 没写的不变，空串是清除。workplace 可以用来登录，改它同重置密码一样：受保护的岗位和自己的要第二个人复核，waits 为真。
+         */
+        put: operations["changeContact"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/users/{id}/factor": {
         parameters: {
             query?: never;
@@ -5929,9 +6086,16 @@ export interface components {
             channel: "web" | "paper" | "door";
             label: string;
         };
+        ChannelPlan: {
+            available: components["schemas"]["ChannelView"][];
+            routes: components["schemas"]["RouteView"][];
+        };
+        ChannelPlanInput: {
+            routes: components["schemas"]["RouteInput"][];
+        };
         ChannelView: {
             /** @enum {string} */
-            channel: "mail" | "webhook" | "sms";
+            channel: "mail" | "webhook" | "sms" | "workplace";
             ready: boolean;
             title: string;
             /** @description 邮件渠道未配置 */
@@ -5966,8 +6130,10 @@ export interface components {
         };
         ChoiceInput: {
             address?: string;
-            channels: ("mail" | "webhook" | "sms")[];
+            channels: ("mail" | "webhook" | "sms" | "workplace")[];
             digest: boolean;
+            /** @description also use the channels that the district has set for each kind */
+            follow?: boolean;
             /** @enum {string} */
             form?: "plain" | "wecom" | "dingtalk" | "feishu";
             from: string;
@@ -5981,9 +6147,13 @@ export interface components {
             /** @description mail address */
             address: string;
             available: components["schemas"]["ChannelView"][];
-            channels: ("mail" | "webhook" | "sms")[];
+            channels: ("mail" | "webhook" | "sms" | "workplace")[];
+            /** @description what administrators have entered; used where address or phone is empty */
+            contact: components["schemas"]["Contact"];
             /** @description early reminders in one message at 08:30 */
             digest: boolean;
+            /** @description the channels that the district has set for each kind are used too */
+            follow: boolean;
             /** @enum {string} */
             form: "plain" | "wecom" | "dingtalk" | "feishu" | "";
             /** @description 21:00 */
@@ -5996,8 +6166,12 @@ export interface components {
             quiet: boolean;
             /** @description why the webhook refused the last message */
             refusal?: string;
+            /** @description the district's */
+            routes: components["schemas"]["RouteView"][];
             /** @description 08:00 */
             to: string;
+            /** @description why no external channel tells of a new task */
+            unreached?: string;
             /** @description of the webhook */
             url: string;
         };
@@ -6172,6 +6346,18 @@ export interface components {
             part: string;
             ratio: components["schemas"]["Ratio"];
             whole: string;
+        };
+        Contact: {
+            mail: string;
+            /** @description a mobile number of 11 digits */
+            phone: string;
+            /** @description the user id in 企业微信 or 钉钉; it can sign in as this account */
+            workplace: string;
+        };
+        ContactInput: {
+            mail?: string;
+            phone?: string;
+            workplace?: string;
         };
         ContestView: {
             candidates?: string[];
@@ -7178,7 +7364,7 @@ export interface components {
             /** @description it covers this line and all before it */
             hash: string;
             /** @enum {string} */
-            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
+            kind: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "feedback" | "record";
             /** @description of that, as it was called then */
             name?: string;
             /** @description unit and post of whoever did it, as they were called then */
@@ -7314,7 +7500,7 @@ export interface components {
             /** Format: int64 */
             attempts: number;
             /** @enum {string} */
-            channel: "inapp" | "mail" | "webhook" | "sms";
+            channel: "inapp" | "mail" | "webhook" | "sms" | "workplace";
             channel_title: string;
             /** @description name of the person whose post is looked after (代理) */
             for?: string;
@@ -7325,7 +7511,7 @@ export interface components {
             held?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             kind_title: string;
             name: string;
             /**
@@ -7927,6 +8113,69 @@ export interface components {
             /** @description number; empty: of the whole program */
             case?: string;
             on: boolean;
+        };
+        FeedbackAnswer: {
+            text: string;
+        };
+        FeedbackCount: {
+            /** Format: int64 */
+            waiting: number;
+        };
+        FeedbackDesks: {
+            /**
+             * Format: int64
+             * @description after it is closed; 0: for ever
+             */
+            keep_days: number;
+            readers: components["schemas"]["FeedbackReader"][];
+        };
+        FeedbackInput: {
+            /** @description one of the desks' people, who must neither read nor answer it */
+            about?: string;
+            /** @enum {string} */
+            desk: "admin" | "oversight";
+            /** @enum {string} */
+            kind: "complaint" | "suggestion";
+            text: string;
+        };
+        FeedbackReader: {
+            /** @enum {string} */
+            desk: "admin" | "oversight";
+            name: string;
+            /** @description unit and title */
+            post: string;
+            user: string;
+        };
+        FeedbackView: {
+            /** @description the account that can neither read nor answer it */
+            about?: string;
+            about_name?: string;
+            answer?: string;
+            answered_by?: string;
+            /** Format: date-time */
+            at: string;
+            /** Format: date-time */
+            closed_at?: string;
+            /**
+             * Format: int64
+             * @description calendar days that it has waited, until today or until it was closed
+             */
+            days: number;
+            /** @enum {string} */
+            desk: "admin" | "oversight";
+            id: string;
+            /** @enum {string} */
+            kind: "complaint" | "suggestion";
+            /** @enum {string} */
+            state: "waiting" | "answered" | "withdrawn";
+            /** @description it waits, and nobody holds a post that could answer it */
+            stranded?: boolean;
+            /** @description empty once it is withdrawn */
+            text: string;
+            unit: string;
+            unit_name: string;
+            user: string;
+            user_name: string;
         };
         FieldName: {
             field: string;
@@ -9294,7 +9543,7 @@ export interface components {
             contract?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             /** @description 催办 */
             kind_title: string;
             /** Format: date-time */
@@ -10028,6 +10277,10 @@ export interface components {
         };
         PageElector: {
             items: components["schemas"]["Elector"][];
+            next?: string;
+        };
+        PageFeedbackView: {
+            items: components["schemas"]["FeedbackView"][];
             next?: string;
         };
         PageIncidentView: {
@@ -11602,6 +11855,30 @@ export interface components {
             /** @description newest first */
             versions: components["schemas"]["RollVersion"][];
         };
+        Route: {
+            mail: boolean;
+            /** @enum {string} */
+            sms: "never" | "fallback" | "always";
+            workplace: boolean;
+        };
+        RouteInput: {
+            /** @enum {string} */
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            mail: boolean;
+            /** @enum {string} */
+            sms: "never" | "fallback" | "always";
+            workplace: boolean;
+        };
+        RouteView: {
+            default: components["schemas"]["Route"];
+            /** @enum {string} */
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            mail: boolean;
+            /** @enum {string} */
+            sms: "never" | "fallback" | "always";
+            title: string;
+            workplace: boolean;
+        };
         Row: {
             head: string;
             text: string;
@@ -11904,6 +12181,8 @@ export interface components {
             steps?: string[];
             text: string;
             title: string;
+            /** @description of the channels */
+            unreached?: components["schemas"]["Unreached"][];
         };
         SetupLink: {
             label: string;
@@ -11960,6 +12239,15 @@ export interface components {
             tag: string;
             text: string;
         };
+        StaffContact: {
+            /** @description an empty value stays as it was */
+            after: components["schemas"]["Contact"];
+            before: components["schemas"]["Contact"];
+            name: string;
+            /** @description why the workplace account is not set at once */
+            note?: string;
+            user: string;
+        };
         StaffPerson: {
             name: string;
             new: boolean;
@@ -11981,6 +12269,8 @@ export interface components {
              * @description rows that cannot be used, also those that are not listed
              */
             bad_rows: number;
+            /** @description whose phone, mail or workplace account is set or changed */
+            contacts: components["schemas"]["StaffContact"][];
             /** @description in a check: an .xlsx file with the rejected rows and their reasons, to correct and import */
             corrections?: string;
             /** @description new custom posts, from the answers about unknown titles */
@@ -12431,7 +12721,7 @@ export interface components {
             changed: boolean;
             default: components["schemas"]["TemplateWords"];
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             subject: string;
             text: string;
             title: string;
@@ -12627,6 +12917,13 @@ export interface components {
             parent?: string;
             path: string;
         };
+        Unreached: {
+            name: string;
+            /** @description the name of the unit of his first post */
+            unit: string;
+            user: string;
+            why: string;
+        };
         UnsentForm: {
             /** @description of one that he corrects */
             code?: string;
@@ -12639,6 +12936,15 @@ export interface components {
             disabled?: boolean;
             name?: string;
             password?: string;
+        };
+        UserContact: {
+            mail: string;
+            /** @description a mobile number of 11 digits */
+            phone: string;
+            /** @description the workplace account changes once a second person has confirmed it */
+            waits?: boolean;
+            /** @description the user id in 企业微信 or 钉钉; it can sign in as this account */
+            workplace: string;
         };
         UserIdentity: {
             /** @description the one that an administrator has bound; empty: the name of the account is matched */
@@ -15431,7 +15737,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "feedback" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -15473,7 +15779,7 @@ export interface operations {
                 person?: string;
                 /** @description in the login, the code or the name of that to which it was done */
                 thing?: string;
-                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "record";
+                kind?: "account" | "post" | "unit" | "calendar" | "list" | "template" | "term" | "delegation" | "sign_in" | "refusal" | "operation" | "supplier" | "roll" | "retention" | "export" | "definition" | "indicators" | "feedback" | "record";
                 /** @description first day */
                 from?: string;
                 /** @description last day */
@@ -17585,6 +17891,105 @@ export interface operations {
             };
         };
     };
+    receivedFeedback: {
+        parameters: {
+            query?: {
+                /** @description cursor of the previous page */
+                after?: string;
+                limit?: number;
+                state?: "waiting" | "answered";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PageFeedbackView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    feedbackCount: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeedbackCount"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    answerFeedback: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FeedbackAnswer"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     incidents: {
         parameters: {
             query?: {
@@ -18589,6 +18994,136 @@ export interface operations {
             };
         };
     };
+    ownFeedback: {
+        parameters: {
+            query?: {
+                /** @description cursor of the previous page */
+                after?: string;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PageFeedbackView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    writeFeedback: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FeedbackInput"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeedbackView"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    feedbackDesks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeedbackDesks"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    withdrawFeedback: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     messages: {
         parameters: {
             query?: {
@@ -19025,6 +19560,71 @@ export interface operations {
             };
         };
     };
+    notifyChannels: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelPlan"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    saveNotifyChannels: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChannelPlanInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelPlan"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     notifyHealth: {
         parameters: {
             query?: never;
@@ -19088,7 +19688,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             };
             cookie?: never;
         };
@@ -19122,7 +19722,7 @@ export interface operations {
                 "Idempotency-Key": string;
             };
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             };
             cookie?: never;
         };
@@ -19157,7 +19757,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
             };
             cookie?: never;
         };
@@ -23640,6 +24240,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Person"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    userContact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UserContact"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changeContact: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ContactInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UserContact"];
                 };
             };
             /** @description 出错 */

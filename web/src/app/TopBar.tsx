@@ -129,6 +129,7 @@ function PostMenu() {
     { key: "delegations", label: "委托授权", onClick: () => navigate("/delegations") },
     { key: "notify", label: "通知设置", onClick: () => navigate("/account/notify") },
     { key: "account", label: "我的账号", onClick: () => navigate("/account") },
+    { key: "feedback", label: "投诉建议", onClick: () => navigate("/feedback") },
     { key: "out", label: "退出登录", onClick: () => void signOut() },
   ];
   return (

@@ -91,6 +91,7 @@ export function refresh(client: QueryClient, cases: string[]): void {
     keys.notices(),
     keys.registers(),
     keys.messages(),
+    keys.feedback(),
   ]) {
     client.invalidateQueries({ queryKey });
   }

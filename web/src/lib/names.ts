@@ -96,6 +96,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   export: "导出档案",
   indicators: "指标",
   definition: "事项设计",
+  feedback: "投诉建议",
   record: "管理记录",
 };
 

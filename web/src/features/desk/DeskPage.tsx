@@ -16,6 +16,7 @@ import { DueCounts } from "./DueCounts";
 import { Preparations } from "./Preparations";
 import { StartedList } from "./StartedList";
 import { TaskList } from "./TaskList";
+import { WaitingFeedback } from "./WaitingFeedback";
 import "./desk.css";
 
 const tabs = ["todo", "done", "started", "copies", "overdue"] as const;
@@ -57,6 +58,7 @@ export function Component() {
           </Link>
         )}
       </div>
+      <WaitingFeedback />
       <Preparations />
       <Slot name="deskPanels" props={{ me }} />
       <div className="panel desk">

@@ -98,7 +98,13 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
 }
 
 /** Where messages lead that are answered outside a case. */
-const targets: Partial<Record<Message["kind"], string>> = { prepared: "/desk", returned: "/desk", review: "/ops" };
+const targets: Partial<Record<Message["kind"], string>> = {
+  prepared: "/desk",
+  returned: "/desk",
+  review: "/ops",
+  feedback: "/feedback?tab=waiting",
+  feedback_answer: "/feedback?tab=own",
+};
 
 function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void; onClose: () => void }) {
   const target =

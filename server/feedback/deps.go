@@ -1,0 +1,65 @@
+// Package feedback has the routes of complaints and suggestions (投诉建议). Every signed-in user may write one, to the administrators or
+// to those who oversee them, and gets one answer.
+package feedback
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service.
+type Deps struct {
+	Access *access.Directory
+	Store  Store
+	// KeepDays is how long feedback is kept once it is closed; 0: for ever.
+	KeepDays int
+	Clock    clock.Clock
+	Logger   *slog.Logger
+}
+
+// Store keeps feedback. Its writes queue the messages and append to the audit log in the same transaction.
+type Store interface {
+	Feedback(ctx context.Context, f record.FeedbackFilter) (record.Page[record.Feedback], error)
+	CountFeedback(ctx context.Context, f record.FeedbackFilter) (int64, error)
+	AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error
+	AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error
+	WithdrawFeedback(ctx context.Context, id string, at time.Time) error
+	FeedbackToldBefore(ctx context.Context, before time.Time) ([]record.Feedback, error)
+	RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error
+	EraseFeedback(ctx context.Context, before, now time.Time) error
+	// Users finds accounts.
+	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
+}
+
+// Service holds the handlers.
+type Service struct{ Deps }
+
+// New returns the service.
+func New(d Deps) *Service { return &Service{Deps: d} }
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	answers := rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: rest.Visible}
+	return module.Module{Name: "feedback", Run: s.run, Routes: []rest.Route{
+		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
+		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
+		rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.write)).Creating().
+			Described("没有人能答复 409 feedback.nobody；24 小时内超过 5 条 409 feedback.daily；同一方已有 10 条没有答复 409 feedback.waiting。"),
+		rest.Delete("/me/feedback/{id}", "withdrawFeedback", access.Owns, "撤回投诉建议", rest.Once(s.withdraw)).
+			Described("只对还没有答复的。内容随即删除。"),
+		rest.Get("/feedback", "receivedFeedback", answers, "收到的投诉建议", rest.Bind(s.listReceived)).
+			Described("不含本人写的和要求本人回避的。待答复的，等得最久的在前。"),
+		rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议有几条", rest.Bind(s.countWaiting)),
+		rest.Post("/feedback/{id}/answer", "answerFeedback", answers, "答复投诉建议", rest.Once(s.answer)).
+			Described("只答复一次，不能修改（409 feedback.closed）。"),
+	}}
+}

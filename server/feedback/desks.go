@@ -1,0 +1,84 @@
+package feedback
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// deskOf returns the desk at which one of a user's posts answers, or "". An administrator never answers for oversight, even after
+// appointing himself: that desk takes the complaints about administrators.
+func deskOf(post record.Post, all []record.Post) record.FeedbackDesk {
+	administers := slices.ContainsFunc(all, func(p record.Post) bool { return p.User == post.User && p.Role == procedure.Admin })
+	switch {
+	case post.Role == procedure.Admin:
+		return record.DeskAdmin
+	case (post.Role == procedure.Supervision || post.Role == procedure.Auditor) && !administers:
+		return record.DeskOversight
+	}
+	return ""
+}
+
+// roster holds the posts that answer feedback today.
+type roster struct {
+	posts []record.Post
+	units map[string]record.Unit
+}
+
+func (s *Service) roster(ctx context.Context) (r roster, err error) {
+	if r.posts, err = s.Access.Reader.Officers(ctx, s.Clock.Today(), procedure.Admin, procedure.Supervision, procedure.Auditor); err != nil {
+		return r, err
+	}
+	r.units, err = s.Access.Units(ctx)
+	return r, err
+}
+
+func (r roster) area(p record.Post) string { return record.AreaOf(r.units[p.Unit]) }
+
+// covers reports whether a post answers what a desk gets from the unit of the feedback.
+func (r roster) covers(p record.Post, f record.Feedback) bool {
+	return deskOf(p, r.posts) == f.Desk && access.InArea(r.units[f.Unit], r.area(p))
+}
+
+// readers returns one post of each user who may read and answer the feedback: those of its district first, then those of the city.
+func (r roster) readers(f record.Feedback) (found []record.Post) {
+	nearestFirst := slices.SortedStableFunc(slices.Values(r.posts), func(a, b record.Post) int { return len(r.area(b)) - len(r.area(a)) })
+	for _, p := range nearestFirst {
+		if r.covers(p, f) && p.User != f.User && p.User != f.About && !slices.ContainsFunc(found, func(o record.Post) bool { return o.User == p.User }) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// received returns the filter for the feedback that a user may answer.
+func (r roster) received(user string) record.FeedbackFilter {
+	f := record.FeedbackFilter{User: user, Received: true}
+	for _, p := range r.posts {
+		if desk := deskOf(p, r.posts); p.User == user && desk != "" {
+			f.Grants = append(f.Grants, record.FeedbackGrant{Desk: desk, Unit: path.Base(strings.TrimSuffix(r.area(p), "/"))})
+		}
+	}
+	return f
+}
+
+// nearest returns the readers at the lowest level that has any.
+func (r roster) nearest(readers []record.Post) []record.Post {
+	return slices.DeleteFunc(slices.Clone(readers), func(p record.Post) bool { return r.area(p) != r.area(readers[0]) })
+}
+
+// addressed returns a copy of a message for each post's holder, by name. Messages hold neither the text nor the writer: they go to chat
+// groups and to deputies too.
+func addressed(m notify.Message, to []record.Post) (all []notify.Message) {
+	for _, p := range to {
+		m.To = procedure.Holder{Unit: p.Unit, User: p.User}
+		all = append(all, m)
+	}
+	return all
+}

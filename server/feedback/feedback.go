@@ -1,0 +1,234 @@
+package feedback
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// The limits of one writer. That of waiting feedback holds for each desk, so silent administrators cannot block a complaint about them.
+const (
+	perDay     = 5
+	maxWaiting = 10
+)
+
+// FeedbackInput is a new complaint or suggestion.
+type FeedbackInput struct {
+	Kind  string              `json:"kind" enum:"complaint,suggestion"`
+	Desk  record.FeedbackDesk `json:"desk" enum:"admin,oversight"`
+	About string              `json:"about,omitempty" maxLength:"64" doc:"one of the desks' people, who must neither read nor answer it"`
+	Text  string              `json:"text" maxLength:"2000"`
+}
+
+// FeedbackAnswer is the answer to a complaint or suggestion.
+type FeedbackAnswer struct {
+	Text string `json:"text" maxLength:"2000"`
+}
+
+// FeedbackView is a complaint or suggestion as its writer and its readers see it.
+type FeedbackView struct {
+	record.Feedback
+	UnitName string `json:"unit_name"`
+	Days     int    `json:"days" doc:"calendar days that it has waited, until today or until it was closed"`
+	Stranded bool   `json:"stranded,omitempty" doc:"it waits, and nobody holds a post that could answer it"`
+}
+
+// FeedbackReader is a person who answers at a desk.
+type FeedbackReader struct {
+	Desk record.FeedbackDesk `json:"desk" enum:"admin,oversight"`
+	User string              `json:"user"`
+	Name string              `json:"name"`
+	Post string              `json:"post" doc:"unit and title"`
+}
+
+// FeedbackDesks says who would read the caller's feedback, and how long it is kept.
+type FeedbackDesks struct {
+	Readers  []FeedbackReader `json:"readers"`
+	KeepDays int              `json:"keep_days" doc:"after it is closed; 0: for ever"`
+}
+
+// FeedbackCount is the number of complaints and suggestions that wait for the caller.
+type FeedbackCount struct {
+	Waiting int64 `json:"waiting"`
+}
+
+type receivedInput struct {
+	rest.Paging
+	State record.FeedbackState `query:"state" enum:"waiting,answered" default:"waiting"`
+}
+
+type answerInput struct {
+	rest.IDPath
+	Body FeedbackAnswer
+}
+
+type listReply = rest.Reply[record.Page[FeedbackView]]
+
+// cleanText trims a text, and refuses one without a letter or digit.
+func cleanText(text string) (string, error) {
+	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
+		return "", rest.Invalid("feedback.blank", "请写明内容，不能只有空格或者标点。")
+	}
+	return strings.TrimSpace(text), nil
+}
+
+// daysBetween counts the midnights between two times.
+func daysBetween(from, to time.Time) int {
+	return max(0, int(calendar.DateOf(to).Start().Sub(calendar.DateOf(from).Start())/(24*time.Hour)))
+}
+
+func (s *Service) view(r roster, f record.Feedback) FeedbackView {
+	v := FeedbackView{Feedback: f, UnitName: r.units[f.Unit].Name}
+	if f.ClosedAt != nil {
+		v.Days = daysBetween(f.At, *f.ClosedAt)
+	} else {
+		v.Days, v.Stranded = daysBetween(f.At, s.Clock.Now()), len(r.readers(f)) == 0
+	}
+	return v
+}
+
+func (s *Service) list(ctx context.Context, r roster, f record.FeedbackFilter, p rest.Paging) (*listReply, error) {
+	f.After, f.Limit = p.After, p.Limit
+	found, err := s.Store.Feedback(ctx, f)
+	page := record.Page[FeedbackView]{Items: []FeedbackView{}, Next: found.Next}
+	for _, one := range found.Items {
+		page.Items = append(page.Items, s.view(r, one))
+	}
+	return rest.ReplyOf(&page, err)
+}
+
+// find returns the feedback with an id, if the filter admits it.
+func (s *Service) find(ctx context.Context, f record.FeedbackFilter, id string) (record.Feedback, error) {
+	f.ID, f.Limit = id, 1
+	page, err := s.Store.Feedback(ctx, f)
+	switch {
+	case err != nil:
+		return record.Feedback{}, err
+	case len(page.Items) == 0:
+		return record.Feedback{}, rest.ErrNotFound
+	}
+	return page.Items[0], nil
+}
+
+func (s *Service) listOwn(ctx context.Context, in *rest.Paging) (*listReply, error) {
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s.list(ctx, r, record.FeedbackFilter{User: access.From(ctx).User.ID}, *in)
+}
+
+func (s *Service) listReceived(ctx context.Context, in *receivedInput) (*listReply, error) {
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f := r.received(access.From(ctx).User.ID)
+	f.State = in.State
+	return s.list(ctx, r, f, in.Paging)
+}
+
+func (s *Service) countWaiting(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackCount], error) {
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f := r.received(access.From(ctx).User.ID)
+	f.State = record.FeedbackWaiting
+	n, err := s.Store.CountFeedback(ctx, f)
+	return rest.ReplyOf(&FeedbackCount{Waiting: n}, err)
+}
+
+// readersOf returns the people at both desks who would read the caller's feedback.
+func (s *Service) readersOf(ctx context.Context, r roster) ([]FeedbackReader, error) {
+	who, all := access.From(ctx), []FeedbackReader{}
+	for _, desk := range []record.FeedbackDesk{record.DeskAdmin, record.DeskOversight} {
+		for _, p := range r.readers(record.Feedback{Desk: desk, Unit: who.Active.Unit, User: who.User.ID}) {
+			users, err := s.Store.Users(ctx, record.UserFilter{ID: p.User})
+			if err != nil {
+				return nil, err
+			}
+			for _, u := range users {
+				all = append(all, FeedbackReader{Desk: desk, User: u.ID, Name: u.Name, Post: p.UnitName + "·" + p.Title()})
+			}
+		}
+	}
+	return all, nil
+}
+
+func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[FeedbackDesks], error) {
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	readers, err := s.readersOf(ctx, r)
+	return rest.ReplyOf(&FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}, err)
+}
+
+func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
+	text, err := cleanText(in.Body.Text)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	who, now := access.From(ctx), s.Clock.Now()
+	f := record.Feedback{ID: now.In(calendar.Zone).Format("20060102-") + rest.NewID()[:8], Kind: in.Body.Kind, Desk: in.Body.Desk, State: record.FeedbackWaiting,
+		Unit: who.Active.Unit, User: who.User.ID, UserName: who.User.Title(), About: in.Body.About, Text: text, At: now}
+	if f.About != "" {
+		people, err := s.readersOf(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		i := slices.IndexFunc(people, func(p FeedbackReader) bool { return p.User == f.About })
+		if i < 0 {
+			return nil, rest.Invalid("feedback.about", "要求回避的人不是答复人，请刷新页面重新选择。")
+		}
+		f.AboutName = people[i].Name
+	}
+	readers := r.readers(f)
+	if len(readers) == 0 {
+		return nil, rest.Conflict("feedback.nobody", "除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
+	}
+	tell := addressed(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearest(readers))
+	view := s.view(r, f)
+	return rest.ReplyOf(&view, s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell))
+}
+
+func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	f, err := s.find(ctx, record.FeedbackFilter{User: access.From(ctx).User.ID}, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Store.WithdrawFeedback(ctx, f.ID, s.Clock.Now())
+}
+
+func (s *Service) answer(ctx context.Context, in *answerInput) (*rest.Done, error) {
+	text, err := cleanText(in.Body.Text)
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.roster(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f, err := s.find(ctx, r.received(access.From(ctx).User.ID), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	ctx = access.Prefer(ctx, func(p record.Post) bool { return r.covers(p, f) })
+	who, now := access.From(ctx), s.Clock.Now()
+	by := who.User.Name + "（" + who.Active.UnitName + "·" + who.Active.Title() + "）"
+	tell := addressed(notify.Message{Source: "feedback." + f.ID + ".answer", Kind: notify.FeedbackAnswer, At: now, Title: f.ID}, []record.Post{{Unit: f.Unit, User: f.User}})
+	return &rest.Done{}, s.Store.AnswerFeedback(ctx, f.ID, text, by, now, tell)
+}

@@ -1,0 +1,54 @@
+package feedback
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+)
+
+const (
+	sweepEvery  = time.Minute
+	remindEvery = 7 * 24 * time.Hour
+)
+
+func (s *Service) run(ctx context.Context) error {
+	return module.Every(ctx, sweepEvery, func(ctx context.Context) {
+		if err := s.Sweep(ctx); err != nil && ctx.Err() == nil {
+			s.Logger.ErrorContext(ctx, "feedback is not swept", "error", err)
+		}
+	})
+}
+
+// Sweep reminds the readers of waiting feedback once a week, and erases what has been kept long enough. Several servers may run it at once.
+func (s *Service) Sweep(ctx context.Context) error {
+	now := s.Clock.Now()
+	err := s.remind(ctx, now)
+	if s.KeepDays > 0 {
+		err = errors.Join(err, s.Store.EraseFeedback(ctx, now.AddDate(0, 0, -s.KeepDays), now))
+	}
+	return err
+}
+
+// remind notifies all present readers: those of the city too, and whoever has taken over a post.
+func (s *Service) remind(ctx context.Context, now time.Time) error {
+	due, err := s.Store.FeedbackToldBefore(ctx, now.Add(-remindEvery))
+	if err != nil || len(due) == 0 {
+		return err
+	}
+	r, err := s.roster(ctx)
+	if err != nil {
+		return err
+	}
+	for _, f := range due {
+		if readers := r.readers(f); len(readers) > 0 {
+			m := notify.Message{Source: fmt.Sprintf("feedback.%s.%d", f.ID, now.Sub(f.At)/remindEvery), Kind: notify.Feedback, At: now, Title: f.ID,
+				Remark: fmt.Sprintf("已经等了 %d 天", daysBetween(f.At, now))}
+			err = errors.Join(err, s.Store.RemindOfFeedback(ctx, f.ID, now, addressed(m, readers)))
+		}
+	}
+	return err
+}

@@ -1,0 +1,235 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+type feedbackRow struct {
+	ID         string `gorm:"primaryKey"`
+	Kind       string
+	Desk       record.FeedbackDesk
+	State      record.FeedbackState
+	Unit       string
+	UserID     string
+	UserName   string
+	About      string
+	AboutName  string
+	Body       string
+	Answer     string
+	AnsweredBy string
+	At         int64
+	ToldAt     int64
+	ClosedAt   int64
+}
+
+func (feedbackRow) TableName() string { return "feedback" }
+
+func feedbackOwner(id string) string       { return "feedback " + id }
+func feedbackAnswerOwner(id string) string { return "feedback answer " + id }
+
+func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
+	f := record.Feedback{ID: row.ID, Kind: row.Kind, Desk: row.Desk, State: row.State, Unit: row.Unit, User: row.UserID, UserName: row.UserName,
+		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: time.UnixMicro(row.At).UTC()}
+	if row.State != record.FeedbackWaiting {
+		f.ClosedAt = ptr(time.UnixMicro(row.ClosedAt).UTC())
+	}
+	opened := true
+	if row.Body != "" {
+		f.Text, opened = r.vault.open(row.Body, feedbackOwner(row.ID))
+	}
+	if row.Answer != "" && opened {
+		f.Answer, opened = r.vault.open(row.Answer, feedbackAnswerOwner(row.ID))
+	}
+	if !opened {
+		return f, fmt.Errorf("feedback %s cannot be decrypted", row.ID)
+	}
+	return f, nil
+}
+
+func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *gorm.DB {
+	q := r.db.Read(ctx).Model(&feedbackRow{})
+	if f.Received {
+		granted := fresh(q).Where("1 = 0")
+		for _, g := range f.Grants {
+			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), below(q, g.Unit))
+		}
+		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?", f.User, f.User, string(record.FeedbackWithdrawn))
+	} else {
+		q = q.Where("user_id = ?", f.User)
+	}
+	if f.State != "" {
+		q = q.Where("state = ?", string(f.State))
+	}
+	if f.ID != "" {
+		q = q.Where("id = ?", f.ID)
+	}
+	return q
+}
+
+// Feedback lists complaints and suggestions.
+func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page record.Page[record.Feedback], _ error) {
+	micros, id, _ := strings.Cut(f.After, ".")
+	at, err := strconv.ParseInt(micros, 10, 64)
+	if f.After != "" && err != nil {
+		return page, db.Invalid("feedback.cursor", "翻页的位置无效，请刷新页面。")
+	}
+	if err := db.CheckText(id, f.ID); err != nil {
+		return page, err
+	}
+	q, oldestFirst := r.feedbackQuery(ctx, f), f.Received && f.State == record.FeedbackWaiting
+	switch {
+	case f.After == "":
+	case oldestFirst:
+		q = q.Where("(at > ? OR at = ? AND id > ?)", at, at, id)
+	default:
+		q = q.Where("(at < ? OR at = ? AND id < ?)", at, at, id)
+	}
+	if oldestFirst {
+		q = q.Order("at, id")
+	} else {
+		q = q.Order("at DESC, id DESC")
+	}
+	var rows []feedbackRow
+	if err := q.Limit(f.Limit + 1).Find(&rows).Error; err != nil {
+		return page, fmt.Errorf("read feedback: %w", err)
+	}
+	if len(rows) > f.Limit {
+		rows = rows[:f.Limit]
+		page.Next = fmt.Sprintf("%d.%s", rows[f.Limit-1].At, rows[f.Limit-1].ID)
+	}
+	page.Items, err = db.Convert(rows, r.feedbackOf)
+	return page, err
+}
+
+// CountFeedback counts what Feedback would list on all its pages.
+func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n int64, _ error) {
+	if err := r.feedbackQuery(ctx, f).Count(&n).Error; err != nil {
+		return 0, fmt.Errorf("count feedback: %w", err)
+	}
+	return n, nil
+}
+
+// AddFeedback stores a complaint or suggestion with its messages. It refuses one beyond the limits.
+func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error {
+	body, err := s.vault.seal(f.Text, feedbackOwner(f.ID))
+	if err != nil {
+		return err
+	}
+	row := feedbackRow{ID: f.ID, Kind: f.Kind, Desk: f.Desk, State: record.FeedbackWaiting, Unit: f.Unit, UserID: f.User, UserName: f.UserName,
+		About: f.About, AboutName: f.AboutName, Body: body, At: db.Micros(f.At), ToldAt: db.Micros(f.At)}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var writer []string // locked, so that requests at the same moment count each other
+		var today, waiting int64
+		err := errors.Join(
+			tx.Table("users").Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", f.User).Pluck("id", &writer).Error,
+			tx.Model(&feedbackRow{}).Where("user_id = ? AND at > ?", f.User, db.Micros(f.At.Add(-24*time.Hour))).Count(&today).Error,
+			tx.Model(&feedbackRow{}).Where("user_id = ? AND desk = ? AND closed_at = 0", f.User, string(f.Desk)).Count(&waiting).Error)
+		switch {
+		case err != nil:
+			return fmt.Errorf("count the writer's feedback: %w", err)
+		case today >= limits.PerDay:
+			return db.Conflict("feedback.daily", "24 小时内最多提交 %d 条，请明天再提。", limits.PerDay)
+		case waiting >= limits.Waiting:
+			return db.Conflict("feedback.waiting", "您已有 %d 条在等他们答复。请等答复，或者先撤回一条，或者交给另一方。", waiting)
+		}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("store feedback: %w", err)
+		}
+		return finishFeedback(tx, "提交投诉建议", f.ID, tell)
+	})
+}
+
+// finishFeedback queues the messages and writes the audit entry. The entry names neither the text nor the desk nor whom it is about: that
+// may be an auditor.
+func finishFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
+	for _, m := range tell {
+		if err := enqueueIn(tx, m); err != nil {
+			return err
+		}
+	}
+	return audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
+}
+
+// AnswerFeedback stores the answer to waiting feedback, with its messages.
+func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error {
+	sealed, err := s.vault.seal(answer, feedbackAnswerOwner(id))
+	if err != nil {
+		return err
+	}
+	return s.closeFeedback(ctx, id, "答复投诉建议", tell,
+		map[string]any{"state": string(record.FeedbackAnswered), "closed_at": db.Micros(at), "answer": sealed, "answered_by": by})
+}
+
+// WithdrawFeedback closes waiting feedback, and erases its text and whom it is about.
+func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) error {
+	return s.closeFeedback(ctx, id, "撤回投诉建议", nil,
+		map[string]any{"state": string(record.FeedbackWithdrawn), "closed_at": db.Micros(at), "body": "", "about": "", "about_name": ""})
+}
+
+func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notify.Message, changes map[string]any) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)
+		switch {
+		case closed.Error != nil:
+			return fmt.Errorf("close feedback: %w", closed.Error)
+		case closed.RowsAffected == 0:
+			return db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。")
+		}
+		return finishFeedback(tx, what, id, tell)
+	})
+}
+
+// FeedbackToldBefore returns the waiting feedback whose desk was last notified before a time.
+func (r *Reader) FeedbackToldBefore(ctx context.Context, before time.Time) ([]record.Feedback, error) {
+	var rows []feedbackRow
+	if err := r.db.Read(ctx).Omit("body").Where("closed_at = 0 AND told_at <= ?", db.Micros(before)).Order("at, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read waiting feedback: %w", err)
+	}
+	return db.Convert(rows, r.feedbackOf)
+}
+
+// RemindOfFeedback queues reminders, unless the feedback has been closed meanwhile.
+func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, tell []notify.Message) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		told := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Update("told_at", db.Micros(at))
+		err := told.Error
+		for _, m := range tell {
+			if err == nil && told.RowsAffected > 0 {
+				err = enqueueIn(tx, m)
+			}
+		}
+		return err
+	})
+}
+
+// EraseFeedback deletes the feedback that was closed before a time, and records how much. now is case time.
+func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error {
+	due := func(tx *gorm.DB) *gorm.DB {
+		return tx.Model(&feedbackRow{}).Where("closed_at > 0 AND closed_at < ?", db.Micros(before))
+	}
+	var n int64
+	if err := due(s.db.Read(ctx)).Count(&n).Error; err != nil || n == 0 {
+		return err
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		gone := due(tx).Delete(&feedbackRow{})
+		if gone.Error != nil || gone.RowsAffected == 0 {
+			return gone.Error
+		}
+		return chainAudit(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
+			At: now, By: procedure.SystemSchedule, Area: record.Everywhere})
+	})
+}

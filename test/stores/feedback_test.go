@@ -1,0 +1,72 @@
+package stores
+
+import (
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+func testFeedback(t *testing.T, b bundle) {
+	ctx, start := t.Context(), time.Date(2026, 9, 21, 2, 0, 0, 0, time.UTC)
+	unlockedWith(t, b, privateUI)
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "FB", Name: "示例区", Level: procedure.District, Path: "/FB/", District: "FB"}))
+	storetest.SaveUsers(t, b.Bundle, "writer")
+	add := func(id string, desk record.FeedbackDesk, days int) error {
+		f := record.Feedback{ID: id, Kind: "complaint", Desk: desk, Unit: "FB", User: "writer", About: "accused", Text: "保密的内容", At: start.AddDate(0, 0, days)}
+		return b.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
+	}
+	var writers sync.WaitGroup
+	refusals := make([]error, 4)
+	for i := range refusals {
+		writers.Go(func() { refusals[i] = add(fmt.Sprint("a", i), record.DeskAdmin, 0) })
+	}
+	writers.Wait()
+	require.Equal(t, 2, strings.Count(fmt.Sprint(refusals), "最多提交 2 条"), refusals)
+	require.NoError(t, add("b", record.DeskAdmin, 1))
+	require.ErrorContains(t, add("c", record.DeskAdmin, 1), "已有 3 条")
+	require.NoError(t, add("c", record.DeskOversight, 1), "the other desk has its own limit")
+
+	ids := func(f record.FeedbackFilter) (all string) {
+		for f.Limit = 1; ; {
+			page, err := b.Feedback(ctx, f)
+			require.NoError(t, err)
+			for _, one := range page.Items {
+				all += one.ID[:1]
+			}
+			if f.After = page.Next; f.After == "" {
+				return all
+			}
+		}
+	}
+	received := func(user string, grants ...record.FeedbackGrant) string {
+		return ids(record.FeedbackFilter{User: user, Received: true, State: record.FeedbackWaiting, Grants: grants})
+	}
+	admin, oversight := record.FeedbackGrant{Desk: record.DeskAdmin, Unit: "FB"}, record.FeedbackGrant{Desk: record.DeskOversight, Unit: "FB"}
+	require.Equal(t, []string{"cbaa", "aab", "aabc", "", "", ""}, []string{ids(record.FeedbackFilter{User: "writer"}), received("reader", admin),
+		received("reader", admin, oversight), received("reader"), received("accused", admin, oversight), received("writer", admin, oversight)})
+
+	require.NoError(t, b.AnswerFeedback(ctx, "b", "保密的答复", "示例-王五", start.AddDate(0, 0, 2), nil))
+	require.NoError(t, b.WithdrawFeedback(ctx, "c", start.AddDate(0, 0, 4)))
+	require.NotContains(t, strings.Join(storetest.Dump(t, b.Bundle, "feedback"), ""), "保密")
+	page, err := b.Feedback(ctx, record.FeedbackFilter{User: "writer", Limit: 2})
+	require.NoError(t, err)
+	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{page.Items[0].Text, page.Items[0].About, page.Items[1].Text, page.Items[1].Answer})
+
+	due, err := b.FeedbackToldBefore(ctx, start)
+	require.NoError(t, err)
+	require.Len(t, due, 2)
+	require.NoError(t, b.RemindOfFeedback(ctx, due[0].ID, start.AddDate(0, 0, 7), nil))
+	due, err = b.FeedbackToldBefore(ctx, start)
+	require.NoError(t, err)
+	require.Len(t, due, 1)
+	require.NoError(t, b.EraseFeedback(ctx, start.AddDate(0, 0, 3), start.AddDate(1, 0, 0)))
+	require.Equal(t, "caa", ids(record.FeedbackFilter{User: "writer"}))
+}

@@ -1,0 +1,78 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Popconfirm } from "antd";
+import { api, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
+import { moment } from "../../lib/dates";
+import { deskNames, type Feedback, kindNames } from "./api";
+
+function StateTag({ of }: { of: Feedback }) {
+  if (of.state === "waiting") {
+    return (
+      <span className={`tag ${of.days >= 7 ? "tag-red" : "tag-yellow"}`}>
+        待答复，{of.days > 0 ? `已等 ${of.days} 天` : "今天提交"}
+      </span>
+    );
+  }
+  return of.state === "answered" ? <span className="tag tag-accent">已答复</span> : <span className="tag tag-grey">已撤回</span>;
+}
+
+export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean; onAnswer: () => void }) {
+  return (
+    <li className="feedback-item stack">
+      <p className="row">
+        <strong>{kindNames[of.kind]}</strong>
+        <StateTag of={of} />
+        <span className="muted">编号 {of.id}</span>
+      </p>
+      <p className="muted">
+        {own ? "" : `${of.user_name}（${of.unit_name}） `}
+        {moment(of.at)} 交给{deskNames[of.desk]}
+        {of.about_name && `，${of.about_name}回避`}
+      </p>
+      {of.state === "withdrawn" ? <p className="muted">内容已删除。</p> : <p className="pre">{of.text}</p>}
+      {of.answer && (
+        <div className="feedback-answer">
+          <p className="muted">
+            {of.answered_by} {moment(of.closed_at)} 答复
+          </p>
+          <p className="pre">{of.answer}</p>
+        </div>
+      )}
+      {of.stranded && <Alert type="warning" showIcon title="这一方现在没有人能答复。可以等有人接任，或者另写一条交给另一方。" />}
+      {of.state === "waiting" && (
+        <div>
+          {own ? (
+            <Withdraw id={of.id} />
+          ) : (
+            <Button type="primary" onClick={onAnswer}>
+              答复
+            </Button>
+          )}
+        </div>
+      )}
+    </li>
+  );
+}
+
+function Withdraw({ id }: { id: string }) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const withdraw = useMutation({
+    mutationFn: () => api.DELETE("/api/v1/me/feedback/{id}", { params: { header: once(), path: { id } } }),
+    onSettled: () => client.invalidateQueries({ queryKey: keys.feedback() }),
+    onError: (error) => message.warning(errorMessage(error)),
+  });
+  return (
+    <Popconfirm
+      title="撤回这一条"
+      description="内容随即删除，不再答复。"
+      okText="撤回"
+      cancelText="保留"
+      okButtonProps={{ danger: true }}
+      onConfirm={() => withdraw.mutate()}
+    >
+      <Button loading={withdraw.isPending}>撤回</Button>
+    </Popconfirm>
+  );
+}

@@ -1,0 +1,77 @@
+import { App, Button, Tabs } from "antd";
+import { useState } from "react";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { LoadMore } from "../../components/LoadMore";
+import { useFilters } from "../../components/useFilters";
+import { useWaitingFeedback } from "../../components/useWaitingFeedback";
+import { type Feedback, type Tab, useFeedback } from "./api";
+import { FeedbackItem } from "./FeedbackItem";
+import { AnswerForm, WriteForm } from "./forms";
+import "./feedback.css";
+
+const empty: Record<Tab, string> = {
+  own: "您还没有提过投诉或者建议",
+  waiting: "没有等您答复的投诉建议",
+  answered: "还没有答复过的投诉建议",
+};
+
+/** Complaints and suggestions (投诉建议): the user's own, and those that the user's post answers. */
+export function Component() {
+  const { message } = App.useApp();
+  const { answers, waiting } = useWaitingFeedback();
+  const [search, set] = useFilters();
+  const asked = search.get("tab") ?? "waiting";
+  const tab: Tab = answers && (asked === "waiting" || asked === "answered") ? asked : "own";
+  const pages = useFeedback(tab);
+  const [writing, setWriting] = useState(false);
+  // Kept here, so that a colleague's answer does not take away the dialog with what has been typed.
+  const [answering, setAnswering] = useState<Feedback>();
+  const written = () => {
+    message.success("已提交，答复以后会通知您");
+    set({ tab: "own" });
+  };
+  return (
+    <div className="page">
+      <div className="page-head">
+        <div className="grow">
+          <h1>投诉建议</h1>
+          <p className="muted">系统不好用、事情办得不对，或者有改进的想法，都可以写在这里。答复以后会通知您。</p>
+        </div>
+        <Button type="primary" onClick={() => setWriting(true)}>
+          写投诉或建议
+        </Button>
+      </div>
+      <div className="panel feedback">
+        {answers && (
+          <Tabs
+            activeKey={tab}
+            onChange={(key) => set({ tab: key })}
+            items={[
+              { key: "waiting", label: waiting > 0 ? `待答复 ${waiting}` : "待答复" },
+              { key: "answered", label: "已答复" },
+              { key: "own", label: "我提的" },
+            ]}
+          />
+        )}
+        <Loaded query={pages}>
+          {(items) =>
+            items.length === 0 ? (
+              <EmptyState title={empty[tab]} />
+            ) : (
+              <>
+                <ul>
+                  {items.map((f) => (
+                    <FeedbackItem key={f.id} of={f} own={tab === "own"} onAnswer={() => setAnswering(f)} />
+                  ))}
+                </ul>
+                <LoadMore pages={pages} />
+              </>
+            )
+          }
+        </Loaded>
+      </div>
+      <WriteForm open={writing} onClose={() => setWriting(false)} onWritten={written} />
+      {answering && <AnswerForm of={answering} onClose={() => setAnswering(undefined)} />}
+    </div>
+  );
+}

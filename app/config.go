@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/sso"
 	"gongzhi/procedure/catalog"
 	"gongzhi/server/auth"
@@ -60,6 +61,8 @@ type Config struct {
 	WebhookHosts string // GONGZHI_WEBHOOK_HOSTS: hosts that robots may be at, and inner networks that may be reached
 	SMSFile      string // GONGZHI_SMS_FILE: where text messages are written; empty: none
 	SMSDir       string // GONGZHI_SMS_DIR: a folder for them instead, with a file for each batch
+
+	SMS channel.CloudSMSConfig // GONGZHI_SMS_PROVIDER and others; a provider replaces the two above for reminders
 
 	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when the database has never had a key.
 	BallotKeyFile string
@@ -124,6 +127,15 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_WEBHOOK_HOSTS", &c.WebhookHosts, ""},
 		{"GONGZHI_SMS_FILE", &c.SMSFile, ""},
 		{"GONGZHI_SMS_DIR", &c.SMSDir, ""},
+		{"GONGZHI_SMS_PROVIDER", &c.SMS.Provider, ""},
+		{"GONGZHI_SMS_URL", &c.SMS.URL, ""},
+		{"GONGZHI_SMS_ACCOUNT", &c.SMS.Account, ""},
+		{"GONGZHI_SMS_SECRET", &c.SMS.Secret, ""},
+		{"GONGZHI_SMS_SIGN", &c.SMS.Sign, ""},
+		{"GONGZHI_SMS_COMPANY", &c.SMS.Company, ""},
+		{"GONGZHI_SMS_TEMPLATE_REMINDER", &c.SMS.Reminder, ""},
+		{"GONGZHI_SMS_TEMPLATE_RECEIVED", &c.SMS.Received, ""},
+		{"GONGZHI_SMS_TEMPLATE_RESULT", &c.SMS.Result, ""},
 	}
 }
 

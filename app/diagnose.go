@@ -31,6 +31,7 @@ type Diagnosis struct {
 	// StoredEngine reads the identity of that engine from its file.
 	StoredEngine func(context.Context) (string, error)
 	MailTo       string // who gets a test mail; empty: nobody
+	SMSTo        string // the mobile number that gets test messages; empty: none
 	Limit        time.Duration
 }
 

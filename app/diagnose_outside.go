@@ -31,6 +31,9 @@ func (e *examination) outsideChecks() (checks []doctor.Check) {
 	if c.SMTPAddress+e.MailTo != "" {
 		checks = append(checks, doctor.Check{Name: "邮件", Target: c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:], Settings: "GONGZHI_SMTP_ADDRESS", Run: e.mail})
 	}
+	if c.SMS.Provider+c.SMS.Account+e.SMSTo != "" {
+		checks = append(checks, doctor.Check{Name: "短信", Target: c.SMS.Provider, Settings: "GONGZHI_SMS_URL", Run: e.smsProvider})
+	}
 	if e.Server && c.OIDC.Issuer != "" {
 		checks = append(checks, doctor.Check{Name: "统一身份认证", Target: c.OIDC.Issuer, Settings: "GONGZHI_OIDC_ISSUER", Run: e.identityProvider})
 	}

@@ -1,10 +1,12 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -41,12 +43,11 @@ func (c Config) senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if allowed.Any() {
 		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
 	}
-	switch {
-	case c.SMSDir != "":
-		senders[notify.SMS] = channel.NewSpoolSMS(c.SMSDir, time.Now)
-	case c.SMSFile != "":
-		senders[notify.SMS] = channel.NewFileSMS(c.SMSFile, time.Now)
+	sms, err := c.sms()
+	if sms != nil {
+		senders[notify.SMS] = sms
 	}
+	errs = append(errs, err)
 	return senders, allowed, errors.Join(errs...)
 }
 
@@ -88,9 +89,11 @@ func notifying(cfg Config, s *store.Store, log *slog.Logger) (notifyapi.Notifyin
 			return err
 		}
 	}
-	if senders[notify.Mail] != nil || senders[notify.SMS] != nil {
+	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.fileSMS()}
+	n.PostChannels = slices.DeleteFunc(notify.Outside(), func(c notify.Channel) bool { return free[c] == nil })
+	if len(n.PostChannels) > 0 {
 		n.Post = func(ctx context.Context, way notify.Channel, p notify.Parcel) error {
-			return senders[way].Send(ctx, []notify.Parcel{p})[0]
+			return free[way].Send(ctx, []notify.Parcel{p})[0]
 		}
 	}
 	return n, err
@@ -107,10 +110,13 @@ func (f failures) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, e
 	lost, err := f.Undelivered(ctx, maxFailures)
 	list := make([]ops.FailedDelivery, 0, len(lost))
 	for _, d := range lost {
-		to := d.Message.To
+		to, fault := d.Message.To, d.ChannelFault()
+		if d.Kind.ForResident() && fault == "" { // no operator can correct a resident's number; the case's deliveries show it
+			continue
+		}
 		list = append(list, ops.FailedDelivery{
 			ID: d.ID, Case: d.Case, Title: d.Message.Title, Person: d.Person.Name + "（" + d.Person.User + "）", Unit: to.Unit, UnitName: to.UnitName,
-			Channel: d.Channel.Title(), Why: d.Reason, At: d.At,
+			Channel: d.Channel.Title(), Why: cmp.Or(fault, d.Reason), Shared: fault != "", At: d.At,
 		})
 	}
 	return list, err

@@ -162,7 +162,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		d.Choice = choices[r.UserID]
 		list = append(list, d)
 	}
-	return list, nil
+	return list, s.addressResidents(ctx, list)
 }
 
 // SettleDeliveries stores the outcomes of attempts. Deliveries whose lease was lost are unchanged.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"gorm.io/gorm"
@@ -21,7 +22,11 @@ const fanBatch = 500
 // transaction. Only one process runs it at a time.
 func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
 	var out notify.Fanned
-	err := s.db.Script(ctx, func(c *db.Script) error {
+	mobiles, err := s.pendingMobiles(ctx, t)
+	if err != nil {
+		return out, err
+	}
+	err = s.db.Script(ctx, func(c *db.Script) error {
 		out = notify.Fanned{}
 		last, err := s.lockOutbox(c.TX)
 		if err != nil {
@@ -31,13 +36,23 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		if err != nil {
 			return err
 		}
+		read := len(messages)
+		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // it has come since the numbers were read
+			_, known := mobiles[m.Case]
+			return m.Kind.ForResident() && t.Ready(notify.SMS) && !known
+		})
 		f := fanOut{tick: t, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
 			if err := f.prepare(s.reads, c.TX, messages); err != nil {
 				return err
 			}
 			for _, m := range messages {
-				if err := f.fan(m); err != nil {
+				if m.Kind.ForResident() {
+					err = s.fanResident(c.TX, &f, m, mobiles[m.Case])
+				} else {
+					err = f.fan(m)
+				}
+				if err != nil {
 					return err
 				}
 			}
@@ -48,7 +63,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
-		out.More = len(messages) == fanBatch
+		out.More = read == fanBatch || read > len(messages)
 		if err := c.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)); err != nil {
 			return fmt.Errorf("note the fan-out: %w", err)
 		}
@@ -280,20 +295,29 @@ func (f *fanOut) fan(m notify.Message) error {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
 		}
 		for _, d := range notify.Fan(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
-			if f.made[d.ID] {
-				continue
-			}
-			f.made[d.ID] = true
-			f.last++
-			row, err := newDeliveryRow(d, f.last, f.tick.Engine)
-			if err != nil {
+			if err := f.add(d); err != nil {
 				return err
 			}
-			f.rows = append(f.rows, row)
 		}
 	}
-	f.told = append(f.told, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(len(people))})
+	f.settle(m, len(people))
 	return nil
+}
+
+func (f *fanOut) add(d notify.Delivery) error {
+	if f.made[d.ID] {
+		return nil
+	}
+	f.made[d.ID] = true
+	f.last++
+	row, err := newDeliveryRow(d, f.last, f.tick.Engine)
+	f.rows = append(f.rows, row)
+	return err
+}
+
+// settle notes that a message has been fanned out to a number of people.
+func (f *fanOut) settle(m notify.Message, people int) {
+	f.told = append(f.told, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }
 
 func (f *fanOut) write(c *db.Script) error {

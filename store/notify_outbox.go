@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"gorm.io/gorm"
+
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -43,14 +45,24 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 
 // outbox takes the messages of events while they are folded: a message says what is true after its event. A rebuild has none:
 // what was sent stays sent.
-type outbox struct{ rows []outboxRow }
+type outbox struct {
+	rows   []outboxRow
+	public func(caseDoc) (bool, error) // whether residents file the case's procedure
+}
 
-// add takes the message of an event, if somebody is told of it.
+func (r *Reader) newOutbox(tx *gorm.DB) outbox {
+	return outbox{public: func(c caseDoc) (bool, error) {
+		p, err := r.procedureOf(tx, c)
+		return p != nil && p.Public, err
+	}}
+}
+
+// add takes the messages of an event, if somebody is told of it.
 func (o *outbox) add(f *fold, e procedure.Event) error {
-	if o == nil || !notify.Told(e.Type) {
+	if o == nil {
 		return nil
 	}
-	m, err := notify.Of(e, f.c.Case, func(id string) (record.Task, error) {
+	task := func(id string) (record.Task, error) {
 		tasks, err := f.tasks.all()
 		if err != nil {
 			return record.Task{}, err
@@ -59,10 +71,27 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 			return record.Task{}, unknown(e, "待办", id)
 		}
 		return tasks[id].value.Task, nil
-	})
-	if err != nil {
-		return fmt.Errorf("message of event %d: %w", e.Seq, err)
 	}
+	if notify.Told(e.Type) {
+		m, err := notify.Of(e, f.c.Case, task)
+		if err != nil {
+			return fmt.Errorf("message of event %d: %w", e.Seq, err)
+		}
+		if err := o.put(m); err != nil {
+			return err
+		}
+	}
+	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
+	if told {
+		told, err = o.public(f.c)
+	}
+	if err != nil || !told {
+		return err
+	}
+	return o.put(m)
+}
+
+func (o *outbox) put(m notify.Message) error {
 	row, err := newOutboxRow(m)
 	o.rows = append(o.rows, row)
 	return err

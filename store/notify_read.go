@@ -189,11 +189,13 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 }
 
 // Undelivered lists deliveries that were given up and still matter: the case and the task are open, and the person has neither
-// read the same message in the platform nor got it over another channel. In order, at most limit.
+// read the same message in the platform nor got it over another channel. The result for a resident matters until the newest
+// delivery is a week later. In order, at most limit.
 func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	err := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
-		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)").
+		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+
+			" OR d.kind = ? AND d.at > (SELECT at FROM deliveries ORDER BY n DESC LIMIT 1) - ?", string(notify.Progress), (7 * 24 * time.Hour).Microseconds()).
 		Where("d.task = '' OR EXISTS (SELECT 1 FROM tasks WHERE tasks.id = d.task AND tasks.open)").
 		Where(`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
 			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`).

@@ -255,7 +255,7 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 		return err
 	}
 	var w rowset
-	var told outbox
+	told := s.newOutbox(c.TX)
 	var forms []searchForm
 	for _, p := range parts {
 		f, err := newFold(from, p.chain.CaseNumber)

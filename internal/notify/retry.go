@@ -46,6 +46,9 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 		r.Next = postponed.Until
 	}
 	if d.Began != nil && r.Next.After(d.Began.Add(TryFor)) {
+		if d.Channel != Webhook { // one server takes the messages of everybody
+			r.Reason = channelFault + r.Reason
+		}
 		return r
 	}
 	r.State = Queued

@@ -15,6 +15,7 @@ type Parcel struct {
 	Task   string    // id; may be empty
 	At     time.Time // case time
 	Link   string    // to the case; empty: none
+	Result string    // of a message to a resident: 已办结
 	Choice Choice    // with the recipient's addresses
 }
 

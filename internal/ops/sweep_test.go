@@ -95,6 +95,14 @@ func TestUndelivered(t *testing.T) {
 	require.Equal(t, nine, found[0].Since)
 	require.Len(t, found[0].Cases, 2)
 	require.Equal(t, "给 示例-孙一 的提醒未送达：企业微信，地址不存在。", found[1].Sentence.Text)
+	quota := FailedDelivery{ID: "d4", Case: "1", Person: "甲", Unit: "XW-TJ", Channel: "短信", Why: "余额不足", Shared: true, At: nine}
+	other := quota
+	other.Person = "乙"
+	found, err = UndeliveredDetector{failures{quota, other}}.Detect(t.Context(), nine)
+	require.NoError(t, err)
+	require.Len(t, found, 1, "a fault of the channel is one line for all people")
+	require.Equal(t, "短信发不出去：余额不足。2 条没有送达。", found[0].Sentence.Text)
+	require.Len(t, found[0].Cases, 1)
 	found, err = UndeliveredDetector{failures{}}.Detect(t.Context(), nine)
 	require.NoError(t, err)
 	require.Empty(t, found)

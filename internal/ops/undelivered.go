@@ -18,6 +18,7 @@ type FailedDelivery struct {
 	UnitName string
 	Channel  string // as the screen shows it
 	Why      string
+	Shared   bool // Why is a fault of the channel, the same for all recipients
 	At       time.Time
 }
 
@@ -29,7 +30,7 @@ type FailedDeliveries interface {
 }
 
 // UndeliveredDetector finds reminders that did not arrive (提醒未送达): one finding for each person and channel, since the wrong
-// address is one cause however many reminders went there.
+// address is one cause however many reminders went there, and one for each fault of a whole channel.
 type UndeliveredDetector struct {
 	Deliveries FailedDeliveries
 }
@@ -45,7 +46,12 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 	}
 	at := map[string]int{}
 	var found []Finding
+	var shared []FailedDelivery
 	for _, f := range list {
+		if f.Shared {
+			shared = append(shared, f)
+			continue
+		}
 		cause := f.Person + "/" + f.Channel
 		i, known := at[cause]
 		if !known {
@@ -66,5 +72,27 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 		}
 		one.Sentence = say(procedure.ToneYellow, "给 ", f.Person, " 的提醒未送达："+f.Channel+"，"+trimStop(f.Why)+more+"。")
 	}
-	return found, nil
+	return append(found, channelFindings(shared)...), nil
+}
+
+// channelFindings returns one finding for each channel and reason. It has no unit: a channel serves all districts.
+func channelFindings(list []FailedDelivery) []Finding {
+	var found []Finding
+	at, counts, listed := map[string]int{}, map[string]int{}, map[[2]string]bool{}
+	for _, f := range list {
+		cause := f.Channel + "/" + f.Why
+		if counts[cause]++; counts[cause] == 1 {
+			at[cause] = len(found)
+			found = append(found, Finding{Cause: cause, Since: f.At, Court: "运维人员", Facts: map[string]string{"channel": f.Channel, "delivery": f.ID}})
+		}
+		one := &found[at[cause]]
+		if f.At.Before(one.Since) {
+			one.Since = f.At
+		}
+		if !listed[[2]string{cause, f.Case}] {
+			listed[[2]string{cause, f.Case}], one.Cases = true, append(one.Cases, Affected{Number: f.Case, Title: f.Title})
+		}
+		one.Sentence = say(procedure.ToneYellow, "", f.Channel+"发不出去", fmt.Sprintf("：%s。%d 条没有送达。", trimStop(f.Why), counts[cause]))
+	}
+	return found
 }

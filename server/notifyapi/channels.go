@@ -2,6 +2,7 @@ package notifyapi
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
@@ -55,7 +56,7 @@ func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[Channe
 func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
-		if _, twice := routes[r.Kind]; twice || r.Kind == notify.Digest {
+		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Routed(), r.Kind) {
 			return nil, rest.Invalid("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
 		}
 		routes[r.Kind] = r.Route

@@ -47,7 +47,9 @@ type Notifying struct {
 	Webhook func(address string) error
 	// Robot sends one message to a chat robot synchronously. It is nil if webhooks are not configured.
 	Robot func(ctx context.Context, p notify.Parcel) error
-	// Post sends one email or SMS synchronously. It is nil if neither is configured.
+	// PostChannels are those over which Post can send any text. An SMS provider takes only fixed ones.
+	PostChannels []notify.Channel
+	// Post sends one email or SMS synchronously. It is nil without PostChannels.
 	Post func(ctx context.Context, way notify.Channel, p notify.Parcel) error
 }
 

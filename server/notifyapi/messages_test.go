@@ -80,7 +80,8 @@ func TestChoice(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("member")
 	v := servertest.Read[notifyapi.ChoiceView](t, c.Do(http.MethodGet, "/me/notify", nil))
-	require.Equal(t, []notifyapi.ChannelView{{Channel: notify.Mail, Title: "邮件", Ready: true}, {Channel: notify.Webhook, Title: "机器人", Ready: true},
+	require.Equal(t, []notifyapi.ChannelView{{Channel: notify.Workplace, Title: "企业微信或钉钉", Why: "企业微信或钉钉渠道未配置"},
+		{Channel: notify.Mail, Title: "邮件", Ready: true}, {Channel: notify.Webhook, Title: "机器人", Ready: true},
 		{Channel: notify.SMS, Title: "短信", Why: "短信渠道未配置"}}, v.Available)
 	require.True(t, v.Quiet)
 	require.Empty(t, v.Channels)
@@ -194,5 +195,5 @@ func TestNotifyHealth(t *testing.T) {
 	w.StockMessages()
 	h := servertest.Read[notifyapi.NotifyHealth](t, w.As("operator").Do(http.MethodGet, "/notify/health", nil))
 	require.Equal(t, 1, h.Failed)
-	require.Equal(t, "短信渠道未配置", h.Channels[2].Why)
+	require.Equal(t, "短信渠道未配置", h.Channels[3].Why)
 }

@@ -155,6 +155,9 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 }
 
 func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
+	if !in.Kind.Known() {
+		return nil, rest.Invalid(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
+	}
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
 	if err != nil {
 		return nil, err

@@ -185,4 +185,6 @@ type messageTemplateInput struct {
 type messageKind string
 
 // Schema implements huma.SchemaProvider.
-func (messageKind) Schema(huma.Registry) *huma.Schema { return rest.OneOf(notify.Kinds()) }
+func (messageKind) Schema(huma.Registry) *huma.Schema {
+	return rest.OneOf(append(notify.Kinds(), notify.Received, notify.Progress))
+}

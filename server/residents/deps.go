@@ -22,6 +22,7 @@ type Deps struct {
 	Reader    Reader
 	Residents ResidentCodes
 	Periods   personal.Periods // the zero value: for ever
+	SMS       bool             // text messages are set up
 	Clock     clock.Clock
 	Logger    *slog.Logger
 }

@@ -77,6 +77,7 @@ type PublicReceipt struct {
 	Number string `json:"number"`
 	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
 	Urgent bool   `json:"urgent,omitempty" doc:"it is an emergency"`
+	Texted bool   `json:"texted,omitempty" doc:"number and result go to the resident's mobile number as SMS"`
 }
 
 func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]PublicForm], error) {
@@ -96,7 +97,7 @@ func (s *Service) publicForms(ctx context.Context, _ *rest.None) (*rest.Reply[[]
 		audience := audienceOf(version.Definition)
 		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
 			Notice: s.filerNotice(version.Definition, audience), Application: audience == personal.Applicant,
-			Fields: version.Definition.ResidentFields(), Prepare: version.Definition.Prepare, Urgent: version.Definition.Urgent}
+			Fields: s.residentFields(version.Definition), Prepare: version.Definition.Prepare, Urgent: version.Definition.Urgent}
 		if when := version.Definition.Discreet; len(when) > 0 {
 			form.Complaint = &PublicComplaint{when, s.filerNotice(version.Definition, personal.Complainer)}
 		}
@@ -136,6 +137,9 @@ func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.
 		if f.At == "" && f.Type == procedure.FieldPhone && !f.Optional {
 			notice.Text = strings.Replace(notice.Text, "电话可以不留；留了只给", "电话只给", 1)
 		}
+	}
+	if s.textedField(d) != "" {
+		notice.Text += "发短信时，手机号、编号和结果会交给短信服务商。"
 	}
 	if posted != "" {
 		notice.Text += "办理中要公示的，" + posted + "会公开。"
@@ -198,7 +202,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
 		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
 	}
-	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent}), nil
+	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent, s.texted(version.Definition, form)}), nil
 }
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the

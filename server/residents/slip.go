@@ -12,6 +12,7 @@ import (
 type ResidentSlip struct {
 	Code   string          `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
 	Notice personal.Notice `json:"notice"`
+	Texted bool            `json:"texted,omitempty" doc:"the result goes to the resident's mobile number as SMS"`
 }
 
 type slipInput struct {
@@ -40,7 +41,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
-	slip := ResidentSlip{CodeOf(rest.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience)}
+	slip := ResidentSlip{CodeOf(rest.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience), s.texted(d.Definition, form)}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
 	if err := s.Residents.ReplaceResidentCode(ctx, rest.Digest(slip.Code), filing.Command, slip.Notice.Version, entry); err != nil {
 		return nil, err

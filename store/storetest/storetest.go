@@ -194,6 +194,8 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"OutboxBacklog":             testOutboxBacklog,
 		"NextDue":                   testNextDue,
 		"Notify/Outbox":             testOutbox,
+		"Notify/District":           testDistrictChannels,
+		"Notify/Residents":          testResidentTexts,
 		"Notify/Rebuild":            testOutboxRebuild,
 		"Notify/FanOut":             testFanOut,
 		"Notify/FanOutTogether":     testFanOutTogether,

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/internal/record"
 )
 
 // Doctor returns the command that tries the connections of a program. onFolder, which only the single machine has, adds what it
@@ -30,6 +31,9 @@ func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
 				}
 				d.MailTo = to.Address
 			}
+			if c.Flags().Changed("sms-to") && len(record.Mobiles(d.SMSTo)) != 1 {
+				return fmt.Errorf("--sms-to 须是一个 11 位的手机号，「%s」不是", d.SMSTo)
+			}
 			d.Config, d.Unread = app.Load(os.Getenv)
 			d.Unknown = unknownSettings(os.Environ())
 			if onFolder != nil {
@@ -40,6 +44,7 @@ func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
 			return d.Run(c.Context(), c.OutOrStdout())
 		}}
 	c.Flags().StringVar(&d.MailTo, "mail-to", "", "给这个地址发一封测试邮件")
+	c.Flags().StringVar(&d.SMSTo, "sms-to", "", "经阿里云或移动云MAS给这个手机号发三条测试短信，每种一条")
 	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "至多等多久，各项同时检查")
 	if onFolder != nil {
 		c.Flags().StringVar(&d.Folder, "data", "./data", "数据目录")

@@ -5,6 +5,7 @@ import { DocumentTemplates } from "../doctemplates/DocumentTemplates";
 import { TemplateSection } from "../templates/TemplateSection";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
+import { ChannelSection } from "./ChannelSection";
 import { PostTypeSection } from "./PostTypeSection";
 import { RuleSection } from "./RuleSection";
 import { SetupSection } from "./SetupSection";
@@ -21,6 +22,7 @@ const sections = [
   { key: "units", label: "单位", children: <UnitSection /> },
   { key: "staff", label: "批量导入", children: <StaffSection /> },
   { key: "calendars", label: "工作日历", children: <CalendarSection /> },
+  { key: "channels", label: "通知渠道", children: <ChannelSection /> },
   { key: "templates", label: "通知模板", children: <TemplateSection /> },
   { key: "documents", label: "文书模板", children: <DocumentTemplates /> },
   { key: "rules", label: "规则包", children: <RuleSection /> },

@@ -8,6 +8,7 @@ import { useFilters } from "../../components/useFilters";
 import { isMissing, Needs, type Vacancy } from "./Needs";
 import { PostForm } from "./PostForm";
 import { type Setup, setupKey } from "./postTypes";
+import { Unreached } from "./Unreached";
 import "./setup.css";
 
 /** What the district has set up and what it lacks, each line with the way to mend it. */
@@ -88,6 +89,7 @@ function Item({ item }: { item: Setup["items"][number] }) {
       </p>
       <div>
         <p>{item.text}</p>
+        {item.unreached && <Unreached people={item.unreached} />}
         {open && (
           <ol className="muted">
             {item.steps?.map((step) => (

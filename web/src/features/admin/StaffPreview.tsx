@@ -4,6 +4,7 @@ import { BadCells } from "../../components/TableSummary";
 import { useUnitName } from "../../components/useUnitName";
 import { Needs } from "./Needs";
 import { dutyNames, usePostTypes } from "./postTypes";
+import { StaffContacts } from "./StaffContacts";
 import "./setup.css";
 
 /** Lists up to this length are shown at once; longer ones are folded. */
@@ -13,7 +14,11 @@ const short = 12;
 export function StaffPreview({ report, people }: { report: StaffReport; people: ReactNode }) {
   const builtIn = usePostTypes().data?.built_in ?? [];
   const unitName = useUnitName();
-  const { units, custom, misplaced, vacancies } = report;
+  const { units, custom, misplaced, vacancies, contacts } = report;
+  const replaced = contacts.filter(
+    ({ before: b, after: a }) => (b.phone && a.phone) || (b.mail && a.mail) || (b.workplace && a.workplace),
+  );
+  const filled = contacts.filter((c) => !replaced.includes(c) && Object.values(c.after).some(Boolean));
   const parents = [...new Set(units.map((u) => u.parent ?? ""))];
   return (
     <div>
@@ -55,6 +60,16 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
       {report.people.length > 0 && (
         <Part open={report.people.length <= short} title={`任职的 ${report.people.length} 人`}>
           {people}
+        </Part>
+      )}
+      {replaced.length > 0 && (
+        <Part open title={`请核对：${replaced.length} 人原有的联系方式会改掉`}>
+          <StaffContacts contacts={replaced} />
+        </Part>
+      )}
+      {filled.length > 0 && (
+        <Part open={filled.length <= short} title={`填上联系方式的 ${filled.length} 人`}>
+          <StaffContacts contacts={filled} />
         </Part>
       )}
     </div>

@@ -12,6 +12,7 @@ import type { Answers } from "../../components/Questions";
 import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
+import { ContactNotes } from "./StaffContacts";
 import { StaffPreview } from "./StaffPreview";
 
 function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers: Answers, fingerprint = "") {
@@ -23,8 +24,14 @@ function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers
   );
 }
 
-function sum({ units, people, added }: StaffReport): string {
-  return `${units.length} 个单位、${people.filter((p) => p.new).length} 个账号、${added} 个岗位`;
+function sum({ units, people, added, contacts }: StaffReport): string {
+  const reached = contacts.filter((c) => Object.values(c.after).some(Boolean)).length;
+  const parts = [
+    units.length + people.length > 0 &&
+      `${units.length} 个单位、${people.filter((p) => p.new).length} 个账号、${added} 个岗位`,
+    reached > 0 && `${reached} 人的联系方式`,
+  ];
+  return parts.filter(Boolean).join("，");
 }
 
 /** Units, people and posts from one table: what it would add is shown first. */
@@ -37,7 +44,7 @@ export function StaffSection() {
       ) : (
         <FileImport
           title="用一张表导入单位、人员和岗位"
-          hint="先预演，您确认以前什么都不保存。只增加，不改动已有的；同一张表补了几行可以再导入。"
+          hint="先预演，您确认以前什么都不保存。已有的只改联系方式，空着的格子不改；同一张表补了几行、几列可以再导入。"
           label="人员表文件"
           tables={
             <a href={withBase("/api/v1/staff/table")}>
@@ -71,12 +78,13 @@ function Rehearsal({
   if (report.bad.length > 0) {
     return <p>这些行改好以前，整张表都不导入。改好后重新选择文件。</p>;
   }
-  const none = report.units.length + report.people.length === 0;
+  const none = sum(report) === "";
   return (
     <>
       <h3>{none ? "表里的都已经有了，不用导入。" : `将增加 ${sum(report)}。`}</h3>
       {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
       <Waiting report={report} />
+      <ContactNotes contacts={report.contacts} />
       <StaffPreview report={report} people={<People of={report.people} />} />
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
@@ -112,6 +120,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
         description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
       />
       <Waiting report={report} />
+      <ContactNotes contacts={report.contacts} />
       <div className="row">
         {fresh.length > 0 && (
           <Button

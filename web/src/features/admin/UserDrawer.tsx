@@ -6,6 +6,7 @@ import type { Person, Post } from "../../api/types";
 import { useToday } from "../../app/now";
 import { longDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
+import { ContactSection } from "./ContactSection";
 import { Handover } from "./Handover";
 import { IdentitySection } from "./IdentitySection";
 import { PostForm } from "./PostForm";
@@ -71,6 +72,7 @@ function Details({ person }: { person: Person }) {
         <PostForm user={person.user} onDone={reload} />
       </section>
       <Handover user={person.user} />
+      <ContactSection user={person.user} waiting={waiting} />
       {!person.disabled && <IdentitySection user={person.user} waiting={waiting} />}
       <section className="stack">
         <h3>账号</h3>

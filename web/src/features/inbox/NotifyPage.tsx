@@ -1,4 +1,4 @@
-import { Alert, App, Button, Checkbox, Input, Select, TimePicker } from "antd";
+import { Alert, App, Button, Checkbox, Input, Radio, Select, TimePicker } from "antd";
 import dayjs from "dayjs";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
@@ -6,7 +6,8 @@ import type { NotifyChoice } from "../../api/types";
 import { Field } from "../../components/Field";
 import { Loaded } from "../../components/Loaded";
 import { useNotifyChoice, useSaveChoice, useTryRobot } from "./api";
-import { type ChoiceForm, formOf, inputOf, missingInChoice, withChannel } from "./choice";
+import { type ChoiceForm, formOf, inputOf, missingInChoice, withChannel, withFollow } from "./choice";
+import { DistrictWays } from "./DistrictWays";
 import "./inbox.css";
 
 /** How does one want to be told? */
@@ -36,7 +37,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
   const trial = useTryRobot();
   const { message } = App.useApp();
   const change = (part: Partial<ChoiceForm>) => setForm((old) => ({ ...old, ...part }));
-  const missing = missingInChoice(form);
+  const missing = missingInChoice(form, choice.contact);
   const order = choice.available.map((c) => c.channel);
   const send = async (andTry = false) => {
     setTried(true);
@@ -67,30 +68,46 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
       {choice.lost && (
         <Alert type="warning" showIcon title="原来的机器人地址和签名密钥已不能读取，消息发不到机器人。请重新填写。" />
       )}
+      {choice.unreached && choice.available.some((c) => c.ready) && (
+        <Alert type="info" showIcon title={`您现在不登录就不知道有新待办：${choice.unreached}。`} />
+      )}
       <fieldset>
         <legend>渠道</legend>
         <p>站内消息始终开启，在右上角的铃铛里。</p>
+        <Radio name="follow" checked={form.follow} onChange={() => change(withFollow(choice, form, true))}>
+          按本区的设置
+        </Radio>
+        {form.follow && <DistrictWays choice={choice} form={form} />}
+        <Radio name="follow" checked={!form.follow} onChange={() => change(withFollow(choice, form, false))}>
+          我自己选：各种消息都走勾选的渠道
+        </Radio>
         {choice.available.map((c) => {
           const on = form.channels.includes(c.channel);
+          if (form.follow && c.channel !== "webhook" && !on) {
+            return null;
+          }
+          const unbound = c.channel === "workplace" && !choice.contact.workplace;
           return (
             <div key={c.channel} className="stack">
               <Checkbox
                 checked={on}
-                disabled={!c.ready && !on}
+                disabled={(!c.ready || unbound) && !on}
                 onChange={(e) => change({ channels: withChannel(form.channels, c.channel, e.target.checked, order) })}
               >
-                {c.title}
+                {form.follow ? `另外发到${c.title}` : c.title}
+                {c.ready && unbound && <span className="muted">（您的账号上还没有填）</span>}
                 {!c.ready && <span className="muted">（{c.why || "没有配置"}）</span>}
               </Checkbox>
-              {on && <Address channel={c.channel} form={form} kept={choice.has_secret} change={change} />}
+              {on && c.channel === "webhook" && <Robot form={form} kept={choice.has_secret} change={change} />}
             </div>
           );
         })}
       </fieldset>
+      <Addresses choice={choice} form={form} change={change} />
       <fieldset>
         <legend>时段</legend>
         <Checkbox checked={form.quiet} onChange={(e) => change({ quiet: e.target.checked })}>
-          免打扰：这段时间里邮件、机器人和短信先不发，到点再发
+          免打扰：这段时间里站内以外的消息先不发，到点再发
         </Checkbox>
         {form.quiet && (
           <div className="row notify-more">
@@ -138,49 +155,61 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
   );
 }
 
-interface AddressProps {
-  channel: NotifyChoice["channels"][number];
+interface PartProps {
   form: ChoiceForm;
-  kept: boolean;
   change: (part: Partial<ChoiceForm>) => void;
 }
 
-/** Where a channel goes to. */
-function Address({ channel, form, kept, change }: AddressProps) {
-  if (channel === "mail") {
-    return (
-      <div className="notify-more">
+/** The addresses on the channels that are set up. One's own replaces the one that the administrator has entered. */
+function Addresses({ choice: { available, contact }, form, change }: PartProps & { choice: NotifyChoice }) {
+  const shown = available.filter((c) => c.ready || form.channels.includes(c.channel)).map((c) => c.channel);
+  if (shown.every((c) => c === "webhook")) {
+    return null;
+  }
+  const usual = (address: string) => (address ? `不填就用 ${address}` : "还没有登记");
+  return (
+    <fieldset>
+      <legend>发到哪里</legend>
+      {shown.includes("workplace") && (
+        <p>
+          企业微信或钉钉账号：{contact.workplace || "还没有登记"}
+          <span className="muted">（要改请找系统管理员）</span>
+        </p>
+      )}
+      {shown.includes("mail") && (
         <Field label="邮箱">
           {(id) => (
             <Input
               id={id}
               type="email"
               maxLength={254}
+              placeholder={usual(contact.mail)}
               value={form.address}
               onChange={(e) => change({ address: e.target.value })}
             />
           )}
         </Field>
-      </div>
-    );
-  }
-  if (channel === "sms") {
-    return (
-      <div className="notify-more">
+      )}
+      {shown.includes("sms") && (
         <Field label="手机号">
           {(id) => (
             <Input
               id={id}
               inputMode="tel"
-              maxLength={16}
+              maxLength={40}
+              placeholder={usual(contact.phone)}
               value={form.phone}
               onChange={(e) => change({ phone: e.target.value })}
             />
           )}
         </Field>
-      </div>
-    );
-  }
+      )}
+    </fieldset>
+  );
+}
+
+/** Where the messages to a robot go. */
+function Robot({ form, kept, change }: PartProps & { kept: boolean }) {
   return (
     <div className="notify-more">
       <Field label="机器人的种类">

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { type ChoiceForm, inputOf, missingInChoice, withChannel } from "./choice";
+import type { NotifyChoice } from "../../api/types";
+import { type ChoiceForm, districtWays, inputOf, missingInChoice, withChannel, withFollow } from "./choice";
 
 const form: ChoiceForm = {
   channels: [],
@@ -11,6 +12,7 @@ const form: ChoiceForm = {
   from: "21:00",
   to: "08:00",
   digest: false,
+  follow: false,
 };
 
 it("keeps channels in the order in which they are offered", () => {
@@ -24,6 +26,30 @@ it("leaves out what is empty, and a secret that was not typed", () => {
     address: "a@example.cn",
     secret: "s",
   });
+});
+
+it("says what following the district means for this person", () => {
+  const choice = {
+    available: [
+      { channel: "workplace", title: "企业微信或钉钉", ready: false },
+      { channel: "mail", title: "邮件", ready: true },
+      { channel: "sms", title: "短信", ready: true },
+    ],
+    contact: { phone: "13800000000", mail: "", workplace: "li" },
+    routes: [
+      { title: "新待办", workplace: true, mail: true, sms: "fallback" },
+      { title: "抄送", workplace: true, mail: true, sms: "never" },
+    ],
+  } as NotifyChoice;
+  expect(districtWays(choice, form)).toEqual([
+    { ways: "短信", kinds: ["新待办"] },
+    { ways: "", kinds: ["抄送"] },
+  ]);
+  const mailed = { ...form, address: "li@example.cn" };
+  expect(districtWays(choice, mailed)).toEqual([{ ways: "邮件", kinds: ["新待办", "抄送"] }]);
+  expect(withFollow(choice, mailed, false).channels).toEqual(["mail"]);
+  expect(withFollow(choice, { ...mailed, channels: ["mail", "webhook"] }, true).channels).toEqual(["webhook"]);
+  expect(missingInChoice({ ...form, channels: ["sms"] }, choice.contact)).toEqual([]);
 });
 
 it("wants an address for each channel that is on", () => {

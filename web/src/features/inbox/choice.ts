@@ -5,12 +5,12 @@ type Channel = NotifyChoice["channels"][number];
 /** What a person fills in; a secret that is not typed stays as it is kept. */
 export type ChoiceForm = Pick<
   NotifyChoice,
-  "channels" | "address" | "phone" | "url" | "form" | "quiet" | "from" | "to" | "digest"
+  "channels" | "address" | "phone" | "url" | "form" | "quiet" | "from" | "to" | "digest" | "follow"
 > & { secret?: string };
 
 export function formOf(c: NotifyChoice): ChoiceForm {
-  const { channels, address, phone, url, form, quiet, from, to, digest } = c;
-  return { channels, address, phone, url, form, quiet, from, to, digest };
+  const { channels, address, phone, url, form, quiet, from, to, digest, follow } = c;
+  return { channels, address, phone, url, form, quiet, from, to, digest, follow };
 }
 
 /** Switches a channel on or off, in the order in which they are offered. */
@@ -18,10 +18,44 @@ export function withChannel(channels: Channel[], channel: Channel, on: boolean, 
   return order.filter((c) => (c === channel ? on : channels.includes(c)));
 }
 
+/** The channels that are set up and on which the person has an address. */
+export function usable({ available, contact }: NotifyChoice, f: ChoiceForm): Channel[] {
+  const address = { workplace: contact.workplace, mail: f.address || contact.mail, sms: f.phone || contact.phone, webhook: "" };
+  return available.filter((c) => c.ready && address[c.channel].trim()).map((c) => c.channel);
+}
+
+/** Switches between the district's channels and one's own. Own ones start from the free ones that work; the robot stays. */
+export function withFollow(choice: NotifyChoice, f: ChoiceForm, follow: boolean): Pick<ChoiceForm, "follow" | "channels"> {
+  const own = follow ? [] : usable(choice, f).filter((c) => c !== "sms");
+  return { follow, channels: [...own, ...f.channels.filter((c) => c === "webhook")] };
+}
+
+/** The kinds of messages, grouped by the channels over which the district sends them to this person (notify.Choice.Ways). */
+export function districtWays(choice: NotifyChoice, f: ChoiceForm): { ways: string; kinds: string[] }[] {
+  const can = usable(choice, f);
+  const groups = new Map<string, string[]>();
+  for (const route of choice.routes) {
+    const ways: string[] = [];
+    for (const { channel, title } of choice.available) {
+      const sms = route.sms === "always" || (route.sms === "fallback" && ways.length === 0);
+      const routed = { workplace: route.workplace, mail: route.mail, sms, webhook: false }[channel];
+      if (f.channels.includes(channel) || (routed && can.includes(channel))) {
+        ways.push(title);
+      }
+    }
+    const key = ways.join("、");
+    groups.set(key, [...(groups.get(key) ?? []), route.title]);
+  }
+  return [...groups].map(([ways, kinds]) => ({ ways, kinds }));
+}
+
 /** What the server is sent: what is empty stays away, a secret only when one was typed. */
 export function inputOf(f: ChoiceForm): NotifyChoiceInput {
   const { channels, quiet, from, to, digest } = f;
   const input: NotifyChoiceInput = { channels, quiet, from, to, digest };
+  if (f.follow) {
+    input.follow = true;
+  }
   if (f.address.trim()) {
     input.address = f.address.trim();
   }
@@ -41,9 +75,9 @@ export function inputOf(f: ChoiceForm): NotifyChoiceInput {
 }
 
 /** What is missing for the channels that are on, as sentences. */
-export function missingInChoice(f: ChoiceForm): string[] {
+export function missingInChoice(f: ChoiceForm, contact?: NotifyChoice["contact"]): string[] {
   const missing: string[] = [];
-  if (f.channels.includes("mail") && !f.address.trim()) {
+  if (f.channels.includes("mail") && !f.address.trim() && !contact?.mail) {
     missing.push("请填写邮箱");
   }
   if (f.channels.includes("webhook") && !f.url.trim()) {
@@ -52,7 +86,7 @@ export function missingInChoice(f: ChoiceForm): string[] {
   if (f.channels.includes("webhook") && !f.form) {
     missing.push("请选择机器人的种类");
   }
-  if (f.channels.includes("sms") && !f.phone.trim()) {
+  if (f.channels.includes("sms") && !f.phone.trim() && !contact?.phone) {
     missing.push("请填写手机号");
   }
   if (f.quiet && (!f.from || !f.to)) {

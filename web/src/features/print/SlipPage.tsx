@@ -58,7 +58,8 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
             <p className="slip-code">{grouped(slip.code)}</p>
             <Qr className="slip-qr" text={linkOf(slip.code)} label="查询进展的二维码" />
             <p>
-              用手机扫上面的二维码，或者打开 {fullUrl("/bs")} 输入查询码，可以看进展、补材料、取结果。有了进展不发短信。
+              用手机扫上面的二维码，或者打开 {fullUrl("/bs")} 输入查询码，可以看进展、补材料、取结果。
+              {slip.texted ? "有了结果会发短信到您留的手机号。" : "有了进展不发短信。"}
             </p>
             <p>
               不方便用手机的，带这张单子到{c.unit_name}

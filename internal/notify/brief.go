@@ -1,0 +1,46 @@
+package notify
+
+import (
+	"cmp"
+	"strings"
+)
+
+// BriefTemplate is one of the fixed texts of an SMS, with its variables written as SMS providers register them.
+type BriefTemplate string
+
+// The fixed texts. A provider approves each before it can be sent, so a change needs a new approval at every installation.
+const (
+	ReminderBrief BriefTemplate = "您有一条工作提醒：${kind}，办件编号${number}，请登录查看。"
+	ReceivedBrief BriefTemplate = "您的事项已登记，编号${number}。有了结果会再发短信。"
+	ResultBrief   BriefTemplate = "您的事项（编号${number}）${result}。详情请凭查询码查看，或凭编号向办理单位询问。"
+)
+
+// maxVariable is how many characters a variable holds at 阿里云.
+const maxVariable = 35
+
+// Brief is an SMS for an outside provider: it has no name, title or link.
+type Brief struct {
+	Template  BriefTemplate
+	Variables map[string]string
+}
+
+// Brief returns the parcel as an SMS for an outside provider.
+func (p Parcel) Brief() Brief {
+	number := cut(cmp.Or(p.Case, "无"), maxVariable)
+	switch p.Kind {
+	case Received:
+		return Brief{ReceivedBrief, map[string]string{"number": number}}
+	case Progress:
+		return Brief{ResultBrief, map[string]string{"number": number, "result": cut(p.Result, maxVariable)}}
+	}
+	return Brief{ReminderBrief, map[string]string{"number": number, "kind": cmp.Or(p.Kind.Title(), "测试消息")}}
+}
+
+// Text returns the text with its variables filled in.
+func (b Brief) Text() string {
+	var pairs []string
+	for name, value := range b.Variables {
+		pairs = append(pairs, "${"+name+"}", value)
+	}
+	return strings.NewReplacer(pairs...).Replace(string(b.Template))
+}

@@ -1,0 +1,115 @@
+package channel
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/notify"
+)
+
+const aliyunURL = "https://dysmsapi.aliyuncs.com"
+
+// aliyun is the SendSms call of 阿里云, version 2017-05-25.
+type aliyun struct {
+	CloudSMSConfig
+	now func() time.Time
+}
+
+const (
+	wrongAccount  = "账号或者密钥不对，请核对 GONGZHI_SMS_ACCOUNT、GONGZHI_SMS_SECRET"
+	wrongSign     = "签名不对或者没有通过审核，请核对 GONGZHI_SMS_SIGN"
+	wrongTemplate = "模板不对或者没有通过审核，请对照手册核对三个模板的编号和变量"
+	notSubscribed = "账号没有开通短信服务，或者没有发短信的权限"
+)
+
+var aliyunRefusals = map[string]refusal{
+	"isv.MOBILE_NUMBER_ILLEGAL":  {thisNumber, "手机号无效"},
+	"isv.BUSINESS_LIMIT_CONTROL": {thisNumber, "发给这个号码的短信超过了频率限制"},
+
+	"isv.SMS_TEMPLATE_ILLEGAL":        {thisText, wrongTemplate},
+	"isv.TEMPLATE_MISSING_PARAMETERS": {thisText, wrongTemplate},
+	"isv.TEMPLATE_PARAMS_ILLEGAL":     {thisText, wrongTemplate},
+	"isv.PARAM_LENGTH_LIMIT":          {thisText, wrongTemplate},
+
+	"isv.AMOUNT_NOT_ENOUGH":       {everything, "余额不足，请充值以后重发"},
+	"isv.OUT_OF_SERVICE":          {everything, "已经停机，请充值以后重发"},
+	"isv.DAY_LIMIT_CONTROL":       {everything, "今天的发送额度已用完，请调高限额或者明天重发"},
+	"isv.MONTH_LIMIT_CONTROL":     {everything, "本月的发送额度已用完，请调高限额以后重发"},
+	"isv.SMS_SIGNATURE_ILLEGAL":   {everything, wrongSign},
+	"isv.PRODUCT_UN_SUBSCRIPT":    {everything, notSubscribed},
+	"isv.PRODUCT_UNSUBSCRIBE":     {everything, notSubscribed},
+	"isp.RAM_PERMISSION_DENY":     {everything, notSubscribed},
+	"isv.ACCOUNT_NOT_EXISTS":      {everything, wrongAccount},
+	"isv.ACCOUNT_ABNORMAL":        {everything, "账户异常，请向阿里云查询"},
+	"InvalidAccessKeyId.NotFound": {everything, wrongAccount},
+	"InvalidAccessKeyId.Inactive": {everything, wrongAccount},
+	"SignatureDoesNotMatch":       {everything, wrongAccount},
+	"InvalidTimeStamp.Expired":    {everything, "服务器的时钟不准，请校时以后重发"},
+
+	"isp.SYSTEM_ERROR": {thisMoment, "对方系统出错"},
+	"Throttling":       {thisMoment, "请求太快"},
+	"Throttling.User":  {thisMoment, "请求太快"},
+	"Throttling.Api":   {thisMoment, "请求太快"},
+}
+
+func (a aliyun) request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
+	brief := p.Brief()
+	variables, err := json.Marshal(brief.Variables)
+	if err != nil {
+		return nil, err
+	}
+	code := map[notify.BriefTemplate]string{notify.ReminderBrief: a.Reminder, notify.ReceivedBrief: a.Received, notify.ResultBrief: a.Result}[brief.Template]
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, a.URL, nil)
+	if err != nil {
+		return nil, err
+	}
+	query := url.Values{"PhoneNumbers": {mobile}, "SignName": {a.Sign}, "TemplateCode": {code}, "TemplateParam": {string(variables)}, "OutId": {p.ID}}
+	r.Header.Set("Accept", "application/json")
+	signACS3(r, query, acsCall{"SendSms", "2017-05-25", rand.Text(), a.now()}, a.Account, a.Secret)
+	return r, nil
+}
+
+func (aliyun) answer(body []byte) (code string, accepted bool) {
+	var said struct{ Code string }
+	_ = json.Unmarshal(body, &said) // without a code the caller goes by the status
+	return said.Code, said.Code == "OK"
+}
+
+// acsCall is what the headers of a request to 阿里云 say.
+type acsCall struct {
+	action, version, nonce string
+	at                     time.Time
+}
+
+// signACS3 sets the query and the headers of a request without a body, and signs it with ACS3-HMAC-SHA256.
+func signACS3(r *http.Request, query url.Values, call acsCall, key, secret string) {
+	const algorithm = "ACS3-HMAC-SHA256"
+	digest := func(text string) string { d := sha256.Sum256([]byte(text)); return hex.EncodeToString(d[:]) }
+	r.URL.RawQuery = strings.ReplaceAll(query.Encode(), "+", "%20")
+	headers := map[string]string{
+		"host": r.URL.Host, "x-acs-action": call.action, "x-acs-version": call.version, "x-acs-signature-nonce": call.nonce,
+		"x-acs-date": call.at.UTC().Format(time.RFC3339), "x-acs-content-sha256": digest(""),
+	}
+	names := slices.Sorted(maps.Keys(headers))
+	var lines strings.Builder
+	for _, name := range names {
+		lines.WriteString(name + ":" + headers[name] + "\n")
+		if name != "host" {
+			r.Header.Set(name, headers[name])
+		}
+	}
+	signed := strings.Join(names, ";")
+	canonical := strings.Join([]string{r.Method, cmp.Or(r.URL.EscapedPath(), "/"), r.URL.RawQuery, lines.String(), signed, digest("")}, "\n")
+	signature := hex.EncodeToString(sum(secret, algorithm+"\n"+digest(canonical)))
+	r.Header.Set("Authorization", algorithm+" Credential="+key+",SignedHeaders="+signed+",Signature="+signature)
+}

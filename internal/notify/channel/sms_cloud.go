@@ -1,0 +1,218 @@
+package channel
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"gongzhi/internal/netfault"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+)
+
+// CloudSMSConfig is an account at an SMS provider.
+type CloudSMSConfig struct {
+	Provider string // aliyun or mas; empty: none
+	URL      string // aliyun: the endpoint, which has a default; mas: the whole address to submit to
+	Account  string // AccessKey ID; apId
+	Secret   string
+	Sign     string // the sign's name; its code
+	Company  string // mas: ecName
+	// The codes of the approved templates at 阿里云.
+	Reminder, Received, Result string
+
+	Timeout time.Duration // of one request; 0: smsTimeout
+}
+
+const smsTimeout = 15 * time.Second
+
+// provider is the protocol of one SMS provider.
+type provider interface {
+	request(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error)
+	// answer returns the code in the body of a response: "" if it has none, and accepted if the message was taken.
+	answer(body []byte) (code string, accepted bool)
+}
+
+// reach is what a refusal holds for.
+type reach int
+
+const (
+	thisText   reach = iota // every message with the same template, or not known
+	thisNumber              // one recipient
+	everything              // the account: the rest of the batch is not tried
+	thisMoment              // it was not sent, and may be tried again
+)
+
+// refusal explains a provider's code.
+type refusal struct {
+	reach reach
+	why   string
+}
+
+// CloudSMS sends text messages through a provider. No provider recognises a repeated request, so a message is tried again only if it is
+// certain that it was not accepted.
+type CloudSMS struct {
+	title    string
+	address  string
+	provider provider
+	refusals map[string]refusal
+	client   *http.Client
+}
+
+// NewCloudSMS returns the channel of an account. Its host needs no entry in hosts, the list of ParseAllowed; an internal network does. now is
+// real time.
+func NewCloudSMS(c CloudSMSConfig, hosts string, now func() time.Time) (*CloudSMS, error) {
+	s := &CloudSMS{}
+	required := [][2]string{{"ACCOUNT", c.Account}, {"SECRET", c.Secret}, {"SIGN", c.Sign}}
+	switch c.Provider {
+	case "aliyun":
+		c.URL = cmp.Or(c.URL, aliyunURL)
+		s.title, s.provider, s.refusals = "阿里云", aliyun{c, now}, aliyunRefusals
+		required = append(required, [][2]string{{"TEMPLATE_REMINDER", c.Reminder}, {"TEMPLATE_RECEIVED", c.Received}, {"TEMPLATE_RESULT", c.Result}}...)
+	case "mas":
+		s.title, s.provider, s.refusals = "移动云MAS", mas{c}, masRefusals
+		required = append(required, [][2]string{{"URL", c.URL}, {"COMPANY", c.Company}}...)
+	default:
+		return nil, errors.New("GONGZHI_SMS_PROVIDER 只能是 aliyun 或 mas")
+	}
+	var missing []string
+	for _, r := range required {
+		if r[1] == "" {
+			missing = append(missing, "GONGZHI_SMS_"+r[0])
+		}
+	}
+	if len(missing) > 0 {
+		return nil, fmt.Errorf("用%s发短信，还要设置 %s", s.title, strings.Join(missing, "、"))
+	}
+	u, err := url.Parse(c.URL)
+	switch {
+	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "":
+		return nil, errors.New("GONGZHI_SMS_URL 应以 https:// 开头，不带账号和参数")
+	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
+		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
+	}
+	allowed, err := ParseAllowed(hosts)
+	if err != nil {
+		return nil, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err)
+	}
+	s.address, s.client = c.URL, allowed.Client()
+	s.client.Timeout = cmp.Or(c.Timeout, smsTimeout)
+	if t, ok := s.client.Transport.(*http.Transport); ok {
+		// On a reused connection that the provider has just closed, nobody could tell whether a request had arrived.
+		t.ResponseHeaderTimeout, t.DisableKeepAlives = s.client.Timeout, true
+	}
+	return s, nil
+}
+
+// Address returns where requests go.
+func (s *CloudSMS) Address() string { return s.address }
+
+// Try checks that the provider answers at all. It sends no message and no credentials.
+func (s *CloudSMS) Try(ctx context.Context) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodHead, s.address, nil)
+	if err != nil {
+		return err
+	}
+	answer, err := s.client.Do(r)
+	if err != nil {
+		return s.unreachable(err)
+	}
+	return answer.Body.Close()
+}
+
+// Station implements notify.Sender: there is one account.
+func (*CloudSMS) Station(notify.Parcel) string { return "cloud" }
+
+// Send implements notify.Sender. It starts no request that the context might cut short.
+func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
+	errs := make([]error, len(parcels))
+	var rest error
+	for i, p := range parcels {
+		deadline, limited := ctx.Deadline()
+		if rest == nil && (ctx.Err() != nil || i > 0 && limited && time.Until(deadline) < s.client.Timeout) { //gongzhi:wallclock a context's deadline is real time
+			rest = &notify.Postponed{Reason: "这一批短信太多，稍后接着发"}
+		}
+		if errs[i] = rest; rest == nil {
+			errs[i], rest = s.send(context.WithoutCancel(ctx), p)
+		}
+	}
+	return errs
+}
+
+// providerCode matches what may be quoted of an answer. Its text is not: 阿里云 repeats the request in it.
+var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
+
+// send returns the outcome of one message, and that of the rest of the batch if it is not to be tried.
+func (s *CloudSMS) send(ctx context.Context, p notify.Parcel) (own, rest error) {
+	mobiles := record.Mobiles(p.Choice.Phone)
+	if len(mobiles) == 0 {
+		return &notify.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
+	}
+	var connected atomic.Bool
+	r, err := s.provider.request(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}), mobiles[0], p)
+	if err != nil {
+		return &notify.PermanentError{Reason: "短信写不出来"}, nil
+	}
+	answer, err := s.client.Do(r)
+	if err != nil && !connected.Load() {
+		err = s.unreachable(err)
+		if errors.As(err, new(*notify.PermanentError)) {
+			return err, err
+		}
+		return err, &notify.Postponed{Reason: err.Error()}
+	}
+	if err != nil {
+		return s.unknown("没有回答")
+	}
+	defer func() { _ = answer.Body.Close() }()
+	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxAnswer)) // a part has no code
+	code, accepted := s.provider.answer(body)
+	known := s.refusals[code]
+	switch status := answer.StatusCode; {
+	case accepted:
+		return nil, nil
+	case known.why != "":
+	case status == http.StatusTooManyRequests:
+		code, known = "429", refusal{thisMoment, "请求太快"}
+	case providerCode.MatchString(code) && status < 500:
+		known.why = "原因请按代码向对方查询"
+	case status >= 300 && status < 500:
+		code, known = fmt.Sprint(status), refusal{everything, "接口地址不对，请核对 GONGZHI_SMS_URL"}
+	default:
+		return s.unknown("的回答读不懂")
+	}
+	reason := fmt.Sprintf("%s拒绝了：%s（%s）", s.title, known.why, code)
+	own = &notify.PermanentError{Reason: reason, Channel: known.reach != thisNumber}
+	switch known.reach {
+	case thisMoment:
+		return errors.New(reason), &notify.Postponed{Reason: reason}
+	case everything:
+		return own, own
+	}
+	return own, nil
+}
+
+// unknown is the outcome of a request that may have been accepted.
+func (s *CloudSMS) unknown(what string) (own, rest error) {
+	return &notify.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &notify.Postponed{Reason: s.title + what}
+}
+
+// unreachable says why no connection was made. The error itself has the request's address, with the recipient in it.
+func (s *CloudSMS) unreachable(err error) error {
+	if errors.Is(err, errInner) {
+		return &notify.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
+	}
+	if cause := netfault.Of(err); cause != "" {
+		return fmt.Errorf("连不上%s：%s", s.title, cause)
+	}
+	return errors.New("连不上" + s.title)
+}

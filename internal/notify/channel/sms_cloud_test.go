@@ -1,0 +1,202 @@
+package channel
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+)
+
+// The worked example of https://help.aliyun.com/document_detail/2593177.html. No request is sent.
+func TestACS3WorkedExample(t *testing.T) {
+	t.Parallel()
+	r := &http.Request{Method: http.MethodPost, URL: &url.URL{Host: "ecs.cn-shanghai.aliyuncs.com"}, Header: http.Header{}}
+	query := url.Values{"RegionId": {"cn-shanghai"}, "ImageId": {"win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"}}
+	at := time.Date(2023, time.October, 26, 18, 22, 32, 0, time.FixedZone("", 8*60*60))
+	signACS3(r, query, acsCall{"RunInstances", "2014-05-26", "3156853299f313e23d1673dc12e1703d", at}, "YourAccessKeyId", "YourAccessKeySecret")
+	require.Equal(t, "ACS3-HMAC-SHA256 Credential=YourAccessKeyId,SignedHeaders=host;x-acs-action;x-acs-content-sha256;x-acs-date;x-acs-signature-nonce;x-acs-version,"+
+		"Signature=06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0", r.Header.Get("Authorization"))
+}
+
+// The worked example of the HTTP interface of 移动云MAS.
+func TestMASWorkedExample(t *testing.T) {
+	t.Parallel()
+	c := CloudSMSConfig{Company: "政企分公司测试", Account: "demo0", Secret: "123qwe", Sign: "DWItALe3A"}
+	require.Equal(t, "7997ddb079db2155b517b21b2a812370", masMAC(c, "13800138000", "移动改变生活。"))
+}
+
+const smsSecret = "the-secret"
+
+// smsServer is a provider that checks signatures, and answers each number as it is told to.
+type smsServer struct {
+	*httptest.Server
+	answers map[string]http.HandlerFunc
+	mu      sync.Mutex
+	took    []string
+}
+
+func newSMSServer(t *testing.T, answers map[string]http.HandlerFunc) *smsServer {
+	s := &smsServer{answers: answers}
+	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		read, accept, refuse := readAliyun, `{"Code":"OK"}`, `{"Code":"SignatureDoesNotMatch","Message":"`+r.URL.RawQuery+`"}`
+		if r.URL.Path == "/sms/submit" {
+			read, accept, refuse = readMAS, `{"rspcod":"success","success":true}`, `{"rspcod":"IllegalMac","success":false}`
+		}
+		mobile, text, signed := read(t, r)
+		s.mu.Lock()
+		s.took = append(s.took, mobile+" "+text)
+		s.mu.Unlock()
+		switch answer := s.answers[mobile]; {
+		case !signed:
+			says(http.StatusBadRequest, refuse)(w, r)
+		case answer != nil:
+			answer(w, r)
+		default:
+			says(http.StatusOK, accept)(w, r)
+		}
+	}))
+	t.Cleanup(s.Close)
+	return s
+}
+
+func (s *smsServer) taken() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.took
+}
+
+func says(status int, body string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status); _, _ = io.WriteString(w, body) }
+}
+
+func readAliyun(t *testing.T, r *http.Request) (mobile, text string, signed bool) {
+	at, err := time.Parse(time.RFC3339, r.Header.Get("x-acs-date"))
+	assert.NoError(t, err)
+	q, again := r.URL.Query(), &http.Request{Method: r.Method, URL: &url.URL{Host: r.Host, Path: r.URL.Path}, Header: http.Header{}}
+	signACS3(again, q, acsCall{"SendSms", "2017-05-25", r.Header.Get("x-acs-signature-nonce"), at}, "id", smsSecret)
+	return q.Get("PhoneNumbers"), q.Get("SignName") + " " + q.Get("TemplateCode") + " " + q.Get("TemplateParam"), again.Header.Get("Authorization") == r.Header.Get("Authorization")
+}
+
+func readMAS(t *testing.T, r *http.Request) (mobile, text string, signed bool) {
+	var m map[string]string
+	assert.NoError(t, json.NewDecoder(base64.NewDecoder(base64.StdEncoding, r.Body)).Decode(&m))
+	return m["mobiles"], m["content"], m["mac"] == masMAC(CloudSMSConfig{Company: m["ecName"], Account: m["apId"], Secret: smsSecret, Sign: m["sign"]}, m["mobiles"], m["content"])
+}
+
+func (s *smsServer) config(provider string) CloudSMSConfig {
+	return CloudSMSConfig{Provider: provider, URL: s.URL + map[string]string{"mas": "/sms/submit"}[provider], Account: "id", Secret: smsSecret, Sign: "星梧 区", Company: "星梧区",
+		Reminder: "SMS_1", Received: "SMS_2", Result: "SMS_3"}
+}
+
+// sendThree sends one message of each text, and describes the outcomes.
+func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string, first error) {
+	t.Helper()
+	s, err := NewCloudSMS(c, hosts, time.Now)
+	require.NoError(t, err)
+	var parcels []notify.Parcel
+	for i, kind := range []notify.Kind{notify.Red, notify.Received, notify.Progress} {
+		parcels = append(parcels, notify.Parcel{ID: "d", Kind: kind, Case: "XW-1", Result: "已办结", Link: "https://gongzhi.example/", Letter: notify.Letter{Subject: "标题", Text: "标题"},
+			Choice: notify.Choice{Phone: fmt.Sprint("+861380000000", i)}})
+	}
+	for _, err := range s.Send(t.Context(), parcels) {
+		require.NotRegexp(t, smsSecret+"|1380000000", fmt.Sprint(err))
+		outcome, permanent := "retry", (*notify.PermanentError)(nil)
+		switch {
+		case err == nil:
+			outcome = "sent"
+		case errors.As(err, new(*notify.Postponed)):
+			outcome = "later"
+		case errors.As(err, &permanent):
+			outcome = map[bool]string{true: "channel", false: "person"}[permanent.Channel]
+		}
+		outcomes, first = append(outcomes, outcome), cmp.Or(first, err)
+	}
+	return outcomes, first
+}
+
+const loopback = "127.0.0.0/8"
+
+func TestCloudSMSHasNoTitleOrLink(t *testing.T) {
+	t.Parallel()
+	for provider, want := range map[string][]string{
+		"aliyun": {`13800000000 星梧 区 SMS_1 {"kind":"红牌提醒","number":"XW-1"}`, `13800000001 星梧 区 SMS_2 {"number":"XW-1"}`, `13800000002 星梧 区 SMS_3 {"number":"XW-1","result":"已办结"}`},
+		"mas": {"13800000000 您有一条工作提醒：红牌提醒，办件编号XW-1，请登录查看。", "13800000001 您的事项已登记，编号XW-1。有了结果会再发短信。",
+			"13800000002 您的事项（编号XW-1）已办结。详情请凭查询码查看，或凭编号向办理单位询问。"},
+	} {
+		server := newSMSServer(t, nil)
+		c := server.config(provider)
+		_, err := sendThree(t, c, loopback)
+		require.NoError(t, err)
+		require.Equal(t, want, server.taken())
+
+		c.Secret = "wrong"
+		outcomes, err := sendThree(t, c, loopback)
+		require.Equal(t, []string{"channel", "channel", "channel"}, outcomes)
+		require.ErrorContains(t, err, "GONGZHI_SMS_SECRET")
+		require.Len(t, server.taken(), 4, "a wrong key is tried once")
+	}
+}
+
+func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
+	t.Parallel()
+	code := func(status int, code string) http.HandlerFunc { return says(status, `{"Code":"`+code+`"}`) }
+	for why, c := range map[string]struct {
+		answer   http.HandlerFunc
+		outcomes string
+		requests int
+	}{
+		"手机号无效":           {code(200, "isv.MOBILE_NUMBER_ILLEGAL"), "[person sent sent]", 3},
+		"频率限制":            {code(200, "isv.BUSINESS_LIMIT_CONTROL"), "[person sent sent]", 3},
+		"模板不对":            {code(200, "isv.SMS_TEMPLATE_ILLEGAL"), "[channel sent sent]", 3},
+		"isv.NEW":         {code(200, "isv.NEW"), "[channel sent sent]", 3},
+		"额度已用完":           {code(200, "isv.DAY_LIMIT_CONTROL"), "[channel channel channel]", 1},
+		"请求太快":            {code(400, "Throttling.User"), "[retry later later]", 1},
+		"GONGZHI_SMS_URL": {http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP, "[channel channel channel]", 1},
+		"读不懂，不知道":         {says(504, "<html>"), "[channel later later]", 1},
+		"没有回答，不知道":        {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "[channel later later]", 1},
+	} {
+		server := newSMSServer(t, map[string]http.HandlerFunc{"13800000000": c.answer})
+		config := server.config("aliyun")
+		if why == "没有回答，不知道" {
+			config.Timeout = time.Second
+		}
+		outcomes, err := sendThree(t, config, loopback)
+		require.Equal(t, c.outcomes, fmt.Sprint(outcomes), why)
+		require.ErrorContains(t, err, why)
+		require.Len(t, server.taken(), c.requests, why)
+	}
+
+	server := newSMSServer(t, nil)
+	_, err := sendThree(t, server.config("mas"), "")
+	require.ErrorContains(t, err, "GONGZHI_WEBHOOK_HOSTS")
+	require.Empty(t, server.taken())
+	server.Close()
+	outcomes, _ := sendThree(t, server.config("mas"), loopback)
+	require.Equal(t, []string{"retry", "later", "later"}, outcomes, "without a connection nothing was sent")
+}
+
+func TestCloudSMSNamesWhatIsMissing(t *testing.T) {
+	t.Parallel()
+	for want, c := range map[string]CloudSMSConfig{
+		"aliyun 或 mas":                        {Provider: "tencent"},
+		"GONGZHI_SMS_TEMPLATE_RESULT":         {Provider: "aliyun", Account: "a", Secret: "s", Sign: "s", Reminder: "1", Received: "2"},
+		"GONGZHI_SMS_URL、GONGZHI_SMS_COMPANY": {Provider: "mas", Account: "a", Secret: "s", Sign: "s"},
+		"/sms/submit":                         {Provider: "mas", Account: "a", Secret: "s", Sign: "s", Company: "c", URL: "https://mas.example"},
+	} {
+		_, err := NewCloudSMS(c, "", time.Now)
+		require.ErrorContains(t, err, want)
+	}
+}

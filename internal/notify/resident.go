@@ -1,0 +1,75 @@
+package notify
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// The kinds of text messages to the resident of a public procedure, whoever has filed it. They have fixed texts, which name neither the
+// procedure nor the lookup code: the number may be mistyped.
+const (
+	Received Kind = "received" // 已登记，告知编号
+	Progress Kind = "progress" // 答复、补正、批准、办结
+)
+
+// ForResident reports whether messages of the kind go to a resident.
+func (k Kind) ForResident() bool { return k == Received || k == Progress }
+
+// PerDay returns how many messages of a resident's kind one number gets in a day. Anybody can type a stranger's number into the public form.
+func (k Kind) PerDay() int {
+	if k == Received {
+		return 3
+	}
+	return 6
+}
+
+// ResidentMessage returns the message of an event to the resident, and whether there is one. The caller checks that the procedure is public.
+func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, bool, error) {
+	m := Message{Source: fmt.Sprintf("%s.%d.resident", e.Case, e.Seq), Kind: Progress, Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind,
+		To: procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: procedure.Resident}}
+	switch e.Type {
+	case procedure.CaseStarted:
+		m.Kind = Received
+		return m, true, nil
+	case procedure.CasePhased:
+		if c.State == procedure.Executing {
+			m.Remark = "已批准"
+		}
+	case procedure.CaseClosed:
+		m.Remark = c.State.Ending()
+	case procedure.TaskOpened:
+		var p struct{ Task string }
+		if err := json.Unmarshal(e.Data, &p); err != nil {
+			return m, false, err
+		}
+		t, err := task(p.Task)
+		if err != nil {
+			return m, false, err
+		}
+		if i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" }); i >= 0 && t.Added == "" {
+			if m.Task, m.Remark = t.ID, "已有答复"; t.Options[i].Applicant {
+				m.Remark = "需要补正"
+			}
+		}
+	}
+	return m, m.Remark != "", nil
+}
+
+// ResidentDelivery returns the text message of a resident's message, which waits through the usual quiet hours. It holds no phone number:
+// that is read from the case when it is sent. sent counts today's earlier messages of the kind to the number.
+func ResidentDelivery(m Message, sent int, t Tick) Delivery {
+	who := procedure.ResidentOf("")
+	d := Delivery{
+		ID: ID(m.Source, who.User, SMS), Channel: SMS, Person: Person{User: who.User, Name: who.Name}, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At,
+		State: Queued, Held: Usual().Hold(m.Kind, SMS, t.Case), Message: m,
+		Letter: Letter{Subject: m.Kind.Title(), Text: Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text()},
+	}
+	if sent >= m.Kind.PerDay() {
+		d.State, d.Reason = Dropped, fmt.Sprintf("这个号码今天已有 %d 条这样的短信，不再发送", m.Kind.PerDay())
+	}
+	return d
+}

@@ -1,0 +1,63 @@
+package staff
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+)
+
+func readContacts(t *testing.T, heads, rows string) Report {
+	t.Helper()
+	k := known()
+	k.Contacts = map[string]record.Contact{"tao": {Phone: "13900000002", Mail: "tao@example.cn", Workplace: "TaoHuai"}, "far": {Workplace: "Far"}}
+	r, err := Read("人员.csv", []byte("单位,姓名,账号,岗位,"+heads+"\n"+rows), nil, k)
+	require.NoError(t, err)
+	require.Empty(t, r.Questions)
+	return r
+}
+
+func TestContactsAsPeopleBringThem(t *testing.T) {
+	t.Parallel()
+	for heads, rows := range map[string]string{
+		"手机,邮箱,企业微信或钉钉账号": "槐荫社区,林杏,lin,社区主任,13800000001,lin@example.cn,LinXing\n",
+		"联系电话,电子邮箱,企业微信账号": "槐荫社区,林杏,lin,社区主任,+86 138-0000-0001,,\n槐荫社区,林杏,lin,网格员,,lin＠Example.cn,LinXing\n" +
+			"槐荫社区,林杏,lin,社区党组织书记,１３８００００００01,,linxing\n",
+		"手机号码,E-mail,钉钉": "槐荫社区,林杏,lin,社区主任,0551-62345678/13800000001/13700000003,lin@example.cn;x@example.cn,LinXing\n槐荫社区,陶槐,tao,社区主任,,,taohuai\n",
+	} {
+		r := readContacts(t, heads, rows)
+		require.Empty(t, r.Bad, heads)
+		require.Equal(t, map[string]record.Contact{"lin": {Phone: "13800000001", Mail: "lin@example.cn", Workplace: "LinXing"}}, r.Contacts, heads)
+	}
+	r := readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n")
+	require.Empty(t, r.Bad, "an account that is there needs no post")
+	require.Equal(t, map[string]record.Contact{"tao": {Phone: "13800000001"}}, r.Contacts)
+}
+
+func TestUnreadableAddressesAreNotedAndChangeNothing(t *testing.T) {
+	t.Parallel()
+	for cells, note := range map[string]string{"1.38E+10,": "科学计数", "0551-62345678,": "不是 11 位的手机号", "1380000000,": "不是 11 位的手机号", ",tao.example.cn": "不是邮件地址"} {
+		r := readContacts(t, "手机,邮箱", "槐荫社区,陶槐,tao,社区主任,"+cells+"\n")
+		require.Empty(t, r.Bad, cells)
+		require.Empty(t, r.Contacts, cells)
+		require.Contains(t, fmt.Sprint(r.Notes), note, cells)
+	}
+}
+
+func TestDoubtfulContactsRejectTheRow(t *testing.T) {
+	t.Parallel()
+	const lin = "槐荫社区,林杏,lin,社区主任,"
+	for rows, why := range map[string]string{
+		lin + ",taohuai\n": "已经是陶槐（tao）的",
+		lin + ",far\n":     "不归您管",
+		lin + ",小林\n":      "不是姓名或者昵称",
+		lin + ",Lin\n槐荫社区,卫二,wei,网格员,,lin\n":                 "已经是林杏（lin）的",
+		lin + "13800000001,\n槐荫社区,林杏,lin,网格员,13800000002,\n": "和第 2 行给林杏写的不一样",
+	} {
+		r := readContacts(t, "手机,企业微信账号", rows)
+		require.Len(t, r.Bad, 1, rows)
+		require.Contains(t, r.Bad[0].Why, why)
+	}
+}

@@ -1,0 +1,121 @@
+package storetest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/store"
+)
+
+// claimedAt fans out at a moment and returns what is then sent.
+func claimedAt(t *testing.T, b Bundle, at time.Time, ready ...notify.Channel) []notify.Delivery {
+	t.Helper()
+	tick := notify.Tick{Engine: at, Case: at, Channels: ready}
+	f, err := b.FanOut(t.Context(), tick)
+	require.NoError(t, err)
+	require.Zero(t, f.Nobody)
+	list, err := b.ClaimDeliveries(t.Context(), tick, at.AddDate(1, 0, 0), 100)
+	require.NoError(t, err)
+	return list
+}
+
+// testDistrictChannels: who has chosen nothing gets a message at the addresses of his account, as his area has set.
+func testDistrictChannels(t *testing.T, b Bundle) {
+	staff(t, b)
+	ctx, sent := t.Context(), 0
+	urge := func(ready ...notify.Channel) (to []string) {
+		sent++
+		require.NoError(t, b.Tell(ctx, []notify.Message{{Source: fmt.Sprint(sent), Kind: notify.Urged, At: Now, To: Office}}))
+		for _, d := range claimedAt(t, b, Now, ready...) {
+			to = append(to, map[notify.Channel]string{notify.Workplace: d.Choice.Workplace, notify.Mail: d.Choice.Address, notify.SMS: d.Choice.Phone}[d.Channel])
+		}
+		return to
+	}
+	require.Empty(t, urge(notify.Outside()...))
+	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{
+		"li": {Phone: "13800000001", Mail: "li@example.cn", Workplace: "LiSi"}, "wang": {Phone: "13800000002"},
+	}}))
+	require.NotContains(t, fmt.Sprint(Dump(t, b, "contacts")), "1380000000")
+	Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), store.CodeWorkplaceTaken)
+	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.Outside()...))
+	require.Equal(t, []string{"li@example.cn"}, urge(notify.Mail))
+
+	unit, err := b.Unit(ctx, Office.Unit)
+	require.NoError(t, err)
+	require.NoError(t, b.SaveNotifyPlan(ctx, "/elsewhere/", notify.Plan{notify.Urged: {SMS: notify.SMSNever}}))
+	require.NoError(t, b.SaveNotifyPlan(ctx, record.AreaOf(unit), notify.Plan{notify.Urged: {SMS: notify.SMSAlways}}))
+	require.Equal(t, []string{"13800000001", "13800000002"}, urge(notify.Outside()...))
+	own := notify.Usual()
+	own.Channels = []notify.Channel{notify.Mail}
+	require.NoError(t, b.SaveNotifyChoice(ctx, "li", own))
+	require.Equal(t, []string{"li@example.cn", "13800000002"}, urge(notify.Outside()...))
+
+	backlog, err := b.NotifyBacklog(ctx, tick())
+	require.NoError(t, err)
+	require.Zero(t, backlog.Failed)
+}
+
+// testResidentTexts: the number and the result go to the mobile in the form, by day, and not without limit.
+func testResidentTexts(t *testing.T, b Bundle) {
+	staff(t, b)
+	ctx, text := t.Context(), flow.Template("report").Text()
+	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text}
+	require.NoError(t, b.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
+	d.Revision, d.Version, d.Draft = 1, 1, nil
+	require.NoError(t, b.SaveDefinition(ctx, d, &record.DefinitionVersion{By: "甲", At: Now, Text: text}, record.AuditEntry{}))
+	filed := 0
+	file := func(phone string) *Script {
+		filed++
+		s := File(t, b.Store, d.Kind, "XW", "0101", Now.Add(time.Duration(filed)*time.Second), `{"what":"不亮","phone":"`+phone+`"}`)
+		AppendAll(t, b, s)
+		return s
+	}
+	texts := func(hour int, ready ...notify.Channel) (all []string) {
+		for _, d := range claimedAt(t, b, calendar.DateOf(Now).Start().Add(time.Duration(hour)*time.Hour), ready...) {
+			all = append(all, d.Choice.Phone+" "+d.Text)
+		}
+		return all
+	}
+	file("13900001111")
+	require.Empty(t, texts(10, notify.Mail))
+	file("")
+	file("0551-62345678")
+	s := file("139-0000-1111")
+	require.Equal(t, []string{"13900001111 您的事项已登记，编号" + s.Number + "。有了结果会再发短信。"}, texts(10, notify.SMS))
+	for range 4 {
+		file("+86 13900001111")
+	}
+	file("13900002222")
+	require.Len(t, texts(11, notify.SMS), 2+1)
+
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + "/2", Stage: "callback", Round: 1, Holder: Office,
+		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}}})
+	AppendAll(t, b, s)
+	require.Empty(t, texts(23, notify.SMS))
+	require.Contains(t, fmt.Sprint(texts(24+8, notify.SMS)), s.Number+"）已有答复。")
+	file("13900001111")
+	require.Len(t, texts(24+9, notify.SMS), 1, "the limit is that of a day")
+
+	s.Add(procedure.TaskAnswered, Officer, "", answered(s.Number+"/2"))
+	s.Ends(procedure.Completed)
+	AppendAll(t, b, s)
+	later := notify.Tick{Engine: Now.AddDate(0, 0, 2), Case: Now.AddDate(0, 0, 2), Channels: []notify.Channel{notify.SMS}}
+	_, err := b.FanOut(ctx, later)
+	require.NoError(t, err)
+	last := claimedAt(t, b, later.Case, notify.SMS)
+	require.Len(t, last, 1)
+	require.Contains(t, last[0].Text, "已办结")
+	require.NoError(t, b.SettleDeliveries(ctx, last[0].Claim, []notify.Result{notify.Settle(last[0], &notify.PermanentError{Reason: "余额不足", Channel: true}, Now, Now)}))
+	lost, err := b.Undelivered(ctx, 10)
+	require.NoError(t, err)
+	require.Len(t, lost, 1, "though the case is closed")
+	require.NotContains(t, fmt.Sprint(Dump(t, b, "outbox", "deliveries", "resident_texts")), "13900001111")
+}

@@ -1,0 +1,100 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Checkbox, Select } from "antd";
+import { useState } from "react";
+import { Link } from "react-router";
+import { api, data, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import type { components } from "../../api/schema";
+import { Loaded } from "../../components/Loaded";
+import "./channels.css";
+
+type Plan = components["schemas"]["ChannelPlan"];
+type Route = Plan["routes"][number]["default"];
+
+const queryKey = ["notify", "channels"];
+
+const smsRules: { value: Route["sms"]; label: string }[] = [
+  { value: "never", label: "不发短信" },
+  { value: "fallback", label: "没有别的渠道才发短信" },
+  { value: "always", label: "都发短信" },
+];
+
+/** The channels of each kind of message, for everybody who has not chosen his own. */
+export function ChannelSection() {
+  const query = useQuery({ queryKey, queryFn: () => data(api.GET("/api/v1/notify/channels")) });
+  return (
+    <Loaded query={query} rows={8}>
+      {(plan) => <PlanEditor plan={plan} />}
+    </Loaded>
+  );
+}
+
+function PlanEditor({ plan }: { plan: Plan }) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const [edits, setEdits] = useState<Record<string, Route>>({});
+  const rows = plan.routes.map((r) => ({ ...r, ...edits[r.kind] }));
+  const changed = rows.filter((r, i) => !same(r, plan.routes[i]));
+  const save = useMutation({
+    mutationFn: () => {
+      const routes = changed.map(({ kind, workplace, mail, sms }) => ({ kind, workplace, mail, sms }));
+      return data(api.PUT("/api/v1/notify/channels", { params: { header: once() }, body: { routes } }));
+    },
+    onSuccess: (saved) => {
+      client.setQueryData(queryKey, saved);
+      setEdits({});
+      message.success("通知渠道已保存");
+      return client.invalidateQueries({ queryKey: ["notify", "choice"] });
+    },
+  });
+  const unready = plan.available.filter((c) => !c.ready && c.channel !== "webhook").map((c) => c.title);
+  return (
+    <div className="admin-pad stack">
+      <p>
+        站内消息都发。此外每种消息走哪些渠道，在这里为全区设定；自己在「通知设置」里另选了的人，照他自己的。谁还收不到，见
+        <Link to="/admin/setup">启用检查</Link>。
+      </p>
+      {unready.length > 0 && (
+        <Alert type="info" showIcon title={`还没有配置：${unready.join("、")}。可以先选好，运维人员配置以后才会发。`} />
+      )}
+      <ul className="routes">
+        {rows.map(({ kind, title, workplace, mail, sms }) => {
+          const change = (part: Partial<Route>) => setEdits({ ...edits, [kind]: { workplace, mail, sms, ...part } });
+          return (
+            <li key={kind}>
+              <strong>{title}</strong>
+              <Checkbox
+                aria-label={`${title}发企业微信或钉钉`}
+                checked={workplace}
+                onChange={(e) => change({ workplace: e.target.checked })}
+              >
+                企业微信或钉钉
+              </Checkbox>
+              <Checkbox aria-label={`${title}发邮件`} checked={mail} onChange={(e) => change({ mail: e.target.checked })}>
+                邮件
+              </Checkbox>
+              <Select aria-label={`${title}的短信`} value={sms} options={smsRules} onChange={(rule) => change({ sms: rule })} />
+            </li>
+          );
+        })}
+      </ul>
+      {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
+      <div className="row routes-bar">
+        <Button type="primary" disabled={changed.length === 0} loading={save.isPending} onClick={() => save.mutate()}>
+          保存
+        </Button>
+        <Button
+          disabled={rows.every((r) => same(r, r.default))}
+          onClick={() => setEdits(Object.fromEntries(rows.map((r) => [r.kind, r.default])))}
+        >
+          恢复默认
+        </Button>
+        {changed.length > 0 && <span className="muted">改了 {changed.length} 种，还没有保存</span>}
+      </div>
+    </div>
+  );
+}
+
+function same(a: Route, b?: Route): boolean {
+  return a.workplace === b?.workplace && a.mail === b.mail && a.sms === b.sms;
+}

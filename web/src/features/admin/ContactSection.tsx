@@ -1,0 +1,80 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Form, Input } from "antd";
+import { api, data, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import { Loaded } from "../../components/Loaded";
+import { setupKey } from "./postTypes";
+
+interface Contact {
+  phone: string;
+  mail: string;
+  workplace: string;
+}
+
+const fields = ["phone", "mail", "workplace"] as const;
+
+/** Where reminders reach the holder of an account. */
+export function ContactSection({ user, waiting }: { user: string; waiting: string }) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const [form] = Form.useForm<Contact>();
+  const path = { id: user };
+  const queryKey = ["contact", user];
+  const query = useQuery({
+    queryKey,
+    queryFn: () => data(api.GET("/api/v1/users/{id}/contact", { params: { path } })),
+    gcTime: 0,
+  });
+  const save = useMutation({
+    mutationFn: (body: Partial<Contact>) =>
+      data(api.PUT("/api/v1/users/{id}/contact", { params: { header: once(), path }, body })),
+    onSuccess: (saved) => {
+      client.setQueryData(queryKey, saved);
+      client.invalidateQueries({ queryKey: setupKey });
+      form.setFieldsValue(saved);
+      if (saved.waits) {
+        message.info(`企业微信或钉钉账号的修改${waiting}`);
+      } else {
+        message.success("联系方式已保存");
+      }
+    },
+  });
+  return (
+    <section className="stack">
+      <h3>联系方式</h3>
+      <Loaded query={query}>
+        {(kept) => (
+          <Form
+            form={form}
+            name="contact"
+            layout="vertical"
+            initialValues={kept}
+            onFinish={(typed: Contact) =>
+              save.mutate(Object.fromEntries(fields.filter((f) => typed[f] !== kept[f]).map((f) => [f, typed[f]])))
+            }
+          >
+            <Form.Item name="phone" label="手机">
+              <Input inputMode="tel" autoComplete="off" maxLength={40} />
+            </Form.Item>
+            <Form.Item name="mail" label="邮箱">
+              <Input inputMode="email" autoComplete="off" maxLength={254} />
+            </Form.Item>
+            <Form.Item
+              name="workplace"
+              label="企业微信或钉钉账号"
+              extra="通讯录里的账号（UserID）。用它可以直接登录，所以修改它算作重置密码，会通知本人。"
+            >
+              <Input autoComplete="off" maxLength={80} />
+            </Form.Item>
+            <div className="stack">
+              {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
+              <Button htmlType="submit" className="user-disable" loading={save.isPending}>
+                保存联系方式
+              </Button>
+            </div>
+          </Form>
+        )}
+      </Loaded>
+    </section>
+  );
+}

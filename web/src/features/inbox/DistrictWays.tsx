@@ -1,0 +1,17 @@
+import type { NotifyChoice } from "../../api/types";
+import { type ChoiceForm, districtWays } from "./choice";
+
+/** What following the district means for this person: which messages come over which channels. */
+export function DistrictWays({ choice, form }: { choice: NotifyChoice; form: ChoiceForm }) {
+  const groups = districtWays(choice, form);
+  return (
+    <div className="notify-more">
+      {groups.map(({ ways, kinds }) => (
+        <p key={ways}>
+          <strong>{ways || "只有站内消息"}</strong>：
+          <span className="muted">{groups.length === 1 ? "各种消息" : kinds.join("、")}</span>
+        </p>
+      ))}
+    </div>
+  );
+}

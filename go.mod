@@ -24,7 +24,7 @@ require (
 	github.com/prometheus/client_golang v1.21.0 // metrics
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.1 // tests hold the manifests against the API of Kubernetes
 	github.com/spf13/cobra v1.10.2 // command lines
-	github.com/standard-webhooks/standard-webhooks/libraries v1.3.0 // signs the events of subscriptions
+	github.com/standard-webhooks/standard-webhooks/libraries v1.3.0 // signs the events of subscriptions and the calls of definitions
 	github.com/stretchr/testify v1.12.1 // tests
 	github.com/wneessen/go-mail v0.8.1 // mail
 	github.com/xuri/excelize/v2 v2.11.1 // Excel: rolls, lists, reports

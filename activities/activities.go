@@ -54,6 +54,8 @@ type Activities struct {
 	Calendars Calendars
 	Lists     Lists
 	Parties   Parties // nil: nobody is recused, as in a forecast
+
+	Connections Connections
 }
 
 // Record appends events to a case. It is idempotent by case and sequence number, so Temporal may retry it. If earlier events are

@@ -34,6 +34,8 @@ type PlanRequest struct {
 	Running *calendar.Deadline
 	AsOf    procedure.AsOf
 	People  bool // false: only dates are wanted
+	// System is the connection whose service account is asked too.
+	System string `json:",omitempty"`
 	// Stage and Round are set when a stage opens, and Opening with them.
 	Stage   string
 	Round   int
@@ -78,6 +80,11 @@ func (a *Activities) Plan(ctx context.Context, r PlanRequest) (Plan, error) {
 	var p Plan
 	if r.People {
 		if err := a.people(ctx, r, &p); err != nil {
+			return Plan{}, err
+		}
+	}
+	if r.People && r.System != "" {
+		if err := a.askSystem(ctx, r, &p); err != nil {
 			return Plan{}, err
 		}
 	}

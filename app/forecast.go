@@ -35,7 +35,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	}
 	defer func() { <-f.turn }()
 	c := forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: workflows.Catalog()[filing.Kind], Filing: filing, Form: form,
-		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store}).Plan,
+		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
 			stored, err := f.store.Command(ctx, id)
 			return stored.Command, err
@@ -83,7 +83,7 @@ func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Defin
 	}
 	defer func() { <-f.turn }()
 	c := forecast.Case{Workflow: workflows.Flow, Filing: procedure.Filing{District: district},
-		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store}).Plan}
+		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}

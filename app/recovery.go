@@ -16,7 +16,7 @@ func (c *services) recovery(eng *engine.Engine) *recovery.Service {
 		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow, Recall: c.recall, Clock: c.caseClock.Mapping,
 		Now: c.caseClock.Now, Logger: c.log,
 		Plan: func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
-			return (&activities.Activities{Directory: c.store, Calendars: c.store, Parties: c.cases}).Plan(ctx, r)
+			return (&activities.Activities{Directory: c.store, Calendars: c.store, Parties: c.cases, Connections: c.store}).Plan(ctx, r)
 		},
 	}
 }

@@ -10,10 +10,12 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/calls"
 	"gongzhi/internal/cases"
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/module"
+	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/server"
@@ -48,6 +50,7 @@ type services struct {
 	judges     *applying
 	forecaster forecaster
 	notifying  notifyapi.Notifying
+	caller     *calls.Caller
 	machine    repairer
 	starter    *engine.Batches
 
@@ -87,6 +90,11 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 	if c.notifying, err = notifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
+	allowed, err := channel.ParseAllowed(cfg.WebhookHosts)
+	if err != nil {
+		return nil, err
+	}
+	c.caller = calls.New(s, allowed, time.Now)
 	if c.periods, err = cfg.periods(); err != nil {
 		return nil, err
 	}

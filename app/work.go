@@ -77,7 +77,8 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 // caseActivities are the values whose methods are the activities of cases: the core's, and those of the modules.
 func (a *App) caseActivities(c *services) []any {
 	s := c.store
-	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases}, &activities.Family{Opener: c.cases, Winners: c.cases.Winners}}
+	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases, Connections: s},
+		&activities.Family{Opener: c.cases, Winners: c.cases.Winners}, &activities.Calls{Caller: c.caller}}
 	for _, m := range c.modules {
 		all = append(all, m.Activities...)
 	}

@@ -57,6 +57,7 @@ const (
 	LetterIssued    EventType = "letter.issued"    // 出具文书
 	CaseJoined      EventType = "case.joined"      // 并案, and its undoing
 	CaseMigrated    EventType = "case.migrated"    // 改按新版办理
+	CallEnded       EventType = "call.ended"       // a call to another system has arrived, or its first attempts have failed
 
 	ObjectionRaised   EventType = "objection.raised"   // 提出异议
 	ObjectionAnswered EventType = "objection.answered" // 答复异议

@@ -268,6 +268,7 @@ var tellings = map[EventType]telling{
 	}),
 	AmendmentOpened: told("task", func(e Event, p Amending) string { return by(e) + "提出「" + p.Title + "」。" }),
 	LetterIssued:    told("receipt", toldLetter),
+	CallEnded:       told("notice", toldCalled),
 	RegisterEntered: told("list", toldRegistered),
 	ChildOpened:     told("link", func(e Event, p Child) string { return by(e) + "发起子办件：" + p.Title() + "。" }),
 	ChildRefused: told("alert", func(e Event, p Child) string {

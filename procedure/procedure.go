@@ -284,6 +284,8 @@ type Stage struct {
 	OptionalDuring string `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
+	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.
+	System string `json:"system,omitempty"`
 	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
 	Screens bool `json:"-"`
 }

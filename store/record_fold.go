@@ -111,6 +111,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.NoticePlaced:    func(*fold, procedure.Event) error { return nil },
 	procedure.LetterIssued:    on(func(*fold, procedure.Event, procedure.IssuedLetter) error { return nil }),
 	procedure.AmendmentOpened: on(amendmentOpened),
+	procedure.CallEnded:       on(func(*fold, procedure.Event, procedure.Called) error { return nil }),
 
 	// Objections are read from the record itself.
 	procedure.ObjectionRaised:   func(*fold, procedure.Event) error { return nil },

@@ -75,8 +75,11 @@ func About(subject string) Option { return func(a *asking) { a.subject = subject
 // because says in the record and in the tasks why a stage is asked.
 func because(why string) Option { return func(a *asking) { a.failed = why } }
 
-// does is what the holders of a round are asked to do.
-func (r *round) does() string {
+// does is what a holder of a round is asked to do.
+func (r *round) does(h procedure.Holder) string {
+	if r.stage.System != "" && h.Role != procedure.Service {
+		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
+	}
 	if r.failed == "" {
 		return r.stage.Does
 	}
@@ -119,7 +122,8 @@ type round struct {
 	undone *task // the decision its giver took back, for 撤回
 	off    bool  // an operator has sent back what runs beside it
 
-	replaced bool // a migration has changed its stage, which is asked again
+	replaced  bool   // a migration has changed its stage, which is asked again
+	overtaken string // why it has lost its object, where the matter goes on
 }
 
 // ask opens a stage's tasks, waits for the answers while reminder timers fire, and closes the stage. It returns nil when the case is over,
@@ -191,7 +195,7 @@ func (c Case) mark(step string) {
 func (c Case) enter(r *round, a asking) bool {
 	req := activities.PlanRequest{Seat: r.stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, EscalateTo: r.stage.EscalateTo, RemindDays: r.stage.RemindDays, People: true}
 	reminds := req
-	req.Stage, req.Round, req.OfEach = r.stage.Name, r.n, a.ofEach
+	req.Stage, req.Round, req.OfEach, req.System = r.stage.Name, r.n, a.ofEach, r.stage.System
 	req.Opening = &activities.Opening{Kind: c.filing.Kind, Version: c.filing.Version, Filer: c.filing.Initiator, Excludes: r.stage.Excludes, Sign: r.stage.Sign,
 		Judges: c.excludesApplicant(r.stage)}
 	running := c.running(r.stage.Clock)

@@ -194,6 +194,9 @@ func (c flowCase) renewRound(f *frame, event *procedure.Migrated) {
 	r.stage, f.lane.led, f.lane.chain = stage, f.last.round, append(slices.Clone(line.Ask.Back), line.Name)
 	for _, t := range r.tasks {
 		renewed := procedure.RenewedTask{Task: t.id, Title: stage.Title, Does: stage.Does, Segment: stage.Segment, Returns: f.lane.returns(stage.Name)}
+		if stage.System != "" {
+			renewed.Does = r.does(t.holder)
+		}
 		if t.parent == nil {
 			renewed.Options = stage.Options
 		}

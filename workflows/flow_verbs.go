@@ -30,6 +30,8 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 		return c.every(line, known)
 	case line.Open != nil:
 		return c.openLinked(line, values)
+	case line.Call != nil:
+		c.call(line)
 	case line.Show != nil:
 		return flow.Result{Answer: c.notice(line.Name, *line.Show, values)}
 	case line.Copy != nil:

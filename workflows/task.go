@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,7 +81,7 @@ func (t *task) mustWait(r *round) bool {
 func (f *caseState) issue(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
 	t.id, t.read = f.taskID(), map[string]bool{}
-	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.does(), Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
+	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.does(t.holder), Round: r.n, Holder: t.holder, Seat: t.otherPost(), Recused: t.recused,
 		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Set: r.set, Lane: r.lane.name, Returns: r.lane.returns(r.stage.Name)}
 	if local := r.stage.Under(f.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
@@ -248,7 +249,7 @@ func (r *round) why() string {
 		return "已由运行监控退回重办"
 	}
 	if r.moot != nil && r.moot() {
-		return "事项已结束"
+		return cmp.Or(r.overtaken, "事项已结束")
 	}
 	if r.counted() && r.certain() {
 		return r.stage.Title + "的结果已经确定"

@@ -102,6 +102,8 @@ type Reader interface {
 type Definitions interface {
 	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
+	// Connections returns the systems that the definitions of a district can name.
+	Connections(ctx context.Context, district string) ([]record.Connection, error)
 }
 
 // Inbox counts a person's unread messages.

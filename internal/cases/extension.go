@@ -76,6 +76,9 @@ func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []r
 		if err := s.blockUnanswered(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
 		}
+		if err := s.blockDisconnected(ctx, p, t, all[t.ID]); err != nil {
+			return nil, err
+		}
 		if ofModule != nil {
 			found, err := ofModule(ctx, p, t)
 			if err != nil {

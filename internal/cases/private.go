@@ -85,7 +85,7 @@ func (m Loaded) inPostOf(t record.Task) bool {
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
 	named := !known || by.Role == m.post(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
 		post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != ""
-	return acts && named && t.Added == ""
+	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
 }
 
 // staysPrivate tells whoever transfers a task, and whoever asks for help or a signature, which fields do not go with it; empty: its post

@@ -61,6 +61,8 @@ type simulation struct {
 	facts    json.RawMessage
 	attempts map[string]int // to open other cases
 	timeline *timeline
+	calls    []pendingCall
+	present  bool // the record has been repeated
 	over     bool
 	failed   error
 

@@ -22,6 +22,9 @@ const (
 
 // future answers task after task, until the case ends or the rest cannot be known.
 func (p *simulation) future(ctx workflow.Context) error {
+	if p.present = true; len(p.calls) > 0 {
+		p.endCalls(ctx, "", "")
+	}
 	p.wake(ctx)
 	given := map[string][]procedure.Answer{}
 	for n := 0; n < maxAnswers && !p.over && p.hangs == ""; {

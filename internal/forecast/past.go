@@ -77,6 +77,9 @@ func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 		if child := payload[procedure.Child](p.timeline, e); child.Key == child.Case { // somebody has filed it about this one
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
 		}
+	case procedure.CallEnded:
+		called := payload[procedure.Called](p.timeline, e)
+		p.endCalls(ctx, called.Line, called.Failure)
 	case procedure.ChildEnded:
 		if child := payload[procedure.Child](p.timeline, e); child.Outcome != nil {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: *child.Outcome})

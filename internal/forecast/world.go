@@ -56,7 +56,10 @@ func (w *world) ExecuteLocalActivity(ctx workflow.Context, name string, args ...
 	return w.ExecuteActivity(ctx, name, args...)
 }
 
-func (w *world) ExecuteActivity(_ workflow.Context, name string, args ...any) workflow.Future {
+func (w *world) ExecuteActivity(ctx workflow.Context, name string, args ...any) workflow.Future {
+	if name == "CallSystem" {
+		return w.p.call(ctx, args[0].(procedure.SystemCall))
+	}
 	result, err := w.p.activity(name, args)
 	return ready{result, err}
 }

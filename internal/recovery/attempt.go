@@ -116,9 +116,11 @@ func (a *attempt) options(b workflows.Blocked) []option {
 		return a.lastOptions(b)
 	}
 	next := a.events[a.matched]
-	var opening, records, calls, unlikely []option
+	var records, calls, unlikely []option
+	opening := systemOptions(b.Calls, next)
 	for _, c := range a.byLikelihood(b.Calls) {
 		switch request, isPlan := planRequest(c); {
+		case activityName(c) == callsSystem:
 		case activityName(c) == "Record":
 			records = append(records, a.recordOption(c, b.Now))
 		case c.Activity == nil: // a signal, whose time its receiver goes by

@@ -145,7 +145,7 @@ func (d *Definition) inputs(list []Line, w Walk, values Values) (inputs Values) 
 }
 
 // dependsOn names what decides whether a line is carried out, by whom, with which answers and with which fields; also the sums that it approves, what a notice
-// says, what a linked case takes, and until when a wait lasts.
+// says, what a linked case takes or a call sends, and until when a wait lasts.
 // The lines within a repetition are left out: each period evaluates them anew, and a period that is
 // over cannot be repeated.
 func (d *Definition) dependsOn(l Line) (names []string) {
@@ -164,6 +164,8 @@ func (d *Definition) dependsOn(l Line) (names []string) {
 		names = slices.Concat(names, d.shapes(l.Name), d.approved(l))
 	case l.Issue != nil:
 		names = append(l.needs(), d.issueReads(l)...)
+	case l.Call != nil: // private fields never reach the workflow
+		names = slices.Clone(l.Call.Fields)
 	case l.Open != nil:
 		names = append(d.taken(l), slices.DeleteFunc(l.needs(), func(name string) bool { return d.Field(name) == nil })...)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:

@@ -82,6 +82,8 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 			roles = append(roles, &l.Copy.Who.Role)
 		case l.Enter != nil:
 			add(l.Enter.Posts)
+		case l.Call != nil:
+			roles = append(roles, &l.Call.Who.Role)
 		case l.Open != nil && l.Open.Who != nil:
 			roles = append(roles, &l.Open.Who.Role)
 		case l.Ask != nil:

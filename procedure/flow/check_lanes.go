@@ -14,6 +14,8 @@ func (d *Definition) fieldsRead(l Line) []string {
 	switch {
 	case l.Enter != nil:
 		names = append(append(names, l.Enter.Fields...), l.Enter.KeyField)
+	case l.Call != nil:
+		names = append(names, l.Call.sent()...)
 	case l.Open != nil:
 		names = append(names, slices.Sorted(maps.Values(l.Open.Take))...)
 	}

@@ -28,7 +28,7 @@ func (c *checker) list(list []Line, in place) {
 		c.name(l.Name)
 		c.tests(l.When)
 		verbs := count(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
-			l.Enter != nil, l.Open != nil, l.Issue != nil, l.Phase != "", l.Go != "", l.End != nil)
+			l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "", l.Go != "", l.End != nil)
 		if verbs != 1 {
 			c.flaw("order.verb", "一步要做、也只能做一件事")
 			continue
@@ -149,6 +149,8 @@ func (c *checker) plain(l Line, in place) {
 		c.entry(*l.Enter)
 	case l.Open != nil:
 		c.open(*l.Open, in)
+	case l.Call != nil:
+		c.call(*l.Call, in)
 	case l.End != nil:
 		c.said(l.End.Text, "办结的说明", 200)
 		if !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn}, l.End.State) {
@@ -226,6 +228,7 @@ func (c *checker) stage(list []Line, i int, in place) {
 	}
 	c.signing(s)
 	c.quorum(s)
+	c.systemStage(l, in)
 	c.silence(s, in)
 	c.reportingAnswers(l, in)
 }

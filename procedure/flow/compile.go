@@ -34,6 +34,9 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 		if l.Open != nil {
 			d.describeOpen(p, l)
 		}
+		if l.Call != nil {
+			p.Stages = append(p.Stages, d.CallFailedStage(l.Name))
+		}
 		if l.Ask == nil {
 			continue
 		}
@@ -51,8 +54,8 @@ func (d *Definition) describe(p *procedure.Procedure, around []Line, list []Line
 func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
-		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2}
-	if out.Excludes = d.excludes(out.Seat); s.Sign == procedure.Single && d.several(s.Who) {
+		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
+	if out.Excludes = d.excludes(out.Seat); s.Sign == procedure.Single && (d.several(s.Who) || s.System != "") {
 		out.Sign = procedure.Any
 	}
 	within := s.Within
@@ -74,7 +77,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 		out.Writes = []string{procedure.Application}
 	}
 	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
-	out.Binding = s.Binding || out.Corrects || s.pays()
+	out.Binding = s.Binding || out.Corrects || s.pays() || s.System != ""
 	out.Recall = !out.Binding && s.Sign == procedure.Single
 	for _, a := range s.Answers {
 		o, next := d.option(a, list, i, around)
@@ -128,8 +131,8 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 			return o, false
 		}
 	}
-	next = to.Ask != nil && i >= 0
-	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Issue != nil || to.Phase != "") {
+	next = byPerson(to) && i >= 0
+	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && (to.Clock != nil || to.Enter != nil || to.Copy != nil || to.Issue != nil || to.Call != nil || to.Phase != "") {
 		i++
 		to = &list[i] // people ask who comes next, not what is written down on the way
 	}

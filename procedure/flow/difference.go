@@ -132,6 +132,8 @@ func (d *Definition) lineStatements(all *statements, l Line) {
 		more("!key", "合并办法", keyWords[l.Enter.Key], when(l.Enter.KeyField != "", d.fieldWord(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
+	case l.Call != nil:
+		more("who", "没有送到时的办理人", d.who(l.Call.Who))
 	case l.Open != nil:
 		more("!kind", "事项", d.givenWords(*l.Open)...)
 	case l.Ask != nil:

@@ -103,6 +103,11 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	if len(s.Offered(values)) == 0 {
 		e.flaw("answer.none", "有时一个答复也不能选%s", e.example(t.form))
 	}
+	if s.System != "" {
+		if why := e.d.systemDecides(e.d.Line(l.Name), values); why != "" {
+			e.flaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
+		}
+	}
 	said := false
 	say := func(r Result, marked string, form Values) {
 		next := trail{state: t.state, steps: []Step{{Line: l.Name, Result: r, Form: form}}, marks: []string{marked}, takes: true}

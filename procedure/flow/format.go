@@ -149,6 +149,7 @@ type Line struct {
 	Clock *Act    `json:"clock,omitempty"`
 	Enter *Entry  `json:"enter,omitempty"`
 	Open  *Open   `json:"open,omitempty"`
+	Call  *Call   `json:"call,omitempty" doc:"a request to another system"`
 	Issue *Issue  `json:"issue,omitempty" doc:"a document from a template"`
 	Phase string  `json:"phase,omitempty" doc:"the matter is approved and carried out from here on, with these words"`
 	Go    string  `json:"go,omitempty"`
@@ -178,6 +179,7 @@ type Stage struct {
 	Binding  bool     `json:"binding,omitempty" doc:"its answer cannot be taken back"`
 
 	SilenceWhen []Test `json:"silence_when,omitempty" doc:"silence applies only then; otherwise the duty remains"`
+	System      string `json:"system,omitempty" doc:"the connection that answers it; who follows that up, and may answer in its place"`
 }
 
 // Answer is one possible answer of a stage.

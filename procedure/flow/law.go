@@ -131,6 +131,12 @@ func (w *law) violations(d *Definition) []Flaw {
 	for _, name := range w.lines {
 		c.keepsLine(*w.template.Line(name))
 	}
+	for _, name := range w.lines {
+		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !byPerson(mine) {
+			c.inLine(*mine)
+			c.flaw("fixed", "这是法律规定的环节，须由人办理，不能交给外部系统答复")
+		}
+	}
 	if len(c.flaws) == 0 {
 		c.keepsOrder()
 	}

@@ -187,7 +187,7 @@ func (o ordering) noticeAtOnce(s summons) {
 	stage, notice := o.names[s.stage], o.names[s.notice]
 	for _, v := range o.ours.avoiding(stage, []string{stage, notice}, true).order {
 		l := v.line
-		takesTime := l.Ask != nil || l.Open != nil || l.Wait != nil || len(o.d.periods(*l)) > 0
+		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periods(*l)) > 0
 		if takesTime && l.Name != stage && l.Name != notice && o.ours.avoiding(l.Name, []string{stage}, true).find(notice) != nil {
 			o.inLine(*l)
 			o.flaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后", o.d.called(stage))

@@ -324,7 +324,7 @@ func sameHolders(old, next *Definition, was, is *Stage) bool {
 	return equal(was.Who, is.Who) && equal(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equal(was.Quorum, is.Quorum)
 }
 
-// counterpart returns the place of the old line that a new one continues, or -1. Stages and linked cases go by their names. Other lines are
+// counterpart returns the place of the old line that a new one continues, or -1. Stages, linked cases and calls go by their names. Other lines are
 // often numbered automatically, so what they say counts first.
 func counterpart(from, to []Line, l Line) int {
 	alike := func(a, b Line) bool {
@@ -334,10 +334,10 @@ func counterpart(from, to []Line, l Line) int {
 			})
 		}
 		a.Name, a.When, b.Name, b.When = "", nil, "", nil
-		return a.Ask == nil && a.Open == nil && a.kind() == b.kind() && equal(a, b)
+		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equal(a, b)
 	}
 	named := slices.IndexFunc(from, func(o Line) bool { return o.Name == l.Name && o.kind() == l.kind() })
-	if named >= 0 && (l.Ask != nil || l.Open != nil || alike(from[named], l)) {
+	if named >= 0 && (l.Ask != nil || l.Open != nil || l.Call != nil || alike(from[named], l)) {
 		return named
 	}
 	// A line that both versions have under one name is nobody else's counterpart.
@@ -361,9 +361,9 @@ func (l Line) kind() string {
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
-// incidental reports whether a line neither decides anything nor takes time. A migration does not make up for one that lies behind.
+// incidental reports whether a line neither decides anything nor has a period. A migration does not make up for one that lies behind.
 func (l Line) incidental() bool {
-	return l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
+	return l.Call != nil || l.Copy != nil || l.Issue != nil || l.Enter != nil || l.Clock != nil || l.Phase != "" || l.Show != nil && l.Show.For == nil
 }
 
 // outline returns a line without what may change while a case is at it or past it: texts, periods and the lists within it.

@@ -34,14 +34,20 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 	if o := d.Line(line).Open; o.Who != nil {
 		return d.filedByPost(s, *o)
 	}
+	s.Segment = d.segmentNear(line)
+	return s
+}
+
+// segmentNear returns the segment of the stage before a line, or else of the first stage.
+func (d *Definition) segmentNear(line string) (segment string) {
 	lines := d.Lines()
 	at := slices.IndexFunc(lines, func(l *Line) bool { return l.Name == line })
-	for i, l := range lines { // that of the stage before it, or else of the first
-		if l.Ask != nil && (i < at || s.Segment == "") {
-			s.Segment = cmp.Or(l.Ask.Segment, l.Ask.Title)
+	for i, l := range lines {
+		if l.Ask != nil && (i < at || segment == "") {
+			segment = cmp.Or(l.Ask.Segment, l.Ask.Title)
 		}
 	}
-	return s
+	return segment
 }
 
 // Decision maps a linked case's final state to the answer that the order sees. decided is false if it ended without a decision on the

@@ -254,6 +254,8 @@ func (l Line) asks() *Who {
 		return &l.Ask.Who
 	case l.Open != nil:
 		return l.Open.Who
+	case l.Call != nil:
+		return &l.Call.Who
 	}
 	return nil
 }

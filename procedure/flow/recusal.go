@@ -17,7 +17,7 @@ func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		line := d.Line(s.Name)
-		if !p.Opens(s.Seat.Role) || line == nil || line.Ask == nil {
+		if !p.Opens(s.Seat.Role) || line == nil || !byPerson(line) {
 			continue
 		}
 		other := func(o procedure.Stage) bool { return o.Seat.Role != s.Seat.Role }

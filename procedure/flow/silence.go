@@ -46,9 +46,9 @@ func (a Answer) saysYes() bool {
 		slices.ContainsFunc([]string{"同意", "批准", "通过", "准予"}, func(word string) bool { return strings.Contains(a.Label, word) })
 }
 
-// decides reports whether a line is a stage whose holder has a choice to make.
+// decides reports whether a line is a stage at which a person has a choice to make.
 func decides(l *Line) bool {
-	return l.Ask != nil && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].saysYes())
+	return byPerson(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].saysYes())
 }
 
 func approves(l *Line) bool {

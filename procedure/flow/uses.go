@@ -107,6 +107,9 @@ func (d *Definition) used() (names []string) {
 	for _, l := range d.Lines() {
 		if names = append(names, d.reads(*l)...); d.correctable() {
 			names = slices.Concat(names, d.shapes(l.Name), d.taken(*l), d.approved(*l))
+			if l.Call != nil {
+				names = append(names, l.Call.Fields...)
+			}
 		}
 	}
 	return names

@@ -3,7 +3,7 @@ package flow
 import "slices"
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
-const Format = 2
+const Format = 3
 
 // Readable reports whether this program knows a format.
 func Readable(format int) bool { return format >= 1 && format <= Format }
@@ -11,6 +11,9 @@ func Readable(format int) bool { return format >= 1 && format <= Format }
 // NeededFormat is the earliest format that can express a definition. It is stored with that one, so that an older worker runs what it can,
 // and refuses the rest.
 func (d *Definition) NeededFormat() int {
+	if d.usesSystems() {
+		return 3
+	}
 	since2 := []bool{
 		d.skipsForms(),
 		len(d.computedFields()) > 0,

@@ -18,6 +18,8 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Ask != nil:
 			c.ownApproval(*l, p)
 			c.rarePost(l.Ask.Who, staff)
+		case l.Call != nil:
+			c.callWarnings(*l)
 		case l.Enter != nil:
 			c.registerWarnings(*l.Enter)
 		case l.Open != nil && !slices.Contains(namesIn(d.allTests()...), l.Name):

@@ -58,6 +58,8 @@ func (d *Definition) called(name string) string {
 		return "「" + l.Ask.Title + "」"
 	case l.Open != nil && l.Open.Title != "":
 		return "「" + l.Open.Title + "」"
+	case l.Call != nil:
+		return "「" + l.Call.Title + "」"
 	case l.Go != "":
 		return "「转到别处」"
 	}
@@ -70,6 +72,10 @@ func (d *Definition) called(name string) string {
 
 func (d *Definition) verb(l Line) string {
 	switch {
+	case l.Call != nil:
+		return d.callWords(*l.Call)
+	case l.Ask != nil && l.Ask.System != "":
+		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.time(l.Ask) + "，由" + d.who(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
 		return l.Ask.Title + "（" + d.who(l.Ask.Who) + l.Ask.signWords() + "，" + d.time(l.Ask) + when(len(d.askedAt(l.Name)) > 0 && d.setWords(l.Name) != "", "，"+d.setWords(l.Name)) + "）"
 	case len(l.Side) > 0:

@@ -25,6 +25,7 @@ type Definitions interface {
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 	// Staff creates the posts that the copy of a template needs.
 	Staff(ctx context.Context, c record.Staffing) error
+	Connections(ctx context.Context, district string) ([]record.Connection, error)
 
 	RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error)
 	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
@@ -61,6 +62,8 @@ type DefinitionList struct {
 	Posts     []PostLevel     `json:"posts" doc:"that a stage can have"`
 	Units     []NamedUnitRow  `json:"units" doc:"that a stage can name"`
 	MayEdit   bool            `json:"may_edit"`
+
+	Connections []flow.Connection `json:"connections" doc:"that a step can call or wait for"`
 }
 
 // PostLevel is a role with the level of the units that have it.

@@ -29,7 +29,7 @@ func (s *Service) ownPosts(ctx context.Context, district string) ([]record.Custo
 	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
 }
 
-// addDistrict adds to the editor's choices the district's own posts and its units.
+// addDistrict adds to the editor's choices the district's own posts, its units and its connections.
 func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
 	district := access.From(ctx).District
 	own, err := s.ownPosts(ctx, district)
@@ -38,6 +38,9 @@ func (s *Service) addDistrict(ctx context.Context, list *DefinitionList) error {
 	}
 	for _, c := range own {
 		list.Posts = append(list.Posts, PostLevel{c.Role, c.Title, c.Level})
+	}
+	if list.Connections, err = s.connections(ctx, district); err != nil {
+		return err
 	}
 	roster, err := s.roster(ctx, district)
 	if err != nil {

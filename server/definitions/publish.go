@@ -147,6 +147,11 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 	if len(found.flaws) > 0 {
 		found.ways = nil // nobody is there to play them
 	}
+	registered, err := s.connections(ctx, d.District)
+	if err != nil {
+		return findings{}, err
+	}
+	found.flaws = append(found.flaws, d.text.CheckConnections(registered)...)
 	found.flaws = append(found.flaws, proof.unlawful...)
 	held := map[procedure.Role]bool{}
 	for _, post := range roster.Posts() {

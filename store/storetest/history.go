@@ -136,6 +136,7 @@ func Full(number string) *Script {
 	s.Add(procedure.WaitClosed, engine, "", wait)
 	s.Add(procedure.WaitOpened, engine, "", wait)
 	s.Add(procedure.ReceiptIssued, engine, "", procedure.Issued{Receipt: number + "/r1", Text: "拒绝回执"})
+	s.Add(procedure.CallEnded, engine, "", procedure.Called{Line: "send", Round: 1, Title: "派单", Connection: "城运平台"})
 	s.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{Line: "decision", Title: "决定书", Text: "准予。", Signed: "街道"})
 	child := procedure.Child{Key: "first", Kind: Kind, Name: "准入", Refused: "材料不全"}
 	s.Add(procedure.ChildRefused, Officer, "", child)

@@ -70,7 +70,9 @@ func (w *World) Observe() {
 		if f.Activity == "" {
 			w.Fatalf("workflow.failed", number, "%v", f.Err)
 		}
-		w.Failf("activity.failed", number, "%s: %v", f.Activity, f.Err)
+		if f.Activity != "CallSystem" || !strings.HasPrefix(f.Err.Error(), "没有送到") { // a receiver may be down
+			w.Failf("activity.failed", number, "%s: %v", f.Activity, f.Err)
+		}
 	}
 	var moved []*Case
 	for _, id := range w.engine.Changed() {

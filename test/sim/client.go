@@ -22,6 +22,7 @@ type Client struct {
 	name    string
 	address string
 	cookies map[string]string
+	token   string // of a service account
 	signIn  func() // opens a session when there is none; nil: a stranger
 }
 
@@ -120,6 +121,9 @@ func (c *Client) sendAs(key, method, path, contentType string, body []byte, summ
 	if method != http.MethodGet {
 		req.Header.Set("Content-Type", contentType)
 		req.Header.Set("Idempotency-Key", key)
+	}
+	if c.token != "" {
+		req.Header.Set("Authorization", "Bearer "+c.token)
 	}
 	for name, value := range c.cookies {
 		req.AddCookie(&http.Cookie{Name: name, Value: value})

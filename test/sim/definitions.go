@@ -213,6 +213,7 @@ func (d *definitionCase) judges(stage string) bool {
 // step lets the resident answer his call back, and the administrator retire or restore a procedure that the case will open.
 func (d *definitionCase) step() {
 	w := d.W
+	d.answerAsSystem()
 	d.oppose()
 	d.reviseAndMigrate()
 	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
@@ -240,6 +241,7 @@ func (d *definitionCase) answer(t *Turn) {
 	w, stage := d.W, t.Task.Stage
 	s := d.def.Stage(stage)
 	d.replyToObjections(t)
+	d.resend(t)
 	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool {
 		return !o.Allowed || o.Needs.Join && len(d.duplicates(t)) == 0
 	})

@@ -96,6 +96,7 @@ func (d *definitionCase) check() {
 	d.checkJoined()
 	d.checkObjections()
 	d.checkLanes()
+	d.checkSystems()
 	d.checkComputed()
 	state := d.Case.Case.State
 	if state != procedure.Completed && state != procedure.Rejected || d.Case.Case.JoinedTo != "" {

@@ -143,6 +143,8 @@ func (a *author) lines() []flow.Line {
 		large := a.approval(true)
 		large.When = []flow.Test{{Of: field, AtLeast: new(int64(200_000))}}
 		return []flow.Line{assessment, large}
+	case n == 13:
+		return a.systemLines(l)
 	case n <= 10 && len(kinds) > 0:
 		l.Open = opening(Pick(a.World, kinds))
 		return []flow.Line{l, {Name: a.name("line"), When: []flow.Test{{Of: l.Name, Is: []string{"rejected"}}}, Go: "rejected"}}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 )
 
 // quiet tells whether no timer fires during the next requests, so that whatever changes is their doing.
@@ -109,7 +110,7 @@ func (w *World) checkUnitChange(before, after unitsState) {
 		}
 	}
 	for _, t := range after.tasks {
-		if !t.Unmanned && !slices.ContainsFunc(w.whoMayAnswer(t.Holder), func(a *Actor) bool { return a.hasOnDesk(t.ID) }) {
+		if !t.Unmanned && t.Holder.Role != procedure.Service && !slices.ContainsFunc(w.whoMayAnswer(t.Holder), func(a *Actor) bool { return a.hasOnDesk(t.ID) }) {
 			w.Failf("unit.task-unattended", t.Case, "%s of %s is on nobody's desk, and is not reported", t.Title, t.Holder.Title())
 		}
 	}

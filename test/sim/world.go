@@ -35,6 +35,7 @@ type World struct {
 	without    []string // features that the program lacks
 	program    *app.InProcess
 	engine     *memengine.Engine
+	platform   *platform
 	engineNow  time.Time
 	requests   int
 	trace      []string
@@ -80,7 +81,9 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	carriers[record.RecoveredWorkflow] = workflows.Recovered(func(f procedure.Filing) workflows.Func { return found[string(f.Carrier())].(workflows.Func) })
 	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
 	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
-	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim"}
+	w.platform = newPlatform(w.Seed)
+	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",
+		WebhookHosts: w.platform.server.URL + ", 127.0.0.1/32"}
 	var err error
 	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w}), w.without...); err != nil {
 		return err
@@ -91,6 +94,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 
 func (w *World) close() error {
 	w.engine.Close()
+	w.platform.server.Close()
 	if w.program == nil {
 		return nil
 	}

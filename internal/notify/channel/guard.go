@@ -78,6 +78,9 @@ func (a Allowed) check(u *url.URL) error {
 // errInner is the refusal of an address of the inner network.
 var errInner = errors.New("地址属于内部网络，已拒绝")
 
+// IsInner reports whether a request was refused because its host resolves to an address of the inner network.
+func IsInner(err error) bool { return errors.Is(err, errInner) }
+
 // special are networks that no webhook has business with, beside those that netip knows by name.
 var special = func() []netip.Prefix {
 	var list []netip.Prefix

@@ -11,6 +11,7 @@ import { type Placed, putLine, reachOf } from "./order";
 import { ActInput, BasisInput, PeriodInput } from "./Periods";
 import { isFixed } from "./references";
 import { StageForm } from "./StageForm";
+import { CallForm } from "./SystemForms";
 import { TextInput } from "./TextInput";
 import type { Editing, Line } from "./types";
 import { WhoInput } from "./WhoInput";
@@ -38,13 +39,14 @@ export function LineForm({ at }: { at: Placed }) {
       />
     </FormRow>
   );
-  const { ask, show, copy, wait, clock, enter, open, issue, each, every, side, go, end } = l;
+  const { ask, call, show, copy, wait, clock, enter, open, issue, each, every, side, go, end } = l;
   // An empty text is not stored: a line without any verb is one whose words have been deleted.
-  const phase = l.phase || ![ask, show, copy, wait, clock, enter, open, issue, each, every, side, go, end].some(Boolean);
+  const phase = l.phase || ![ask, call, show, copy, wait, clock, enter, open, issue, each, every, side, go, end].some(Boolean);
   return (
     <>
       {go && when}
       {ask && <StageForm at={at} value={ask} onChange={(v) => put({ ask: v })} />}
+      {call && <CallForm value={call} onChange={(v) => put({ call: v })} />}
       {show && <NoticeForm at={at} value={show} onChange={(v) => put({ show: v })} />}
       {wait && <WaitForm at={at} value={wait} onChange={(v) => put({ wait: v })} />}
       {enter && <EntryForm value={enter} onChange={(v) => put({ enter: v })} />}

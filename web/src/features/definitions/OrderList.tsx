@@ -1,5 +1,6 @@
 import { CloseOutlined, PlusOutlined } from "@ant-design/icons";
 import { useState } from "react";
+import { useDefinitions } from "./api";
 import { useEditor } from "./context";
 import { Add, SelectField, Tool } from "./controls";
 import { type Addition, additions, addLine } from "./create";
@@ -131,12 +132,13 @@ function Within({ at, places }: { at: Placed; places: Placed[] }) {
 /** Between two lines: what can be put there. */
 function Gap({ spot, label }: { spot: Spot; label: string }) {
   const { d, edit, open, readOnly } = useEditor();
+  const connections = useDefinitions().data?.connections;
   const [choosing, setChoosing] = useState(false);
   if (readOnly) {
     return <div className="def-gap def-gap-plain" />;
   }
   const add = (what: Addition) => {
-    const [next, name] = addLine(d, spot, what);
+    const [next, name] = addLine(d, spot, what, connections);
     edit(() => next);
     open(name, true);
     setChoosing(false);

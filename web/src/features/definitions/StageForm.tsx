@@ -8,6 +8,7 @@ import { type Placed, reachOf } from "./order";
 import { BasisInput, Periods } from "./Periods";
 import { QuorumInput } from "./QuorumInput";
 import { ResidentCorrects } from "./ResidentCorrects";
+import { SystemCodes, SystemInput } from "./SystemForms";
 import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
 
@@ -32,16 +33,21 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       <FormRow lead="名称">
         <TextField label="环节的名称" value={s.title} maxLength={20} onChange={(title) => put({ title })} />
       </FormRow>
-      <FormRow lead="由">
-        <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
-      </FormRow>
+      {s.system ? (
+        <SystemInput at={at} value={s} onChange={onChange} />
+      ) : (
+        <FormRow lead="由">
+          <WhoInput label="谁办" at={at} value={s.who} onChange={(who) => put({ who })} />
+        </FormRow>
+      )}
       <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
         <TextField label="办什么" value={s.does} maxLength={60} placeholder="如：审核申请" onChange={(does) => put({ does })} />
       </FormRow>
       <Time value={s} onChange={onChange} />
       <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
       <Answers at={at} value={s} onChange={onChange} />
-      {(earlier.length > 0 || Boolean(s.back?.length)) && (
+      {s.system && <SystemCodes at={at} stage={s} />}
+      {((earlier.length > 0 && !s.system) || Boolean(s.back?.length)) && (
         <FormRow lead="可退回">
           <MultiSelectField
             label="可以退回到"

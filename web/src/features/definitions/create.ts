@@ -5,7 +5,7 @@ import { conditionOptions, fieldTypes } from "./labels";
 import { newElection, newVote } from "./linked";
 import { fieldOf, insertLine, placeOf, placesOf, putLine, reachOf, type Spot } from "./order";
 import { recode, withTarget } from "./references";
-import type { Answer, Basis, Clock, Definition, Field, Line, Period, Stage, Test } from "./types";
+import type { Answer, Basis, Clock, Connection, Definition, Field, Line, Period, Stage, Test } from "./types";
 
 /**
  * A code name, which nobody sees. It is drawn by lot: a counter would give the name of something deleted to something new, and versions
@@ -143,6 +143,10 @@ export const additions = {
     each: ["逐个单位", "每个单位各办一份"],
     every: ["定期办理", "每月、每年办一次"],
   },
+  外部系统: {
+    call: ["发给外部系统", "对方收到再往下走"],
+    system: ["等外部系统答复", "它报告事实或结果"],
+  },
   其他: {
     clock: ["时限", "起算、暂停、延长"],
     issue: ["出具文书", "决定书、告知书、批复"],
@@ -157,7 +161,7 @@ type KeysOf<T> = T extends unknown ? keyof T : never;
 export type Addition = KeysOf<(typeof additions)[keyof typeof additions]>;
 
 /** Adds a line, with the field or the clock without which it makes no sense. It answers with the name of the line. */
-export function addLine(old: Definition, spot: Spot, what: Addition): [Definition, string] {
+export function addLine(old: Definition, spot: Spot, what: Addition, connections: Connection[] = []): [Definition, string] {
   let d = old;
   const name = uniqueName(d, "s");
   const empty = insertLine(d, spot, { name });
@@ -185,6 +189,12 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
     d = d.form.includes(field) ? d : { ...d, form: [...d.form, field] };
     return field.name;
   };
+  // The system that the definition uses already, or else the district's first. The checker says so if there is none.
+  const system = (use: "sends" | "answers") => {
+    const usable = connections.filter((c) => c[use] && !c.disabled).map((c) => c.name);
+    const used = placesOf(d).flatMap((p) => p.line.call?.connection ?? p.line.ask?.system ?? []);
+    return used.find((c) => usable.includes(c)) ?? usable[0] ?? "外部系统";
+  };
   const verbs: Record<Addition, () => Line> = {
     approve: () => {
       let to = ends.find((p) => p.line.end?.state === "rejected")?.name;
@@ -196,6 +206,8 @@ export function addLine(old: Definition, spot: Spot, what: Addition): [Definitio
       return { ask: stage("审批", "审批", [{ answer: "agree", label: "同意" }, no]) };
     },
     handle: () => ({ ask: handles("办理") }),
+    call: () => ({ call: { title: "发给外部系统", connection: system("sends"), who: d.above } }),
+    system: () => ({ ask: { ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好" }]), system: system("answers") } }),
     copy: () => ({ copy: { who, why: "请知悉" } }),
     display: () => ({
       show: { title: `${d.name}公示`, text: "现予公示。如有异议，请在公示期内提出。", for: days(7), basis: ownBasis },

@@ -48,6 +48,7 @@ export function titleOf(d: Definition, l: Line): string {
   const others: [unknown, string][] = [
     [l.show, l.show?.for ? "公示" : "公告"],
     [l.copy, "抄送"],
+    [l.call, l.call?.title || "发给外部系统"],
     [l.issue, `出具文书：${l.issue?.title.replace(/\{[^}]*\}/g, "…").slice(0, 14)}`],
     [l.wait, `等待：${l.wait?.title}`],
     [l.side, "几路同时办理"],

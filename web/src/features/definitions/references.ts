@@ -76,6 +76,7 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
     ...l,
     show: l.show?.objections && !kept(l.show.objections) ? { ...l.show, objections: undefined } : l.show,
     ask: l.ask && { ...l.ask, back: l.ask.back?.filter(kept) },
+    call: l.call && { ...l.call, fields: l.call.fields?.filter(kept), private: l.call.private?.filter(kept) },
     // The first field names the row: the second must not take its place unasked.
     enter: l.enter && { ...l.enter, fields: l.enter.fields.filter((name, i) => i === 0 || kept(name)) },
     open: l.open && {

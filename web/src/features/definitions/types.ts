@@ -8,6 +8,7 @@ export type Answer = S["FlowAnswer"];
 export type Basis = S["ProcedureBasis"];
 export type Choice = S["FlowChoice"];
 export type Clock = S["FlowClock"];
+export type Connection = S["FlowConnection"];
 export type Definition = S["FlowDefinition"];
 export type Difference = S["FlowDifference"];
 export type Field = S["FlowField"];

@@ -1,0 +1,54 @@
+package activities
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"go.temporal.io/sdk/activity"
+	"go.temporal.io/sdk/temporal"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Caller makes one attempt to deliver a call. A *record.CallFailure says why it has not arrived; any other error is a fault.
+type Caller interface {
+	Call(ctx context.Context, c procedure.SystemCall) error
+}
+
+// Calls holds the dependency of the activity that calls other systems.
+type Calls struct {
+	Caller Caller
+}
+
+// The schedule of attempts. The workflow's retry policy doubles the interval from a second to a minute.
+const (
+	quickAttempts    = 6  // before a post is told: about half a minute
+	frequentAttempts = 15 // before the interval becomes slowInterval: about ten minutes
+	slowInterval     = 10 * time.Minute
+	maxInterval      = time.Hour
+)
+
+// CallSystem delivers a call, and is retried by Temporal. It returns why a call that is not persistent has failed, or "" if it has arrived.
+// The receiver tells repetitions by the call's id.
+func (a *Calls) CallSystem(ctx context.Context, c procedure.SystemCall) (failure string, err error) {
+	err = a.Caller.Call(ctx, c)
+	f, failed := errors.AsType[*record.CallFailure](err)
+	if !failed {
+		return "", err
+	}
+	attempt := int32(quickAttempts)
+	if activity.IsActivity(ctx) {
+		attempt = activity.GetInfo(ctx).Attempt
+	}
+	if !c.Persistent && (!f.Transient || attempt >= quickAttempts) {
+		return f.Reason, nil
+	}
+	delay := min(f.RetryAfter, time.Minute)
+	if attempt >= frequentAttempts {
+		delay = min(max(f.RetryAfter, slowInterval), maxInterval)
+	}
+	return "", temporal.NewApplicationErrorWithOptions(fmt.Sprintf("没有送到「%s」，%s", c.Connection, f.Reason), "", temporal.ApplicationErrorOptions{NextRetryDelay: delay})
+}

@@ -1,0 +1,124 @@
+// Package calls delivers the calls of definitions to other systems, signed as Standard Webhooks.
+package calls
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Reader is the part of the store that this package reads.
+type Reader interface {
+	Connections(ctx context.Context, district string) ([]record.Connection, error)
+	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	Units(ctx context.Context) ([]record.Unit, error)
+}
+
+// Caller sends calls. It reads the connection and the form at each attempt, so a corrected connection serves the cases that wait.
+type Caller struct {
+	reader Reader
+	poster
+}
+
+// New returns a Caller that reaches only the allowed hosts. now is real time, because receivers check the age of a signature.
+func New(r Reader, allowed channel.Allowed, now func() time.Time) *Caller {
+	return &Caller{r, newPoster(allowed, now, timeout)}
+}
+
+// Message is the body of a request.
+type Message struct {
+	Type      string    `json:"type"` // case.call, or connection.test
+	Timestamp time.Time `json:"timestamp"`
+	Data      Data      `json:"data"`
+}
+
+// Data is what a Message says. A test has only the connection.
+type Data struct {
+	Connection string              `json:"connection"`
+	Case       string              `json:"case,omitempty"`
+	Kind       procedure.Kind      `json:"kind,omitempty"`
+	Step       string              `json:"step,omitempty"`
+	Title      string              `json:"title,omitempty"`
+	Fields     []Field             `json:"fields,omitempty"`
+	Replies    []procedure.Awaited `json:"replies,omitempty"`
+}
+
+// Field is a field of the form with its value as stored, which is null if it is empty, and as people read it.
+type Field struct {
+	Name  string              `json:"name"`
+	Title string              `json:"title"`
+	Type  procedure.FieldType `json:"type"`
+	Value json.RawMessage     `json:"value"`
+	Text  string              `json:"text"`
+}
+
+// Call implements activities.Caller.
+func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
+	all, err := c.reader.Connections(ctx, call.District)
+	if err != nil {
+		return err
+	}
+	to, found := record.FindConnection(all, call.Connection)
+	switch {
+	case !found:
+		return &record.CallFailure{Reason: "本区没有登记这个外部系统"}
+	case to.Disabled:
+		return &record.CallFailure{Reason: "系统管理员已停用这个外部系统"}
+	}
+	fields, err := c.fields(ctx, call)
+	if err != nil {
+		return err
+	}
+	return c.post(ctx, to, call.ID(), "case.call",
+		Data{Connection: call.Connection, Case: call.Case, Kind: call.Kind, Step: call.Line, Title: call.Title, Fields: fields, Replies: call.Replies})
+}
+
+// Try sends a message without a case, also to a disabled connection.
+func (c *Caller) Try(ctx context.Context, k record.Connection, id string) error {
+	return c.post(ctx, k, "test_"+id, "connection.test", Data{Connection: k.Name})
+}
+
+// fields reads the fields that a call lists, and no others.
+func (c *Caller) fields(ctx context.Context, call procedure.SystemCall) ([]Field, error) {
+	raw, err := c.reader.CaseForm(ctx, call.Case)
+	if err != nil {
+		return nil, err
+	}
+	var form map[string]json.RawMessage
+	if err := json.Unmarshal(raw, &form); err != nil {
+		return nil, fmt.Errorf("form of %s: %w", call.Case, err)
+	}
+	fields := make([]Field, len(call.Fields))
+	for i, column := range call.Fields {
+		value := form[column.Field]
+		fields[i] = Field{Name: column.Field, Title: column.Title, Type: column.Type, Value: value, Text: column.Text(value)}
+		if column.Type == procedure.FieldUnit || column.Type == procedure.FieldUnits {
+			if fields[i].Text, err = c.unitNames(ctx, value); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return fields, nil
+}
+
+// unitNames returns the names for a unit's code, or for a list of codes.
+func (c *Caller) unitNames(ctx context.Context, value json.RawMessage) (string, error) {
+	codes := []string{""}
+	if json.Unmarshal(value, &codes[0]) != nil && json.Unmarshal(value, &codes) != nil {
+		return "", nil // it is empty
+	}
+	units, err := c.reader.Units(ctx)
+	for i, code := range codes {
+		if at := slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == code }); at >= 0 {
+			codes[i] = units[at].Name
+		}
+	}
+	return strings.Join(codes, "、"), err
+}

@@ -1,0 +1,140 @@
+package calls
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"time"
+
+	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
+
+	"gongzhi/internal/netfault"
+	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/record"
+)
+
+const (
+	// timeout bounds one request.
+	timeout = 15 * time.Second
+	// maxRead is how much of a response is read.
+	maxRead = 512
+)
+
+// poster makes signed requests to the allowed hosts.
+type poster struct {
+	allowed channel.Allowed
+	client  *http.Client
+	now     func() time.Time
+}
+
+func newPoster(allowed channel.Allowed, now func() time.Time, limit time.Duration) poster {
+	client := allowed.Client()
+	client.Timeout = limit
+	if t, ok := client.Transport.(*http.Transport); ok {
+		t.ResponseHeaderTimeout = limit
+	}
+	return poster{allowed, client, now}
+}
+
+// Check returns why an address may not be called, or nil.
+func (p poster) Check(address string) error { return p.allowed.Check(address) }
+
+// post sends one message. No failure quotes the address or the response: either may hold a secret.
+func (p poster) post(ctx context.Context, k record.Connection, id, kind string, data Data) error {
+	switch {
+	case k.Lost:
+		return &record.CallFailure{Reason: "它的地址和密钥已不能解密，请系统管理员重新填写"}
+	case k.URL == "":
+		return &record.CallFailure{Reason: "还没有填写它的接收地址"}
+	}
+	if err := p.Check(k.URL); err != nil {
+		return &record.CallFailure{Reason: "接收地址不能使用（" + err.Error() + "）"}
+	}
+	r, err := p.request(ctx, k.Endpoint, id, Message{Type: kind, Timestamp: p.now().UTC().Truncate(time.Second), Data: data})
+	if err != nil {
+		return err
+	}
+	response, err := p.client.Do(r)
+	if err != nil {
+		return unreached(err)
+	}
+	defer func() { _ = response.Body.Close() }()
+	return p.accepted(response)
+}
+
+func (p poster) request(ctx context.Context, to record.Endpoint, id string, m Message) (*http.Request, error) {
+	body, err := json.Marshal(m)
+	if err != nil {
+		return nil, fmt.Errorf("encode %s: %w", id, err)
+	}
+	signer, err := standardwebhooks.NewWebhook(to.Secret)
+	if err != nil {
+		return nil, fmt.Errorf("read the secret for %s: %w", id, err)
+	}
+	signature, err := signer.Sign(id, m.Timestamp, body)
+	if err != nil {
+		return nil, fmt.Errorf("sign %s: %w", id, err)
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, to.URL, bytes.NewReader(body))
+	if err != nil {
+		return nil, &record.CallFailure{Reason: "接收地址无效"}
+	}
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set(standardwebhooks.HeaderWebhookID, id)
+	r.Header.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(m.Timestamp.Unix(), 10))
+	r.Header.Set(standardwebhooks.HeaderWebhookSignature, signature)
+	if to.Token != "" {
+		r.Header.Set("Authorization", "Bearer "+to.Token)
+	}
+	return r, nil
+}
+
+func unreached(err error) error {
+	if channel.IsInner(err) {
+		return &record.CallFailure{Reason: "接收地址属于内部网络，它的网段没有列入 GONGZHI_WEBHOOK_HOSTS"}
+	}
+	if cause := netfault.Of(err); cause != "" {
+		return &record.CallFailure{Reason: string(cause), Transient: true}
+	}
+	return &record.CallFailure{Reason: "连接不上，或者对方的回答不是 HTTP", Transient: true}
+}
+
+// accepted returns nil for a status 2xx, unless it comes with a web page: gateways answer so with their sign-in page.
+func (p poster) accepted(r *http.Response) error {
+	f := &record.CallFailure{Reason: fmt.Sprintf("对方回答 %d", r.StatusCode)}
+	switch code := r.StatusCode; {
+	case code >= 200 && code < 300:
+		head, _ := io.ReadAll(io.LimitReader(r.Body, maxRead)) // the status stands if the body breaks off
+		head = bytes.ToLower(bytes.TrimLeft(head, "\ufeff \t\r\n"))
+		if !bytes.HasPrefix(head, []byte("<!doctype html")) && !bytes.HasPrefix(head, []byte("<html")) {
+			return nil
+		}
+		f.Reason = "对方回答的是一个网页，接收地址可能填错了，或者被网关拦下"
+	case code >= 300 && code < 400:
+		f.Reason += "，要求转到别处；接收地址须填最终的地址"
+	case code == http.StatusUnauthorized || code == http.StatusForbidden:
+		f.Reason += "，不认可签名或令牌"
+	case code == http.StatusNotFound || code == http.StatusMethodNotAllowed || code == http.StatusGone:
+		f.Reason += "，这个地址不接收"
+	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
+		f.Reason, f.Transient, f.RetryAfter = f.Reason+"，暂时不能处理", true, retryAfter(r.Header.Get("Retry-After"), p.now())
+	default:
+		f.Reason += "，不接受发去的内容"
+	}
+	return f
+}
+
+// retryAfter reads the header's seconds or date. It returns 0 for anything else.
+func retryAfter(header string, now time.Time) time.Duration {
+	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
+		return time.Duration(seconds) * time.Second
+	}
+	if at, err := http.ParseTime(header); err == nil {
+		return max(at.Sub(now), 0)
+	}
+	return 0
+}

@@ -1,0 +1,39 @@
+package forecast
+
+import (
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// pendingCall is a call to another system whose result the record may still show.
+type pendingCall struct {
+	line   string
+	result workflow.Settable
+}
+
+// call returns the future of a call. While the record is repeated it ends as that says; afterwards it arrives at once.
+func (p *simulation) call(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
+	if len(p.Events) == 0 || p.present {
+		p.suppose("发给「" + c.Connection + "」的内容当天送到")
+		return ready{}
+	}
+	future, result := workflow.NewFuture(ctx)
+	p.calls = append(p.calls, pendingCall{c.Line, result})
+	return future
+}
+
+// endCalls gives a result to the pending calls of a line, or of all lines if that is empty.
+func (p *simulation) endCalls(ctx workflow.Context, line, failure string) {
+	p.sleep(ctx, 0)
+	pending := p.calls
+	p.calls = nil
+	for _, c := range pending {
+		if line == "" || c.line == line {
+			c.result.SetValue(failure)
+		} else {
+			p.calls = append(p.calls, c)
+		}
+	}
+	p.sleep(ctx, 0)
+}

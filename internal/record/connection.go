@@ -1,0 +1,52 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Connection is another system that the steps of a district's definitions call, or wait for. Definitions refer to it by its name, which
+// never changes.
+type Connection struct {
+	ID       string
+	District string
+	Name     string
+	Account  string // the code of the service account with which the system answers; empty: it does not
+	Disabled bool
+	Revision int64 // 0: it is not stored yet
+	Endpoint
+	// Lost: no key of the installation decrypts the Endpoint, which is empty then.
+	Lost bool
+}
+
+// FindConnection returns the first connection with a name.
+func FindConnection(all []Connection, name string) (c Connection, found bool) {
+	if i := slices.IndexFunc(all, func(c Connection) bool { return c.Name == name }); i >= 0 {
+		return all[i], true
+	}
+	return c, false
+}
+
+// ErrConnectionMoved refuses a change to a connection that somebody else has changed meanwhile.
+func ErrConnectionMoved() *procedure.Error {
+	return procedure.Errorf(procedure.Conflict, "connection.moved", "别人刚刚改过这个外部系统，您的没有保存。请刷新页面再看。")
+}
+
+// Endpoint is where and how a system is called. It is stored encrypted.
+type Endpoint struct {
+	URL    string `json:"url,omitempty"`
+	Secret string `json:"secret,omitempty"` // signs requests, in the form of Standard Webhooks
+	Token  string `json:"token,omitempty"`  // is sent as a bearer token
+}
+
+// CallFailure says why a call has not arrived. Reason has no secret and nothing that the receiver wrote.
+type CallFailure struct {
+	Reason string
+	// Transient: another attempt may succeed without anybody changing anything.
+	Transient  bool
+	RetryAfter time.Duration // as the receiver asked
+}
+
+func (f *CallFailure) Error() string { return f.Reason }

@@ -1,0 +1,29 @@
+package recovery
+
+import (
+	"encoding/json"
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/workflows"
+)
+
+// callsSystem is the activity that calls another system. It may be retried for days, and an event records when it returns.
+const callsSystem = "CallSystem"
+
+// systemOptions lets the call return that the next event names. Earlier calls of its line were cancelled.
+func systemOptions(calls []*workflows.Call, next procedure.Event) []option {
+	if next.Type != procedure.CallEnded {
+		return nil
+	}
+	ended := payload[procedure.Called](next)
+	for _, c := range slices.Backward(calls) {
+		if activityName(c) == callsSystem && c.Args[0].(procedure.SystemCall).Line == ended.Line {
+			failure, _ := json.Marshal(ended.Failure) // a string can be encoded
+			return []option{func(string) (workflows.Move, bool) {
+				return workflows.Move{At: next.At, Call: c.ID, Value: failure}, true
+			}}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,64 @@
+package procedure
+
+import "fmt"
+
+// CallFailedSuffix is the suffix of the stage that is open while a call to another system keeps failing.
+const CallFailedSuffix = "-call-failed"
+
+// WaitCall is the code of a case's wait for another system to accept a call.
+const WaitCall = "call"
+
+// SystemCall is a request to another system. It names the fields to send, and has none of their values.
+type SystemCall struct {
+	Case       string   `json:"case"`
+	Kind       Kind     `json:"kind"`
+	District   string   `json:"district"`
+	Line       string   `json:"line"`
+	Round      int      `json:"round"` // how often the case has reached the line
+	Title      string   `json:"title"`
+	Connection string   `json:"connection"`
+	Fields     []Column `json:"fields,omitempty"`
+	// Replies are the stages that the same system answers.
+	Replies []Awaited `json:"replies,omitempty"`
+	// Persistent: it is retried until it arrives. Otherwise the activity reports a failure after a few attempts.
+	Persistent bool `json:"persistent,omitempty"`
+}
+
+// ID identifies a call to its receiver. It is the same on every attempt.
+func (c SystemCall) ID() string { return fmt.Sprintf("call_%s_%s_%d", c.Case, c.Line, c.Round) }
+
+// Awaited describes a stage to the system that answers it.
+type Awaited struct {
+	Step    string         `json:"step"`
+	Title   string         `json:"title"`
+	Answers []AwaitedValue `json:"answers"`
+	Fields  []AwaitedValue `json:"fields,omitempty"`
+}
+
+// AwaitedValue is an answer or a field of such a stage.
+type AwaitedValue struct {
+	Name  string    `json:"name"`
+	Title string    `json:"title"`
+	Type  FieldType `json:"type,omitempty"`
+}
+
+// Called is the payload of CallEnded.
+type Called struct {
+	Line       string   `json:"line"`
+	Round      int      `json:"round"`
+	Title      string   `json:"title"`
+	Connection string   `json:"connection"`
+	Fields     []string `json:"fields,omitempty"` // their titles
+	Failure    string   `json:"failure,omitempty"`
+}
+
+func toldCalled(_ Event, p Called) string {
+	if p.Failure != "" {
+		return fmt.Sprintf("%s：没有送到「%s」，%s。系统会继续重发。", p.Title, p.Connection, p.Failure)
+	}
+	sent := "办件编号"
+	for _, title := range p.Fields {
+		sent += "、" + title
+	}
+	return fmt.Sprintf("%s：「%s」已收到。发送的内容：%s。", p.Title, p.Connection, sent)
+}

@@ -1,0 +1,92 @@
+package flow
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Stages that another system answers. It reports facts and results; people decide.
+
+// awaited describes a stage to the system that answers it.
+func (d *Definition) awaited(l Line) procedure.Awaited {
+	a := procedure.Awaited{Step: l.Name, Title: l.Ask.Title}
+	for _, answer := range l.Ask.Answers {
+		a.Answers = append(a.Answers, procedure.AwaitedValue{Name: string(answer.Answer), Title: answer.Label})
+	}
+	for _, f := range d.Form {
+		if f.At == l.Name && f.Computed == nil {
+			a.Fields = append(a.Fields, procedure.AwaitedValue{Name: f.Name, Title: f.Title, Type: f.Type})
+		}
+	}
+	return a
+}
+
+// systemStage refuses what only people may do at a stage.
+func (c *checker) systemStage(l Line, in place) {
+	s := l.Ask
+	if s.System == "" {
+		return
+	}
+	c.connection(s.System)
+	switch {
+	case in.each != nil:
+		c.flaw("system.stage", "逐个单位办理的步骤里不能等外部系统。请把这一步移到外面")
+	case s.Undated != "":
+		c.flaw("system.stage", "等外部系统答复须有期限，到期才有人过问")
+	case s.Sign != procedure.Single && s.Sign != procedure.Any || s.Corrects || len(s.Back) > 0:
+		c.flaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
+	}
+	for _, a := range s.Answers {
+		switch {
+		case a.saysYes():
+			c.flaw("system.decides", "外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定", a.Label)
+		case a.Names != nil || a.Pays || a.Joins || a.Attachment || a.Resident != "" || len(a.Revises)+len(a.Clocks) > 0:
+			c.flaw("system.stage", "外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
+		}
+	}
+	for _, name := range c.d.askedAt(l.Name) {
+		if f := c.d.Field(name); f.Type == procedure.FieldFile && !f.Optional {
+			c.flaw("system.stage", "外部系统不能上传材料，「%s」不能必填", f.Title)
+		}
+	}
+}
+
+// systemDecides returns why the answer of a system would decide a case with these values, or "". It does if, before any person has a
+// choice, it can lead to a refusal, past an approval that it can also lead to, or to the approval of a case that no person has handled.
+func (d *Definition) systemDecides(own *Line, values Values) string {
+	g := newRoutes(d, own, values)
+	after := func(stops func(*Line) bool) (reached []*Line) {
+		for _, a := range own.Ask.Offered(values) {
+			reached = append(reached, g.reach(a, stops)...)
+		}
+		return reached
+	}
+	undecided, unattended := after(decides), after(byPerson)
+	if slices.ContainsFunc(undecided, func(l *Line) bool { return l.End != nil && !approves(l) }) {
+		return "它的答复直接让申请办不成"
+	}
+	for _, approval := range undecided {
+		if !decides(approval) {
+			continue
+		}
+		for _, a := range approval.Ask.Answers {
+			next := newRoutes(d, approval, values).reach(a, func(l *Line) bool { return l == own || decides(l) })
+			skipped := func(l *Line) bool {
+				return l != approval && (approves(l) || decides(l)) && slices.Contains(undecided, l)
+			}
+			if a.saysYes() && slices.ContainsFunc(next, skipped) {
+				return "凭它的答复就能跳过「" + approval.Ask.Title + "」"
+			}
+		}
+	}
+	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.askedAt(own.Name), func(name string) bool { return slices.Contains(namesIn(d.allTests()...), name) })
+	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || chooses && approves(l) })
+	if granted && slices.Contains(g.reach(Answer{Then: d.Order[0].Name}, byPerson), own) {
+		return "没有任何人经手，凭它的答复申请就办成了"
+	}
+	return ""
+}
+
+// byPerson reports whether a line is a stage that only people answer.
+func byPerson(l *Line) bool { return l.Ask != nil && l.Ask.System == "" }

@@ -1,0 +1,185 @@
+package connections
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/flow"
+	"gongzhi/server/rest"
+)
+
+// Limits of a district's connections. They are product defaults [D].
+const (
+	maxConnections = 50
+	maxName        = 20
+)
+
+func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ConnectionList], error) {
+	all, err := s.Store.Connections(ctx, access.From(ctx).District)
+	if err != nil {
+		return nil, err
+	}
+	out := ConnectionList{Items: []ConnectionView{}}
+	if out.Accounts, err = s.accounts(ctx); err != nil {
+		return nil, err
+	}
+	inUse, err := s.definitionsInUse(ctx)
+	for _, c := range all {
+		out.Items = append(out.Items, ConnectionView{ID: c.ID, Revision: c.Revision, Name: c.Name, URL: c.URL, HasToken: c.Token != "", Account: c.Account,
+			Disabled: c.Disabled, UsedBy: users(inUse, c.Name), Problem: s.problem(c, out.Accounts)})
+	}
+	return rest.Answer(out), err
+}
+
+// problem says what has changed elsewhere since a connection was saved, so that it does not work any more.
+func (s *Service) problem(c record.Connection, accounts []ConnectionAccount) string {
+	switch refused := s.Caller.Check(c.URL); {
+	case c.Lost:
+		return "地址和密钥已不能解密，请重新填写。"
+	case c.URL != "" && refused != nil:
+		return fmt.Sprintf("接收地址不能使用：%s。", refused)
+	case c.Account != "" && !hasAccount(accounts, c.Account):
+		return "答复用的账号已经停用，或者不能办理待办。等它答复的环节只交给跟进的岗位。"
+	}
+	return ""
+}
+
+func hasAccount(accounts []ConnectionAccount, code string) bool {
+	return slices.ContainsFunc(accounts, func(a ConnectionAccount) bool { return a.Code == code })
+}
+
+// accounts returns the service accounts of the caller's district that may answer tasks.
+func (s *Service) accounts(ctx context.Context) ([]ConnectionAccount, error) {
+	all, err := s.Store.ServiceAccounts(ctx, "")
+	usable := []ConnectionAccount{}
+	for _, a := range all {
+		if a.District == access.From(ctx).District && !a.Disabled && a.Has(record.ScopeAnswer) {
+			usable = append(usable, ConnectionAccount{a.Code, a.Name})
+		}
+	}
+	return usable, err
+}
+
+// definitionsInUse returns the versions of the caller's district that take new cases or have running ones.
+func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition, err error) {
+	all, err := s.Store.Definitions(ctx, access.From(ctx).District)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range all {
+		versions, err := s.Store.DefinitionVersions(ctx, d.Kind)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range versions {
+			if v.Running == 0 && (v.Version != d.Version || d.Retired) {
+				continue
+			}
+			var text flow.Definition
+			if err := json.Unmarshal(v.Text, &text); err != nil {
+				return nil, fmt.Errorf("version %d of %s: %w", v.Version, d.Kind, err)
+			}
+			inUse = append(inUse, text)
+		}
+	}
+	return inUse, nil
+}
+
+func users(inUse []flow.Definition, connection string) []string {
+	names := []string{}
+	for _, d := range inUse {
+		if d.UsesConnection(connection) && !slices.Contains(names, d.Name) {
+			names = append(names, d.Name)
+		}
+	}
+	return names
+}
+
+// find returns a connection of the caller's district.
+func (s *Service) find(ctx context.Context, id string) (record.Connection, error) {
+	all, err := s.Store.Connections(ctx, access.From(ctx).District)
+	if err != nil {
+		return record.Connection{}, err
+	}
+	i := slices.IndexFunc(all, func(c record.Connection) bool { return c.ID == id })
+	if i < 0 {
+		return record.Connection{}, rest.ErrNotFound
+	}
+	return all[i], nil
+}
+
+func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*rest.Reply[SavedConnection], error) {
+	c := record.Connection{ID: rest.NewID(), District: access.From(ctx).District, Name: strings.Join(strings.Fields(in.Body.Name), " ")}
+	all, err := s.Store.Connections(ctx, c.District)
+	switch {
+	case err != nil:
+		return nil, err
+	case c.District == "":
+		return nil, rest.Conflict("connection.district", "外部系统由各区自己登记，请用区里的系统管理岗位。")
+	case c.Name == "" || utf8.RuneCountInString(c.Name) > maxName || strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) }):
+		return nil, rest.Invalid("connection.name", "请填写名称，最多 %d 字。", maxName)
+	case slices.ContainsFunc(all, func(o record.Connection) bool { return strings.EqualFold(o.Name, c.Name) }):
+		return nil, rest.Conflict("connection.twice", "已经登记过「%s」，请换一个名称，或者修改原来的。", c.Name)
+	case len(all) >= maxConnections:
+		return nil, rest.Conflict("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。", maxConnections)
+	}
+	return s.store(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
+}
+
+func (s *Service) save(ctx context.Context, in *changeInput) (*rest.Reply[SavedConnection], error) {
+	c, err := s.find(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if c.Revision != in.Body.Revision {
+		return nil, record.ErrConnectionMoved()
+	}
+	return s.store(ctx, c, in.Body, "修改外部系统")
+}
+
+func (s *Service) store(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
+	c, err := s.changed(ctx, old, change)
+	if err != nil {
+		return nil, err
+	}
+	saved := SavedConnection{ID: c.ID, Revision: c.Revision + 1}
+	if c.Secret != old.Secret {
+		saved.Secret = c.Secret
+	}
+	return rest.Answer(saved), s.Store.SaveConnection(ctx, c, auditEntry(what, old, c))
+}
+
+func (s *Service) remove(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
+	c, err := s.find(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	inUse, err := s.definitionsInUse(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if names := users(inUse, c.Name); len(names) > 0 {
+		return nil, rest.Conflict("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
+	}
+	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))
+}
+
+func (s *Service) try(ctx context.Context, in *rest.IDPath) (*rest.Reply[ConnectionTrial], error) {
+	c, err := s.find(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	err = s.Caller.Try(ctx, c, rest.NewID())
+	if f, failed := errors.AsType[*record.CallFailure](err); failed {
+		return rest.Answer(ConnectionTrial{Reason: f.Reason}), nil
+	}
+	return rest.Answer(ConnectionTrial{Arrived: true}), err
+}

@@ -1,0 +1,60 @@
+// Package connections has the routes by which an administrator registers the systems that definitions call or wait for.
+package connections
+
+import (
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required.
+type Deps struct {
+	Store  Store
+	Caller Caller
+}
+
+// Store is the part of the store that this package uses.
+type Store interface {
+	Connections(ctx context.Context, district string) ([]record.Connection, error)
+	// SaveConnection and DeleteConnection return connection.moved if the revision differs from the stored one.
+	SaveConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error
+	DeleteConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error
+	ServiceAccounts(ctx context.Context, area string) ([]record.ServiceAccount, error)
+	Definitions(ctx context.Context, district string) ([]record.Definition, error)
+	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
+}
+
+// Caller reaches other systems.
+type Caller interface {
+	// Check returns why an address may not be called, or nil.
+	Check(address string) error
+	// Try sends a test message. A *record.CallFailure says why it has not arrived.
+	Try(ctx context.Context, c record.Connection, id string) error
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+}
+
+// New returns the service.
+func New(d Deps) *Service { return &Service{Deps: d} }
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "connections", Routes: []rest.Route{
+		rest.Get("/connections", "connections", access.Administers, "本区登记的外部系统", rest.Bind(s.list)),
+		rest.Post("/connections", "createConnection", access.Administers, "登记外部系统", rest.Once(s.create)).WithSecretBody().
+			Described("有接收地址的，回答里的 secret 是签名密钥，只给这一次。地址的主机须在 GONGZHI_WEBHOOK_HOSTS 里。"),
+		rest.Put("/connections/{id}", "saveConnection", access.Administers, "修改外部系统", rest.Once(s.save)).WithSecretBody().
+			Described("名称不能改。token 不写就不变，从不读出；换了主机须重新给。正在重发的办件下一次就用新的设置。"),
+		rest.Delete("/connections/{id}", "deleteConnection", access.Administers, "删除外部系统", rest.Once(s.remove)).
+			Described("现行的事项或者在办的办件还用着的，409 connection.used。"),
+		rest.Post("/connections/{id}/trial", "tryConnection", access.Administers, "给外部系统发一条测试消息", rest.Once(s.try)).
+			Described("发一条 type 为 connection.test 的消息，最多等 15 秒，当场回答收到没有。"),
+	}}
+}

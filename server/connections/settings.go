@@ -1,0 +1,93 @@
+package connections
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"net/url"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+// changed returns a connection with new settings, or the reason for refusing them. What is unchanged is not checked again, so that a
+// connection which has stopped working can still be disabled.
+func (s *Service) changed(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
+	c := old
+	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
+	if change.Token != nil {
+		c.Token = bearerToken(*change.Token)
+	}
+	accounts, err := s.accounts(ctx)
+	if err == nil && c.URL != "" && c.URL != old.URL {
+		err = s.checkAddress(c.URL)
+	}
+	switch {
+	case err != nil:
+		return c, err
+	case c.URL == "" && c.Account == "":
+		return c, rest.Invalid("connection.empty", "接收地址和答复用的账号至少要有一个。")
+	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):
+		return c, rest.Invalid("connection.account", "本区的「对接系统」里没有这个账号，或者它已经停用、不能办理待办。")
+	case strings.ContainsFunc(c.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
+		return c, rest.Invalid("connection.token", "令牌只能有英文字母、数字和半角符号，中间不能有空格。")
+	case c.URL == "":
+		c.Endpoint = record.Endpoint{}
+	case c.Token != "" && change.Token == nil && origin(c.URL) != origin(old.URL):
+		return c, rest.Invalid("connection.token", "换了主机，原来的令牌不会发给它。请重新填写令牌，或者不再使用令牌。")
+	case c.Secret == "" || change.NewSecret:
+		key := make([]byte, 32)
+		_, _ = rand.Read(key) // it never fails
+		c.Secret = "whsec_" + base64.StdEncoding.EncodeToString(key)
+	}
+	return c, nil
+}
+
+// bearerToken returns a token without the scheme that people paste with it.
+func bearerToken(typed string) string {
+	if words := strings.Fields(typed); len(words) == 2 && strings.EqualFold(words[0], "Bearer") {
+		return words[1]
+	}
+	return strings.TrimSpace(typed)
+}
+
+func (s *Service) checkAddress(address string) error {
+	u, err := url.Parse(address)
+	switch {
+	case err != nil || u.Host == "" || strings.ContainsAny(address, " \u3000#"):
+		return rest.Invalid("connection.url", "接收地址须是完整的网址，如 https://12345.example.cn/orders，用半角符号，不带空格和 #。")
+	case u.User != nil:
+		return rest.Invalid("connection.url", "接收地址里不能写用户名和密码。对方要凭据的，请填在令牌里。")
+	}
+	if err := s.Caller.Check(address); err != nil {
+		return rest.Invalid("connection.url", "接收地址不能使用：%s。请运维人员把 %s 列入 GONGZHI_WEBHOOK_HOSTS。", err, origin(address))
+	}
+	return nil
+}
+
+// origin returns the scheme and host of an address. Its path and query may hold a secret.
+func origin(address string) string {
+	u, err := url.Parse(address)
+	if err != nil || u.Host == "" {
+		return ""
+	}
+	return u.Scheme + "://" + strings.ToLower(u.Host)
+}
+
+func auditEntry(what string, old, c record.Connection) record.AuditEntry {
+	e := record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: c.ID, Name: c.Name}
+	note := func(changed bool, name, before, after string) {
+		if changed {
+			e.Changes = append(e.Changes, record.AuditChange{Name: name, Before: before, After: after})
+		}
+	}
+	secret := map[bool]string{true: "已更换", false: "已清除"}
+	state := map[bool]string{true: "停用", false: "启用"}
+	note(c.URL != old.URL, "接收地址（只记主机）", origin(old.URL), origin(c.URL))
+	note(c.Secret != old.Secret, "签名密钥", "", secret[c.Secret != ""])
+	note(c.Token != old.Token, "令牌", "", secret[c.Token != ""])
+	note(c.Account != old.Account, "答复用的账号", old.Account, c.Account)
+	note(c.Disabled != old.Disabled, "状态", state[old.Disabled], state[c.Disabled])
+	return e
+}

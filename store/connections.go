@@ -1,0 +1,91 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+type connectionRow struct {
+	ID       string `gorm:"primaryKey"`
+	District string
+	Name     string
+	Account  string
+	Disabled bool
+	Revision int64
+	Endpoint string
+}
+
+func (connectionRow) TableName() string { return "connections" }
+
+func connectionOwner(id string) string { return "connection " + id }
+
+// Connections returns those of a district by name. A street that has joined a district shares its own with it; of two with one name, that
+// of the given unit comes first.
+func (r *Reader) Connections(ctx context.Context, district string) ([]record.Connection, error) {
+	var rows []connectionRow
+	err := r.db.Read(ctx).Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
+		district, district).Order("name, id").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the connections: %w", err)
+	}
+	all := make([]record.Connection, 0, len(rows))
+	for _, row := range rows {
+		c := record.Connection{ID: row.ID, District: row.District, Name: row.Name, Account: row.Account, Disabled: row.Disabled, Revision: row.Revision}
+		if text, ok := r.vault.open(row.Endpoint, connectionOwner(row.ID)); !ok {
+			c.Lost = true
+		} else if c.Endpoint, err = db.Decode[record.Endpoint](text); err != nil {
+			return nil, err
+		}
+		at := slices.IndexFunc(all, func(o record.Connection) bool { return o.Name == c.Name })
+		if at < 0 || c.District != district {
+			at = len(all)
+		}
+		all = slices.Insert(all, at, c)
+	}
+	return all, nil
+}
+
+// SaveConnection stores the next revision of a connection with its audit entry. It refuses if c is not the stored revision.
+func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
+	text, err := db.Encode(c.Endpoint)
+	if err != nil {
+		return err
+	}
+	row := connectionRow{ID: c.ID, District: c.District, Name: c.Name, Account: c.Account, Disabled: c.Disabled, Revision: c.Revision + 1}
+	if row.Endpoint, err = s.vault.seal(text, connectionOwner(c.ID)); err != nil {
+		return err
+	}
+	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
+		if c.Revision == 0 {
+			return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
+		}
+		return tx.Model(&row).Where("revision = ?", c.Revision).Select("account", "disabled", "revision", "endpoint").Updates(&row)
+	})
+}
+
+// DeleteConnection removes a connection with its audit entry. It refuses if c is not the stored revision.
+func (s *Store) DeleteConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
+	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
+		return tx.Where("id = ? AND revision = ?", c.ID, c.Revision).Delete(&connectionRow{})
+	})
+}
+
+func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, change func(*gorm.DB) *gorm.DB) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		changed := change(tx)
+		if changed.Error != nil {
+			return fmt.Errorf("change a connection: %w", changed.Error)
+		}
+		if changed.RowsAffected == 0 {
+			return record.ErrConnectionMoved()
+		}
+		return audit(tx, entry)
+	})
+}

@@ -1,0 +1,115 @@
+package sim
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/server/definitions"
+)
+
+const workOrder = `format: 3
+name: 维修派单
+summary: 维修派单
+prefix: WX
+starts: [community.director]
+title: "{matter}"
+above: {role: street.head, at: streets}
+form:
+  - {name: matter, title: 事项, type: text}
+  - {name: note, title: 内部备注, type: text}
+  - {name: phone, title: 电话, type: phone, only: [result]}
+  - {name: order_no, title: 工单号, type: text, at: result}
+order:
+  - {name: send, call: {title: 派单, connection: 城运平台, fields: [matter], who: {role: street.office, at: streets}}}
+  - name: result
+    ask: {title: 处置, does: 反馈处置结果, system: 城运平台, who: {role: street.office, at: streets}, within: [{n: 3, unit: workday}],
+      basis: {text: 本区设定, tag: D}, answers: [{answer: done, label: 已办好}]}
+  - end: {state: completed, text: "已办好：{order_no}"}
+`
+
+func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
+	story(t, hasMembers, func(w *World) {
+		w.connectPlatform()
+		p, community := w.platform, w.Communities[0].Code
+		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
+		v := publishFile(t, w, workOrder)
+		file := func(down bool) *Case {
+			p.locked(func() { p.fails = func(string) bool { return down } })
+			c, r := w.File(director, v.Kind, Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
+			r.Must()
+			w.Observe()
+			return c
+		}
+		answer := func(by *Client, task string, form Object) *Response {
+			defer w.Observe()
+			return by.Post("/tasks/"+task+"/actions", Object{"action": "answer", "answer": "done", "form": form})
+		}
+		setDisabled := func(disabled bool) {
+			w.Admin.Do(http.MethodPut, "/connections/"+p.connection.ID,
+				Object{"revision": p.connection.Revision, "url": p.server.URL, "account": "platform", "disabled": disabled}).Must()
+			p.connection.Revision++
+		}
+
+		c := file(false)
+		own, beside := c.OpenTasks()[0], c.OpenTasks()[1]
+		require.Equal(t, procedure.Service, own.Holder.Role)
+		require.Contains(t, c.Sentence.Text, "现在等 "+platformName)
+		require.NotContains(t, string(p.account.Get("/cases/"+c.Number).Must().Body), "13900000731")
+		require.Contains(t, string(office.Get("/cases/"+c.Number).Must().Body), "13900000731")
+		require.False(t, answer(p.account, beside.ID, Object{"order_no": "A1"}).OK())
+		require.True(t, answer(p.account, own.ID, Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
+		w.loseEngine()
+		answer(p.account, own.ID, Object{"order_no": "A1"}).Must()
+		require.Equal(t, "已办好：A1", c.Case.Result)
+		require.Equal(t, http.StatusConflict, answer(p.account, own.ID, Object{"order_no": "A2"}).Status)
+
+		healed, withdrawn, skipped := file(true), file(true), file(true)
+		require.Equal(t, "对方回答 503，暂时不能处理", healed.OpenTasks()[0].Subject)
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		director.Post("/cases/"+healed.Number+"/forecast", Object{}).Must()
+		withdrawn.Act(director, Object{"action": "withdraw", "opinion": "自己修好了"}).Must()
+		office.Post("/tasks/"+skipped.OpenTasks()[0].ID+"/actions", Object{"action": "answer", "answer": "skip", "opinion": "已电话告知"}).Must()
+		w.Observe()
+		w.loseEngine()
+		v.Definition.Summary += "，改过"
+		require.True(t, w.publish(w.draft(v.Kind, &v.Definition)))
+		for _, moved := range w.migrate(v.Kind) {
+			require.Empty(t, moved.Refusal)
+		}
+		p.locked(func() { p.fails = func(string) bool { return false } })
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		require.True(t, healed.At("result"), "the call has arrived by itself")
+		require.Len(t, p.accepted, 2, "nothing more is sent for the other two")
+		w.loseEngine()
+
+		require.True(t, w.Admin.Do(http.MethodDelete, "/connections/"+p.connection.ID, nil).Says("connection.used"))
+		setDisabled(true)
+		require.True(t, answer(p.account, healed.OpenTasks()[0].ID, Object{"order_no": "B1"}).Says("connection.disabled"))
+		answer(office.Client, healed.OpenTasks()[1].ID, Object{"order_no": "B1"}).Must()
+		require.Equal(t, procedure.Completed, healed.Case.State)
+		require.Contains(t, file(false).OpenTasks()[0].Subject, "已停用")
+
+		var proof definitions.DefinitionProof
+		v.Definition.Order[0].Call.Connection = "没有登记的"
+		w.Admin.Post("/definitions/"+string(v.Kind)+"/proof", Object{"definition": v.Definition}).Into(&proof)
+		require.Len(t, proof.Flaws, 2)
+		require.Equal(t, "connection.unknown connection.disabled", proof.Flaws[0].Code+" "+proof.Flaws[1].Code)
+
+		// The controls of the invariants.
+		for rule, plant := range map[string]func(id string){
+			"system.fields":  func(id string) { p.accepted[id] = []string{"matter", "phone"} },
+			"system.arrived": func(id string) { delete(p.accepted, id) },
+		} {
+			require.Empty(t, w.violations)
+			plant("call_" + c.Number + "_send_1")
+			(&definitionCase{Case: c, def: w.library().versions[v.Kind][0]}).checkSystems()
+			require.Len(t, w.violations, 1)
+			require.True(t, strings.HasPrefix(w.violations[0].Rule, rule))
+			w.violations = nil
+		}
+	})
+}

@@ -1,0 +1,191 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { Alert, App, Button, Checkbox, Form, Input, Modal, Popconfirm, Select } from "antd";
+import { useState } from "react";
+import { api, data, once } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import type { components } from "../../api/schema";
+import { CreateModal } from "../../components/CreateModal";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import "./setup.css";
+
+type Connection = components["schemas"]["ConnectionView"];
+type Account = components["schemas"]["ConnectionAccount"];
+
+/** Below the key of definitions, whose editor offers the connections. */
+const connectionsKey = ["definitions", "connections"] as const;
+
+/** The systems that the steps of definitions call or wait for. */
+export function ConnectionSection() {
+  const query = useQuery({ queryKey: connectionsKey, queryFn: () => data(api.GET("/api/v1/connections")), staleTime: 0 });
+  const [editing, setEditing] = useState<Connection | "new">();
+  const [secret, setSecret] = useState<string>();
+  return (
+    <>
+      <div className="admin-bar">
+        <p className="muted">登记以后，本区设计的事项可以加「发给外部系统」和「等外部系统答复」两种步骤。</p>
+        <Button type="primary" onClick={() => setEditing("new")}>
+          登记外部系统
+        </Button>
+      </div>
+      <Loaded query={query} rows={4}>
+        {({ items, accounts }) => (
+          <div className="admin-pad stack">
+            {items.length === 0 && <EmptyState title="还没有登记外部系统" hint="如 12345 热线、城运平台、物业工单系统。" />}
+            <ul>
+              {items.map((c) => (
+                <Item key={`${c.id} ${c.revision}`} connection={c} accounts={accounts} onEdit={() => setEditing(c)} />
+              ))}
+            </ul>
+            {editing && (
+              <ConnectionForm
+                connection={editing === "new" ? undefined : editing}
+                accounts={accounts}
+                onSecret={setSecret}
+                onClose={() => setEditing(undefined)}
+              />
+            )}
+          </div>
+        )}
+      </Loaded>
+      <Modal
+        open={Boolean(secret)}
+        title="签名密钥"
+        closable={false}
+        footer={
+          <Button type="primary" onClick={() => setSecret(undefined)}>
+            我已记下
+          </Button>
+        }
+        destroyOnHidden
+      >
+        <div className="stack">
+          <p>请交给对方的技术人员，对方用它核对消息是不是本平台发的。它只显示这一次；丢了可以在「修改」里换一个。</p>
+          <Input.TextArea aria-label="签名密钥" readOnly autoSize value={secret} onFocus={(e) => e.target.select()} />
+        </div>
+      </Modal>
+    </>
+  );
+}
+
+function Item({ connection: c, accounts, onEdit }: { connection: Connection; accounts: Account[]; onEdit: () => void }) {
+  const client = useQueryClient();
+  const params = () => ({ header: once(), path: { id: c.id } });
+  const trial = useMutation({ mutationFn: () => data(api.POST("/api/v1/connections/{id}/trial", { params: params() })) });
+  const remove = useMutation({
+    mutationFn: () => api.DELETE("/api/v1/connections/{id}", { params: params() }),
+    onSettled: () => client.invalidateQueries({ queryKey: connectionsKey }),
+  });
+  const error = remove.error ?? trial.error;
+  return (
+    <li className="setup-line">
+      <strong>
+        {c.name} {c.disabled && <span className="tag tag-grey">已停用</span>}
+      </strong>
+      <div>
+        <p>{c.url ? `发往 ${c.url.split("?")[0]}${c.has_token ? "，带令牌" : ""}` : "不向它发送"}</p>
+        <p className="muted">
+          {c.account ? `用账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "不答复"} ·{" "}
+          {c.used_by.length > 0 ? `用在：${c.used_by.join("、")}` : "还没有事项用它"}
+        </p>
+        {c.problem && <Alert type="warning" showIcon title={c.problem} />}
+        {trial.data && (
+          <Alert
+            type={trial.data.arrived ? "success" : "warning"}
+            showIcon
+            title={trial.data.arrived ? "对方已收到测试消息。" : `没有送到：${trial.data.reason}。`}
+          />
+        )}
+        {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
+      </div>
+      <div className="row">
+        {c.url && (
+          <Button size="small" aria-label={`测试${c.name}`} loading={trial.isPending} onClick={() => trial.mutate()}>
+            发测试消息
+          </Button>
+        )}
+        <Button size="small" aria-label={`修改${c.name}`} onClick={onEdit}>
+          修改
+        </Button>
+        <Popconfirm
+          title={`删除「${c.name}」`}
+          description="地址和密钥随之删除。"
+          okText="删除"
+          cancelText="保留"
+          okButtonProps={{ danger: true }}
+          onConfirm={() => remove.mutate()}
+        >
+          <Button size="small" danger aria-label={`删除${c.name}`} loading={remove.isPending}>
+            删除
+          </Button>
+        </Popconfirm>
+      </div>
+    </li>
+  );
+}
+
+interface Values {
+  name: string;
+  url?: string;
+  token?: string;
+  account?: string;
+  dropToken?: boolean;
+  newSecret?: boolean;
+  disabled?: boolean;
+}
+
+interface FormProps {
+  connection?: Connection;
+  accounts: Account[];
+  onSecret: (secret?: string) => void;
+  onClose: () => void;
+}
+
+function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProps) {
+  const { message } = App.useApp();
+  const save = async ({ name, url, token, account, dropToken, newSecret, disabled }: Values) => {
+    const settings = { url, account, disabled, token: token?.trim() || (dropToken ? "" : undefined) };
+    const saved = c
+      ? api.PUT("/api/v1/connections/{id}", {
+          params: { header: once(), path: { id: c.id } },
+          body: { ...settings, revision: c.revision, new_secret: newSecret },
+        })
+      : api.POST("/api/v1/connections", { params: { header: once() }, body: { ...settings, name } });
+    onSecret((await data(saved)).secret);
+  };
+  return (
+    <CreateModal<Values>
+      open
+      title={c ? `修改「${c.name}」` : "登记外部系统"}
+      submit="保存"
+      initial={{ name: c?.name, url: c?.url, account: c?.account || undefined, disabled: c?.disabled }}
+      create={save}
+      list={["definitions"]}
+      onCreated={() => message.success(c ? "已修改，下一次发送就用新的设置" : "已登记")}
+      onClose={onClose}
+    >
+      <Form.Item name="name" label="名称" extra="事项里用这个名称，登记以后不能改。" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
+        <Input maxLength={20} autoComplete="off" placeholder="如：城运平台" disabled={Boolean(c)} />
+      </Form.Item>
+      <Form.Item name="url" label="接收地址" extra="对方给的网址，主机须由运维人员列入允许名单。只等它答复、不向它发送的不用填。">
+        <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder="https://" />
+      </Form.Item>
+      <Form.Item name="token" label="对方给的令牌" extra="对方要求带令牌（Bearer）的才填。加密保存，以后不再显示。">
+        <Input.Password maxLength={2000} autoComplete="new-password" placeholder={c?.has_token ? "已保存，不填就不变" : undefined} />
+      </Form.Item>
+      <Form.Item name="account" label="答复用的账号" extra="要等它答复的才选。账号在「对接系统」里新建，须能办理待办。">
+        <Select allowClear placeholder="不答复" notFoundContent="还没有能办理待办的账号" options={accounts.map((a) => ({ value: a.code, label: a.name }))} />
+      </Form.Item>
+      {c?.has_token && <Tick name="dropToken">不再使用令牌</Tick>}
+      {c?.url && <Tick name="newSecret">换一个签名密钥，旧的马上作废</Tick>}
+      {c && <Tick name="disabled">停用：不再发送，也不再接受它的答复，这些步骤交给人办理</Tick>}
+    </CreateModal>
+  );
+}
+
+function Tick({ name, children }: { name: keyof Values; children: string }) {
+  return (
+    <Form.Item name={name} valuePropName="checked">
+      <Checkbox>{children}</Checkbox>
+    </Form.Item>
+  );
+}

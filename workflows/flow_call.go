@@ -1,0 +1,82 @@
+package workflows
+
+import (
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// callActivities names the activities by method; its value is never used.
+var callActivities *activities.Calls
+
+// callTimeout bounds one attempt, with its reads.
+const callTimeout = 30 * time.Second
+
+// sending is the activity of a call. It runs beside its lane, so that the case takes commands and its clocks run meanwhile.
+type sending struct {
+	ended   bool
+	failure string
+	round   *round // of the post that is asked meanwhile
+	stop    workflow.CancelFunc
+}
+
+func (s *sending) delivered() bool { return s.ended && s.failure == "" }
+
+// call sends the fields of a line to another system. If the first attempts fail, a post gets a task while the attempts go on. The line
+// ends when the call arrives, or the post says that it is not needed any more.
+func (c flowCase) call(line flow.Line) {
+	c.rounds[line.Name]++
+	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
+	request.Case, request.Kind, request.District, request.Round = c.filing.Case, c.filing.Kind, c.filing.District, c.rounds[line.Name]
+	for !c.over() && !c.moot() {
+		request.Persistent = false
+		first := c.send(request)
+		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "「" + request.Connection + "」收到发去的内容", Court: procedure.Time, Outside: true},
+			func() bool { return first.ended || c.moot() })
+		if first.stop(); first.delivered() || c.over() || c.moot() {
+			return
+		}
+		request.Persistent, c.lane.chain = true, []string{stage.Name}
+		later := c.send(request)
+		r := c.ask(stage, About(first.failure), Until(func() bool { return later.ended || c.moot() }), func(a *asking) { a.round = &later.round })
+		if later.stop(); later.delivered() || r == nil || r.answer == flow.SkipCall {
+			return
+		}
+	}
+}
+
+// send starts the activity of a call, and records its result unless it was stopped. A persistent call starts when its task is open.
+func (c flowCase) send(request procedure.SystemCall) *sending {
+	ctx, stop := workflow.WithCancel(c.ctx)
+	s := &sending{stop: stop}
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		if request.Persistent && workflow.Await(ctx, func() bool { return s.round != nil }) != nil {
+			return
+		}
+		c.record(ctx) // the activity reads the form from the record, and the receiver may read the case
+		if ctx.Err() != nil || c.over() {
+			return
+		}
+		err := writeActivity(ctx, callTimeout, request.Title, callActivities.CallSystem, &s.failure, request)
+		if ctx.Err() != nil || c.over() {
+			return
+		}
+		if c.fail(err); err != nil {
+			return
+		}
+		called := procedure.Called{Line: request.Line, Round: request.Round, Title: request.Title, Connection: request.Connection, Failure: s.failure}
+		for _, f := range request.Fields {
+			called.Fields = append(called.Fields, f.Title)
+		}
+		c.emit(ctx, procedure.CallEnded, procedure.SystemEngine, "", called)
+		if s.ended = true; s.round != nil {
+			s.round.overtaken = "已经送到"
+		}
+		c.move(c.lane)
+	})
+	return s
+}

@@ -14,6 +14,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
+	"gongzhi/server/connections"
 	"gongzhi/server/definitions"
 	"gongzhi/server/feedback"
 	"gongzhi/server/notifyapi"
@@ -92,6 +93,7 @@ func (c *services) assemble(list []feature) error {
 			Lists: s, Templates: s, Forecaster: c.forecaster, PublicURL: c.cfg.PublicURL, Proxies: c.proxies, Clock: c.clock, Logger: c.log,
 		}).Module(),
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
+		connections.New(connections.Deps{Store: s, Caller: c.caller}).Module(),
 		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Periods: c.periods, Clock: c.clock, Logger: c.log}).Module(),
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
 			Topics: module.Topics(c.features)}).Module(),

@@ -22,6 +22,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
+	"gongzhi/server/connections"
 	"gongzhi/server/definitions"
 	"gongzhi/server/feedback"
 	"gongzhi/server/notifyapi"
@@ -131,6 +132,7 @@ func (w *World) assemble(c Config) {
 		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: unnamed, Clock: k, Logger: log})
 	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
 		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),
+		connections.New(connections.Deps{Store: f, Caller: caller{}}).Module(),
 		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
 		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
 		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k, Logger: log}).Module(),

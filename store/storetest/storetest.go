@@ -232,6 +232,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Ops/Overdue":               testOpsOverdue,
 		"Ops/Unmanned":              testOpsUnmanned,
 		"Ops/ChildFailed":           testOpsChildFailed,
+		"Connections":               testConnections,
 		"Ops/Circling":              testOpsCircling,
 		"Ops/Silent":                testOpsSilent,
 		"Ops/Clock":                 testOpsClock,

@@ -442,6 +442,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, reportSamples())
 	maps.Copy(all, registerSamples())
 	maps.Copy(all, definitionSamples())
+	maps.Copy(all, connectionSamples())
 	maps.Copy(all, residentSamples())
 	maps.Copy(all, contractSamples())
 	maps.Copy(all, offerSamples())

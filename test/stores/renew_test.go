@@ -35,6 +35,7 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	complaint := record.Feedback{ID: "f", User: "sun", Text: "太慢"}
 	require.NoError(t, b.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
 	require.NoError(t, b.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
+	require.NoError(t, b.SaveConnection(ctx, record.Connection{ID: "k", District: "XW", Endpoint: record.Endpoint{Token: "theirs"}}, record.AuditEntry{}))
 	meeting := committee.Meeting{Case: "XW-CG-2026-009", Round: 1}
 	_, err = b.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
 		m.History = make([]committee.Entry, 1)
@@ -48,9 +49,11 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 		members, err4 := b.Members(ctx, meeting)
 		feedback, err := b.Feedback(ctx, record.FeedbackFilter{User: "sun", Limit: 1})
 		require.NoError(t, err)
+		connections, err := b.Connections(ctx, "XW")
+		require.NoError(t, err)
 		var p people
 		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, b)})
-		return []any{factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
+		return []any{connections, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
 	}
 }
 

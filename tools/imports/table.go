@@ -23,7 +23,7 @@ var (
 	// services are what every handler builds on.
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
-	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
+	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/connections", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
 		"gongzhi/server/reporting", "gongzhi/server/residents"}
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
@@ -113,6 +113,8 @@ var Table = []Rule{
 	{Folder: "verify", Never: join(frameworks, effects)},
 	// Choosing messages, recipients and times is pure; only the channels below do I/O.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
+	// Calls of definitions leave through the same allow-list as webhooks.
+	{Folder: "internal/calls", Ours: join(pure, []string{"internal/netfault", "internal/notify/channel"}), Never: frameworks},
 	{Folder: "internal/netfault", Never: frameworks},
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/netfault", "internal/notify"}), Never: frameworks},
 	// Single sign-on establishes identity, and knows nothing of accounts and posts.
@@ -134,6 +136,7 @@ var Table = []Rule{
 	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso"}), Never: []string{temporal, gorm}},
 	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
+	{Folder: "server/connections", Ours: services, Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
 	{Folder: "server/feedback", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},

@@ -6,6 +6,7 @@ import { TemplateSection } from "../templates/TemplateSection";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
 import { ChannelSection } from "./ChannelSection";
+import { ConnectionSection } from "./ConnectionSection";
 import { PostTypeSection } from "./PostTypeSection";
 import { RuleSection } from "./RuleSection";
 import { SetupSection } from "./SetupSection";
@@ -26,6 +27,7 @@ const sections = [
   { key: "templates", label: "通知模板", children: <TemplateSection /> },
   { key: "documents", label: "文书模板", children: <DocumentTemplates /> },
   { key: "rules", label: "规则包", children: <RuleSection /> },
+  { key: "connections", label: "外部系统", children: <ConnectionSection /> },
   { key: "sign-in", label: "登录规则", children: <SignInSection /> },
 ];
 

@@ -27,6 +27,8 @@ interface Props<R> {
   label: string;
   /** Where the tables are to fill in. */
   tables: ReactNode;
+  /** Another source of a table than the user's disk. It passes its file on, or nothing to discard the report. */
+  source?: (choose: (file?: File) => void) => ReactNode;
   /** The label of the choice to add the file to what is stored. Absent: there is no such choice. */
   adding?: string;
   check: (file: File, answers: Answers, add: boolean) => Promise<R>;
@@ -38,7 +40,7 @@ interface Props<R> {
  * Uploads a spreadsheet for a dry run, asks about ambiguities and shows the report. The import is stored only after the
  * user confirms it.
  */
-export function FileImport<R extends Summary>({ title, hint, label, tables, adding, check, children }: Props<R>) {
+export function FileImport<R extends Summary>({ title, hint, label, tables, source, adding, check, children }: Props<R>) {
   const input = useRef<HTMLInputElement>(null);
   const [read, setRead] = useState<Upload & { report: R }>();
   const [add, setAdd] = useState(false);
@@ -89,6 +91,7 @@ export function FileImport<R extends Summary>({ title, hint, label, tables, addi
         </Button>
         {tables}
       </div>
+      {source?.((file) => (file ? choose(file) : setRead(undefined)))}
       {adding && (
         <Checkbox
           checked={add}

@@ -12,6 +12,7 @@ import { CodeInput } from "../../components/CodeInput";
 import { hasOpinionDraft } from "../act/opinionDraft";
 import { DemoAccountList } from "./DemoAccountList";
 import { SSOButton } from "./SSOButton";
+import { WorkplaceEntry } from "./WorkplaceEntry";
 import "./login.css";
 
 interface Credentials {
@@ -89,6 +90,7 @@ export function LoginPage() {
             {hasOpinionDraft() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
           </p>
         )}
+        <WorkplaceEntry next={next} />
         <SSOButton next={next} notice={notice.data?.version ?? 0} />
         <Form form={form} layout="vertical" requiredMark={false} onFinish={(v) => signIn.mutate(v)}>
           <Form.Item label="账号" name="login" rules={[{ required: true, message: "请填写账号" }]}>
@@ -142,6 +144,6 @@ function useDemo() {
 }
 
 /** Only a page of this console: an address from a link must not lead elsewhere. */
-function safeNext(next: string | null): string {
+export function safeNext(next: string | null): string {
   return next && /^\/(?![/\\])/.test(next) && !next.startsWith("/login") ? next : "/";
 }

@@ -12,6 +12,7 @@ import { moment } from "../../lib/dates";
 import { useRuns, useSystemHealth } from "./api";
 import { HealthPanels } from "./HealthPanels";
 import { formatDuration } from "./incidents";
+import { WorkplacePanel } from "./WorkplacePanel";
 import "./ops.css";
 
 const icons: Record<HealthVerdict["level"], ReactNode> = {
@@ -70,6 +71,7 @@ export function Component() {
           {(n) => <Sending of={n} />}
         </Loaded>
       </section>
+      <WorkplacePanel />
     </div>
   );
 }

@@ -1,0 +1,107 @@
+import { DownloadOutlined } from "@ant-design/icons";
+import { useMutation, useQuery } from "@tanstack/react-query";
+import { Alert, Button } from "antd";
+import { useState } from "react";
+import { api, data } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import type { components } from "../../api/schema";
+import { formOf } from "../../api/upload";
+
+type S = components["schemas"];
+
+const xlsx = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+const departmentsPerStep = 20;
+
+/** Reads the whole directory in steps, and has the server match it with units and accounts. */
+async function readDirectory(onProgress: (text: string) => void): Promise<S["DirectoryTable"]> {
+  const members: S["WorkplaceMember"][] = [];
+  const waiting: S["WorkplaceDepartment"][] = [];
+  const seen = new Set<number>();
+  do {
+    const pending = waiting.splice(0, departmentsPerStep);
+    const part = await data(api.POST("/api/v1/workplace/directory", { body: { pending } }));
+    members.push(...part.members);
+    for (const department of part.pending.filter((d) => !seen.has(d.id))) {
+      seen.add(department.id);
+      waiting.push(department);
+    }
+    onProgress(`已读 ${seen.size - waiting.length} 个部门，还有 ${waiting.length} 个…`);
+  } while (waiting.length > 0);
+  const file = new File([JSON.stringify(members)], "members.json");
+  return data(api.POST("/api/v1/workplace/staff", { body: { file } as never, bodySerializer: () => formOf({ file }) }));
+}
+
+/** Turns the directory of 企业微信 or 钉钉 into a staff table, and hands it to the import's preview. */
+export function DirectoryImport({ onTable }: { onTable: (file?: File) => void }) {
+  const title = useQuery({ queryKey: ["workplace"], queryFn: () => data(api.GET("/api/v1/workplace")) }).data?.title;
+  const [progress, setProgress] = useState("");
+  const name = `${title}通讯录.xlsx`;
+  const reading = useMutation({
+    mutationFn: () => readDirectory(setProgress),
+    onMutate: () => {
+      setProgress("");
+      onTable();
+    },
+    onSuccess: ({ table }) => table && onTable(new File([Uint8Array.from(atob(table), (c) => c.charCodeAt(0))], name)),
+  });
+  if (!title) {
+    return null;
+  }
+  const read = reading.data;
+  return (
+    <div className="stack">
+      <div className="row">
+        <Button loading={reading.isPending} onClick={() => reading.mutate()}>
+          从{title}读取通讯录
+        </Button>
+        <span className="muted" role="status">
+          {reading.isPending ? progress : "不停用账号，也不改已有账号的岗位。"}
+        </span>
+      </div>
+      {reading.error && <Alert type="warning" showIcon title={errorMessage(reading.error)} />}
+      {read && (
+        <>
+          <p>
+            通讯录里有 {read.people} 人，{read.rows} 人列入了人员表
+            {read.closed > 0 && `，${read.closed} 人已停用或者已退出`}。
+            {read.people > 0 && read.phones === 0 && `${title}没有给出手机号；要发短信的，请另外填写。`}
+          </p>
+          <Notes title="请核对" of={read.check} />
+          <Notes title="没有列入" of={read.left} />
+          <Notes title="可能已经离开，账号不会自动停用" of={read.missing} />
+          <div className="row">
+            <Download content={read.table} name={name} label="下载这张人员表" />
+            <Download content={read.rest} name={`${title}通讯录（没有列入）.xlsx`} label="下载没有列入的人，补全后再导入" />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Download({ content, name, label }: { content: string | undefined; name: string; label: string }) {
+  return content ? (
+    <a download={name} href={`data:${xlsx};base64,${content}`}>
+      <DownloadOutlined aria-hidden /> {label}
+    </a>
+  ) : null;
+}
+
+function Notes({ title, of }: { title: string; of: S["DirectoryNote"][] }) {
+  return (
+    of.length > 0 && (
+      <details open={of.length <= 10}>
+        <summary>
+          {title}：{of.length} 人
+        </summary>
+        <ul style={{ overflowWrap: "anywhere" }}>
+          {of.map((n) => (
+            <li key={n.account}>
+              <strong>{n.name}</strong> <span className="num muted">{n.account}</span> {n.why}
+            </li>
+          ))}
+        </ul>
+      </details>
+    )
+  );
+}

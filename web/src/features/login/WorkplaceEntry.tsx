@@ -1,0 +1,40 @@
+import { useQuery } from "@tanstack/react-query";
+import { Button } from "antd";
+import { Navigate, useNavigate, useSearchParams } from "react-router";
+import { api, data } from "../../api/client";
+
+const apps = {
+  wecom: { title: "企业微信", agent: /wxwork/i },
+  dingtalk: { title: "钉钉", agent: /DingTalk/i },
+};
+
+/** The installation's app in 企业微信 or 钉钉, if it has one, and whether this page is open inside it. */
+export function useWorkplace() {
+  const vendor = useQuery({ queryKey: ["sso"], queryFn: () => data(api.GET("/api/v1/sso")) }).data?.workplace;
+  return vendor && { title: apps[vendor].title, inside: apps[vendor].agent.test(navigator.userAgent) };
+}
+
+/**
+ * Inside the app, signs in whoever was sent to the login page on his way to another. After a sign-out, or when he has
+ * asked for the password form, it is only a button.
+ */
+export function WorkplaceEntry({ next }: { next: string }) {
+  const [search] = useSearchParams();
+  const navigate = useNavigate();
+  const app = useWorkplace();
+  const to = `/login/workplace?next=${encodeURIComponent(next)}`;
+  if (!app?.inside) {
+    return null;
+  }
+  if (search.has("next") && !search.has("password")) {
+    return <Navigate to={to} replace />;
+  }
+  return (
+    <div className="login-sso">
+      <Button type="primary" size="large" block onClick={() => navigate(to)}>
+        用{app.title}登录
+      </Button>
+      <p className="muted">或者用本系统的账号和密码：</p>
+    </div>
+  );
+}

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/sso"
+	"gongzhi/internal/workplace"
 	"gongzhi/procedure/catalog"
 	"gongzhi/server/auth"
 )
@@ -39,7 +40,8 @@ type Config struct {
 	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
 
 	TemporalAccess TemporalAccess
-	OIDC           sso.Config // GONGZHI_OIDC_…; without an issuer there are only passwords
+	OIDC           sso.Config       // GONGZHI_OIDC_…; without an issuer there are only passwords
+	Workplace      workplace.Config // GONGZHI_WORKPLACE_…: the app in 企业微信 or 钉钉
 
 	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup and restore only.
 	TemporalDatabaseURL, TemporalVisibilityURL string
@@ -106,6 +108,17 @@ func (c *Config) variables() []variable {
 		{"GONGZHI_OIDC_SCOPES", &c.OIDC.Scopes, "profile"},
 		{"GONGZHI_OIDC_LOGIN_CLAIM", &c.OIDC.LoginClaim, "preferred_username"},
 		{"GONGZHI_OIDC_CREATE", &c.OIDC.Create, ""},
+		{"GONGZHI_WORKPLACE", &c.Workplace.Vendor, ""},
+		{"GONGZHI_WORKPLACE_CORP_ID", &c.Workplace.CorpID, ""},
+		{"GONGZHI_WORKPLACE_AGENT_ID", &c.Workplace.AgentID, ""},
+		{"GONGZHI_WORKPLACE_CLIENT_ID", &c.Workplace.ClientID, ""},
+		{"GONGZHI_WORKPLACE_SECRET", &c.Workplace.Secret, ""},
+		{"GONGZHI_WORKPLACE_API_URL", &c.Workplace.API, ""},
+		{"GONGZHI_WORKPLACE_OAPI_URL", &c.Workplace.OldAPI, ""},
+		{"GONGZHI_WORKPLACE_AUTHORIZE_URL", &c.Workplace.Authorize, ""},
+		{"GONGZHI_WORKPLACE_USER_PATH", &c.Workplace.UserPath, ""},
+		{"GONGZHI_WORKPLACE_MONTHLY_CALLS", &c.Workplace.MonthlyCalls, ""},
+		{"GONGZHI_WORKPLACE_VERIFY", &c.Workplace.Verification, ""},
 		{"GONGZHI_PAYLOAD_KEY", &c.PayloadKey, ""},
 		{"GONGZHI_BALLOT_KEY", &c.BallotKey, ""},
 		{"GONGZHI_CHECKPOINT_DIR", &c.CheckpointDir, ""},
@@ -202,6 +215,9 @@ func (c Config) Check(server, worker bool) error {
 		errs = append(errs, errors.New("没有设置 GONGZHI_TEMPORAL_ADDRESS"))
 	}
 	if _, err := c.TemporalAccess.secured(); err != nil {
+		errs = append(errs, err)
+	}
+	if err := c.checkWorkplace(); err != nil {
 		errs = append(errs, err)
 	}
 	if _, err := c.identityProvider(); err != nil {

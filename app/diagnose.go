@@ -67,7 +67,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		e.closers <- a.Close
 		return c, err
 	})
-	err := doctor.Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.ownChecks(), e.engineChecks(), e.outsideChecks()))
+	err := doctor.Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.ownChecks(), e.engineChecks(), e.outsideChecks(), e.workplaceChecks()))
 	for len(e.closers) > 0 {
 		err = errors.Join(err, (<-e.closers)())
 	}
@@ -76,7 +76,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 
 func (d Diagnosis) secrets() []string {
 	c := d.Config
-	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey, os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
+	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey, os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
 	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
 		_, secrets, _ := doctor.Address(address)
 		all = append(all, secrets...)

@@ -21,6 +21,7 @@ import (
 	"gongzhi/server/opsapi"
 	"gongzhi/server/reporting"
 	"gongzhi/server/residents"
+	"gongzhi/server/workplaceapi"
 	"gongzhi/store"
 )
 
@@ -69,6 +70,9 @@ func (c *services) assemble(list []feature) error {
 		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
 		Clock: c.clock, Proxies: c.proxies, Site: c.site, Logger: c.log, PlainHTTP: c.cfg.PlainHTTP == "yes",
 	}
+	if c.workplace != nil {
+		signIn.Workplace, signIn.WorkplaceAccounts = c.workplace, s
+	}
 	if c.cheapHashes {
 		signIn.HashParams = auth.CheapHashParams()
 	}
@@ -81,10 +85,12 @@ func (c *services) assemble(list []feature) error {
 	}
 
 	messages := notifyapi.New(notifyapi.Deps{Access: c.access, Notifying: c.notifying, Clock: c.clock}).Module()
+	office := workplaceapi.New(workplaceapi.Deps{Link: c.workplace, Verification: c.cfg.Workplace.Verification, Reader: c.reader, Audit: s,
+		Clock: c.clock, Logger: c.log}).Module()
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
 		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: Version(),
-		Checks: append(messages.Checks, module.Checks(c.features)...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
+		Checks: append(messages.Checks, module.Checks(append([]module.Module{office}, c.features...))...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{
 		c.auth.Module(c.features),
@@ -103,6 +109,7 @@ func (c *services) assemble(list []feature) error {
 		}).Module(),
 		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock, Logger: c.log}).Module(),
 		messages,
+		office,
 		c.ops.Module(),
 	}, c.features...)
 	c.cases.DocumentKinds = module.Documents(c.modules)

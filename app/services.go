@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/auth"
@@ -50,6 +51,7 @@ type services struct {
 	judges     *applying
 	forecaster forecaster
 	notifying  notifyapi.Notifying
+	workplace  *workplace.Link // nil without an app
 	caller     *calls.Caller
 	machine    repairer
 	starter    *engine.Batches
@@ -95,6 +97,9 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 		return nil, err
 	}
 	c.caller = calls.New(s, allowed, time.Now)
+	if err := c.linkWorkplace(); err != nil {
+		return nil, err
+	}
 	if c.periods, err = cfg.periods(); err != nil {
 		return nil, err
 	}

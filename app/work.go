@@ -15,6 +15,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 	"gongzhi/worker"
@@ -40,6 +41,9 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	notifier, err := a.notifier(cfg, s, k)
 	if err != nil {
 		return err
+	}
+	if c.workplace != nil {
+		notifier.Senders[notify.Workplace] = c.workplace
 	}
 	messagesDue := func(ctx context.Context) (bool, error) {
 		f, err := notifier.FanOutMessages(ctx)

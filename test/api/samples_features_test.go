@@ -448,6 +448,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())
 	maps.Copy(all, ssoSamples())
+	maps.Copy(all, workplaceSamples())
 	maps.Copy(all, documentSamples(w))
 	return all
 }

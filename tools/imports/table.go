@@ -24,7 +24,7 @@ var (
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
 	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/connections", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
-		"gongzhi/server/reporting", "gongzhi/server/residents"}
+		"gongzhi/server/reporting", "gongzhi/server/residents", "gongzhi/server/workplaceapi"}
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
 	// featureStores are what the store of a feature builds on, and modules what a feature is assembled from.
@@ -69,7 +69,7 @@ var Table = []Rule{
 
 	{Folder: "internal/envfile", Never: join(frameworks, effects)},
 	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
 	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
@@ -119,6 +119,8 @@ var Table = []Rule{
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/netfault", "internal/notify"}), Never: frameworks},
 	// Single sign-on establishes identity, and knows nothing of accounts and posts.
 	{Folder: "internal/sso", Never: frameworks},
+	// The app in 企业微信 or 钉钉 knows workplace accounts and parcels; its storage is injected.
+	{Folder: "internal/workplace", Ours: []string{"calendar", "internal/netfault", "internal/notify"}, Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
 
@@ -133,7 +135,7 @@ var Table = []Rule{
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
 	// No area imports another.
-	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso"}), Never: []string{temporal, gorm}},
+	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso", "internal/workplace"}), Never: []string{temporal, gorm}},
 	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
 	{Folder: "server/connections", Ours: services, Never: frameworks},
@@ -143,6 +145,7 @@ var Table = []Rule{
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},
 	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
+	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
 
 	// A feature imports the core and itself, and no other feature. Only its store uses GORM; its handlers reach neither the database nor the engine.

@@ -17,6 +17,7 @@ const routes: RouteObject[] = [
     children: [
       { path: "/login", Component: LoginPage },
       { path: "/login/sso", lazy: () => import("../features/login/SSOPage") },
+      { path: "/login/workplace", lazy: () => import("../features/login/WorkplacePage") },
       {
         element: <SignedIn />,
         children: [

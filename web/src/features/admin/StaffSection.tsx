@@ -13,6 +13,7 @@ import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
 import { ContactNotes } from "./StaffContacts";
+import { DirectoryImport } from "./DirectoryImport";
 import { StaffPreview } from "./StaffPreview";
 
 function send(path: "/api/v1/staff" | "/api/v1/staff/check", file: File, answers: Answers, fingerprint = "") {
@@ -51,6 +52,7 @@ export function StaffSection() {
               <DownloadOutlined aria-hidden /> 下载空表
             </a>
           }
+          source={(choose) => <DirectoryImport onTable={choose} />}
           check={(file, answers) => send("/api/v1/staff/check", file, answers)}
         >
           {(brought) => <Rehearsal {...brought} onImported={setDone} />}

@@ -3,6 +3,7 @@ package procedure
 import (
 	"context"
 	"encoding/json"
+	"iter"
 	"time"
 
 	"gongzhi/calendar"
@@ -17,6 +18,7 @@ type Reads interface {
 	Merges
 	Lists
 	Cases
+	TitledCases
 	Votes
 	Numbers
 	Electorates
@@ -113,6 +115,12 @@ type Cases interface {
 	// ended ones too, the oldest first. The unit need not have had a task in them.
 	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
+}
+
+// TitledCases finds cases by title, without an access check.
+type TitledCases interface {
+	// RunningTitled yields those of Cases.Running whose title matches, by number. It reads only as far as the caller goes.
+	RunningTitled(ctx context.Context, district string, kind Kind, match func(title string) bool) iter.Seq2[Filed, error]
 }
 
 // Filed is the view of a case that intakes validate other applications against.

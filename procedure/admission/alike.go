@@ -20,9 +20,11 @@ const alikeFrom = 60
 
 // Same reports whether two applications ask communities for the same work: alike titles, at overlapping times, in the same communities.
 func (f Form) Same(o Form) bool {
-	return rules.Likeness(f.Title, o.Title) >= alikeFrom && f.meets(o) &&
+	return f.titledLike(o.Title) && f.meets(o) &&
 		slices.ContainsFunc(f.Communities, func(c string) bool { return slices.Contains(o.Communities, c) })
 }
+
+func (f Form) titledLike(title string) bool { return rules.Likeness(f.Title, title) >= alikeFrom }
 
 // meets reports whether the periods of two matters overlap. One without an end goes on.
 func (f Form) meets(o Form) bool {

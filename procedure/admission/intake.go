@@ -18,6 +18,7 @@ type reads interface {
 	procedure.Merges
 	procedure.Lists
 	procedure.Cases
+	procedure.TitledCases
 }
 
 // intake validates applications for admission. It also previews the change of the list, and finds other departments that ask for the
@@ -53,7 +54,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Uncovered, err = list.Uncovered(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Running, err = i.running(ctx, who.District); err != nil {
+	if c.Running, err = i.running(ctx, who.District, form); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community); err != nil {
@@ -153,16 +154,21 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	return filing, form.Title, err
 }
 
-// running are the admissions under way in a district. A form that cannot be read any more is compared with nothing.
-func (i intake) running(ctx context.Context, district string) ([]Running, error) {
-	all, err := i.Running(ctx, district, Kind)
-	if err != nil {
-		return nil, err
-	}
+// maxAlike bounds the applications for the same work that a check names.
+const maxAlike = 20
+
+// running returns the admissions under way in a district that ask for the same work as a form. One that cannot be read any more is left out.
+func (i intake) running(ctx context.Context, district string, f Form) ([]Running, error) {
 	var out []Running
-	for _, a := range all {
-		if form, err := Parse(a.Form); err == nil {
+	for a, err := range i.RunningTitled(ctx, district, Kind, f.titledLike) {
+		if err != nil {
+			return nil, err
+		}
+		if form, err := Parse(a.Form); err == nil && f.Same(form) {
 			out = append(out, Running{Number: a.Number, Department: a.UnitName, State: a.State, Form: form})
+		}
+		if len(out) == maxAlike {
+			break
 		}
 	}
 	return out, nil
@@ -174,10 +180,10 @@ func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase
 	if err != nil {
 		return nil, err
 	}
-	running, err := i.running(ctx, kase.District)
+	running, err := i.running(ctx, kase.District, form)
 	var out []procedure.AlikeCase
 	for _, r := range running {
-		if r.Number != number && r.Number != form.Renews && r.Form.Renews != number && form.Same(r.Form) {
+		if r.Number != number && r.Number != form.Renews && r.Form.Renews != number {
 			out = append(out, procedure.AlikeCase{Number: r.Number, UnitName: r.Department, State: r.State})
 		}
 	}

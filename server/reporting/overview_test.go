@@ -104,7 +104,7 @@ func TestACrashedCaseSaysSo(t *testing.T) {
 	require.Contains(t, late.Sentence.Text, storetest.StreetB.UnitName)
 	w.Stuck(ops.Code, "", s.Number)
 	shows(w.World, "office", "/cases/"+s.Number, &crashed)
-	require.Contains(t, crashed.Sentence.Text, "程序出错，办件已停住")
+	require.Contains(t, crashed.Sentence.Text, "系统故障，办件已停住")
 	require.NotContains(t, crashed.Sentence.Text, storetest.StreetB.UnitName)
 }
 

@@ -93,6 +93,16 @@ func testListsAdmitted(t *testing.T, b Bundle) {
 	require.Equal(t, c.Case, running[0].Number)
 	require.Equal(t, "区财政局", running[0].UnitName)
 	require.Equal(t, Initiator.Unit, running[0].Unit)
+	kase, err := b.Case(ctx, record.Scope{{Everything: true}}, c.Case)
+	require.NoError(t, err)
+	for title, want := range map[string][]procedure.Filed{kase.Title: running, "另一件": nil} {
+		var found []procedure.Filed
+		for f, err := range b.RunningTitled(ctx, "XW", Kind, func(has string) bool { return has == title }) {
+			require.NoError(t, err)
+			found = append(found, f)
+		}
+		require.Equal(t, want, found, title)
+	}
 	for unit, n := range map[string]int{Initiator.Unit: 1, "nowhere": 0} {
 		of, err := b.Concerning(ctx, unit, "other", Kind)
 		require.NoError(t, err)

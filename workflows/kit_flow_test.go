@@ -16,8 +16,10 @@ import (
 
 // Procedures that are written as data: 我要报事 as the library has it, and one that uses every verb.
 
-func everyVerb() *flow.Definition {
-	file, err := os.ReadFile("testdata/definitions/verbs.yaml")
+func everyVerb() *flow.Definition { return testDefinition("verbs") }
+
+func testDefinition(name string) *flow.Definition {
+	file, err := os.ReadFile("testdata/definitions/" + name + ".yaml")
 	if err != nil {
 		panic(err)
 	}
@@ -129,6 +131,7 @@ func flowScripts() []script {
 			scenes: append(slices.Clone(approved), says("2026-09-16 10:00", "objections", "raised", office1))},
 		{name: "flow-verbs-lapsed", start: monday, filing: flowFiling(verbs, office1, form.With(flow.Value{Name: "begins", Is: "2027-03-01"})),
 			state: procedure.Lapsed, street: "XW-01", until: "2026-12-15 08:00", scenes: append(slices.Clone(approved), passes("2026-09-22 08:00"))},
+		callScript(),
 	}
 }
 

@@ -58,7 +58,8 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 	for kind, carry := range carriers() {
 		w.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(carry), workflow.RegisterOptions{Name: string(kind)})
 	}
-	w.RegisterActivity(&activities.Activities{Recorder: harness, Directory: harness, Calendars: harness, Lists: harness})
+	w.RegisterActivity(&activities.Activities{Recorder: harness, Directory: harness, Calendars: harness, Lists: harness, Connections: harness})
+	w.RegisterActivity(&activities.Calls{Caller: harness})
 	w.RegisterActivity(&harness.poll)
 	w.RegisterActivity(&activities.Family{Opener: &harness.kin})
 	w.RegisterActivity(&harness.paper)

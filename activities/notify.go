@@ -135,7 +135,7 @@ func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string
 		parcel := p.parcel(d)
 		sender := p.Senders[d.Channel]
 		station := string(d.Channel)
-		if d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel) {
+		if sender != nil && d.Channel != notify.Webhook && !d.Choice.Addressed(d.Channel) {
 			sender, station = unaddressed(d.Channel), station+" without an address"
 		} else if sender != nil {
 			station += " " + sender.Station(parcel)
@@ -192,7 +192,11 @@ func (c unaddressed) Send(_ context.Context, parcels []notify.Parcel) []error {
 }
 
 func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
-	return notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
+	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At, Link: p.linkOf(d), Choice: d.Choice}
+	if d.Kind.ForResident() {
+		parcel.Link, parcel.Result = "", d.Message.Remark
+	}
+	return parcel
 }
 
 // linkOf is where a message leads: the case, and where it has none the contract, or the communities that have to elect.

@@ -113,18 +113,38 @@ func delivery(id, user string, c notify.Channel, choice notify.Choice) notify.De
 	}
 }
 
+var mailed = notify.Choice{Address: "li@example.cn"}
+
+// TestTextsToResidents: a provider gets the same text as the record shows, and a number that is gone holds up no other.
+func TestTextsToResidents(t *testing.T) {
+	t.Parallel()
+	d := &drawer{results: map[string]notify.Result{}}
+	for _, phone := range []string{"", "13800000001"} {
+		one := notify.ResidentDelivery(notify.Message{Source: phone, Kind: notify.Progress, Case: "XW-BS-2026-001", Remark: "不予受理"}, 0, notify.Tick{Case: monday})
+		one.Claim, one.Choice.Phone = "claim", phone
+		d.waiting = append(d.waiting, one)
+	}
+	gone, sms := d.waiting[0].ID, &bag{}
+	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.SMS: sms}).SendDeliveries(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, Posted{Sent: 1, Failed: 1}, posted)
+	require.Equal(t, "没有手机号", d.results[gone].Reason)
+	require.Contains(t, sms.sent[0].Brief().Text(), "XW-BS-2026-001）不予受理。")
+	require.Equal(t, sms.sent[0].Text, sms.sent[0].Brief().Text())
+}
+
 // TestDigest: the early reminders of one person over one channel leave as one letter; each of them is settled.
 func TestDigest(t *testing.T) {
 	t.Parallel()
 	d := &drawer{results: map[string]notify.Result{}}
 	for i := range 3 {
 		for _, user := range []string{"li", "wang"} {
-			one := delivery(fmt.Sprintf("%s%d", user, i), user, notify.Mail, notify.Choice{})
+			one := delivery(fmt.Sprintf("%s%d", user, i), user, notify.Mail, mailed)
 			one.Digest = true
 			d.waiting = append(d.waiting, one)
 		}
 	}
-	d.waiting = append(d.waiting, delivery("li9", "li", notify.Mail, notify.Choice{}))
+	d.waiting = append(d.waiting, delivery("li9", "li", notify.Mail, mailed))
 	mail := &bag{}
 	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
 	require.NoError(t, err)
@@ -148,7 +168,7 @@ func TestStations(t *testing.T) {
 	d := &drawer{results: map[string]notify.Result{}, waiting: []notify.Delivery{
 		delivery("a", "li", notify.Webhook, notify.Choice{URL: "https://stuck"}),
 		delivery("b", "li", notify.Webhook, notify.Choice{URL: "https://good"}),
-		delivery("c", "li", notify.Mail, notify.Choice{}),
+		delivery("c", "li", notify.Mail, mailed),
 		delivery("d", "li", notify.SMS, notify.Choice{}),
 	}}
 	robots, mail := &bag{stuck: "https://stuck"}, &bag{}
@@ -179,7 +199,7 @@ func TestMore(t *testing.T) {
 	for fail, more := range map[error]bool{nil: true, errors.New("没有回答"): false} {
 		d := &drawer{results: map[string]notify.Result{}}
 		for i := range deliveryBatch + 1 {
-			d.waiting = append(d.waiting, delivery(fmt.Sprint(i), "li", notify.Mail, notify.Choice{}))
+			d.waiting = append(d.waiting, delivery(fmt.Sprint(i), "li", notify.Mail, mailed))
 		}
 		posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{fail: fail}}).SendDeliveries(t.Context())
 		require.NoError(t, err)
@@ -238,7 +258,7 @@ func TestMailPace(t *testing.T) {
 	t.Parallel()
 	d := &drawer{results: map[string]notify.Result{}}
 	for _, who := range []string{"li", "sun", "wang"} {
-		d.waiting = append(d.waiting, delivery(who, who, notify.Mail, notify.Choice{}))
+		d.waiting = append(d.waiting, delivery(who, who, notify.Mail, mailed))
 	}
 	d.waiting[2].Kind = notify.Red
 	p := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{}})

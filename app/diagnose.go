@@ -43,7 +43,7 @@ type examination struct {
 	closers chan func() error
 }
 
-// Run tries every configured connection and prints what it finds. Apart from the test mail it leaves nothing behind.
+// Run tries every configured connection and prints what it finds. Apart from test messages it leaves nothing behind.
 func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	connecting, cancel := context.WithTimeout(ctx, d.Limit)
 	defer cancel()

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -9,6 +10,7 @@ import (
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/features/purchases"
 	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"
 	"gongzhi/server"
 	"gongzhi/server/admin"
@@ -55,7 +57,7 @@ func (c *services) elections() (module.Module, error) {
 
 func (c *services) purchases() (module.Module, error) {
 	return purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
-		Channels: c.notifying.Channels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), nil
+		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), nil
 }
 
 // assemble builds the services of the core and all modules. It calls none of the dependencies.
@@ -100,7 +102,8 @@ func (c *services) assemble(list []feature) error {
 		}).Module(),
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
 		connections.New(connections.Deps{Store: s, Caller: c.caller}).Module(),
-		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Periods: c.periods, Clock: c.clock, Logger: c.log}).Module(),
+		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Periods: c.periods,
+			SMS: slices.Contains(c.notifying.Channels, notify.SMS), Clock: c.clock, Logger: c.log}).Module(),
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
 			Topics: module.Topics(c.features)}).Module(),
 		admin.New(admin.Deps{

@@ -55,6 +55,7 @@ func TestServices(t *testing.T) {
 	require.NotContains(t, project.Services["server"].Environment, "GONGZHI_TEMPORAL_UI_URL", "where the console is closed there is no link")
 
 	require.Empty(t, problems(load(t, composeFile, "compose.sso.yml")))
+	require.Empty(t, problems(load(t, composeFile, notifyFile, "compose.sms.yml")))
 	require.Empty(t, problems(load(t, composeFile, "compose.workplace.yml")))
 
 	saving, err := project.WithProfiles([]string{"backup"})

@@ -57,14 +57,14 @@ var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
-	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复",
+	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", Received: "告知编号", Progress: "告知结果",
 }
 
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// Known reports whether there is such a kind.
-func (k Kind) Known() bool { return titles[k] != "" }
+// Known reports whether there is such a kind with a template.
+func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 
 // Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.
 func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }

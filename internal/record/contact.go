@@ -1,7 +1,6 @@
 package record
 
 import (
-	"net/mail"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,18 +53,20 @@ func Mobiles(text string) []string {
 	return found
 }
 
+// mailAddress matches an address in ASCII whose domain has a dot, and namedAddress one as mail programs copy it: 林杏 <lin@example.cn>.
+var (
+	mailAddress  = regexp.MustCompile(`^([\w%+&'=#-]+(?:\.[\w%+&'=#-]+)*)@([A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+)$`)
+	namedAddress = regexp.MustCompile(`^[^<>@]*<([^<>]*)>$`)
+)
+
 // ReadMail returns the mail address that a text is, with its domain in lower case, and whether it is one.
 func ReadMail(text string) (string, bool) {
 	text = strings.TrimPrefix(strings.TrimSpace(width.Fold.String(strings.ReplaceAll(text, "。", "."))), "mailto:")
-	a, err := mail.ParseAddress(text)
-	if err != nil || len(a.Address) > 254 || strings.ContainsFunc(a.Address, func(r rune) bool { return r <= ' ' || r > '~' || r == '"' }) {
+	m := mailAddress.FindStringSubmatch(namedAddress.ReplaceAllString(text, "$1"))
+	if m == nil || len(m[0]) > 254 {
 		return "", false
 	}
-	local, domain, _ := strings.Cut(a.Address, "@")
-	if !strings.Contains(domain, ".") || strings.Contains(domain, "@") {
-		return "", false
-	}
-	return local + "@" + strings.ToLower(domain), true
+	return m[1] + "@" + strings.ToLower(m[2]), true
 }
 
 // workplaceAccount matches the user ids of 企业微信 and 钉钉. Both use other marks to separate recipients, and 企业微信 reads @all as everybody.

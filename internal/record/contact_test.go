@@ -1,6 +1,7 @@
 package record_test
 
 import (
+	"net/mail"
 	"strings"
 	"testing"
 
@@ -27,7 +28,7 @@ func TestReadMailAndWorkplace(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		" Lin＠Example。CN ": "Lin@example.cn", "林杏 <lin@example.cn>": "lin@example.cn", "mailto:lin@example.cn": "lin@example.cn",
-		"lin": "", "lin@example": "", "a@example.cn,b@example.cn": "", "林@example.cn": "", `"a b"@example.cn`: "",
+		"lin": "", "lin@example": "", "lin..x@example.cn": "", "a@example.cn,b@example.cn": "", "林@example.cn": "", `"a b"@example.cn`: "",
 	} {
 		got, ok := record.ReadMail(text)
 		require.Equal(t, want, got, text)
@@ -41,12 +42,15 @@ func TestReadMailAndWorkplace(t *testing.T) {
 
 func FuzzContact(f *testing.F) {
 	f.Add("+86 138-0000-0001/lin@example.cn")
+	f.Add("林杏 <lin.x+1@mail.example.cn>")
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, number := range record.Mobiles(text) {
 			require.Regexp(t, `^1[3-9][0-9]{9}$`, number)
 		}
 		if address, ok := record.ReadMail(text); ok {
-			require.Regexp(t, `^[!-~]+@[!-~]+$`, address)
+			parsed, err := mail.ParseAddress(address)
+			require.NoError(t, err)
+			require.Equal(t, address, parsed.Address)
 		}
 	})
 }

@@ -165,7 +165,7 @@ bin/former/$(FORMER):
 	touch $@
 
 .PHONY: browser
-browser: need-chromium build ## the console in Chromium; make test plays only the core specs, as CORE=1 does
+browser: need-chromium $(if $(CORE),,need-nginx) build ## the console in Chromium; make test plays only the core specs, as CORE=1 does
 	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
 SIMTIME ?= 1h
@@ -261,6 +261,6 @@ $(PGSTART):
 need:
 	@tools/scripts/need go node postgres chromium
 
-.PHONY: need-go need-node need-postgres need-chromium
-need-go need-node need-postgres need-chromium:
+.PHONY: need-go need-node need-postgres need-chromium need-nginx
+need-go need-node need-postgres need-chromium need-nginx:
 	@tools/scripts/$@ >/dev/null

@@ -133,6 +133,22 @@ func TestCompressed(t *testing.T) {
 	}
 }
 
+// TestRebasedEntryPage checks that an entry page with a base path is not replaced by the compressed copy from the build.
+func TestRebasedEntryPage(t *testing.T) {
+	t.Parallel()
+	files := built()
+	files["index.html.gz"] = &fstest.MapFile{Data: []byte("packed")}
+	for path, want := range map[string]string{"/desk": "ENTRY", "/bs": "REPORT", "/assets/index-B1x2.js": "code"} {
+		r := httptest.NewRequest("GET", path, nil)
+		r.Header.Set("Accept-Encoding", "gzip")
+		rec := httptest.NewRecorder()
+		handler(files, bytes.ToUpper).ServeHTTP(rec, r)
+		if rec.Body.String() != want || rec.Header().Get("Content-Encoding") != "" {
+			t.Errorf("%s: %q, want %q without an encoding", path, rec.Body, want)
+		}
+	}
+}
+
 func TestPlaceholderUntilBuilt(t *testing.T) {
 	t.Parallel()
 	files := built()
@@ -147,7 +163,7 @@ func TestPlaceholderUntilBuilt(t *testing.T) {
 func TestEmbedded(t *testing.T) {
 	t.Parallel()
 	rec := httptest.NewRecorder()
-	Handler().ServeHTTP(rec, httptest.NewRequest("GET", "/", nil))
+	Handler(bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", "/", nil))
 	if rec.Code != http.StatusOK || !strings.Contains(rec.Body.String(), "共治") {
 		t.Fatalf("the embedded entry page is missing: %d", rec.Code)
 	}

@@ -4,6 +4,7 @@ import { it } from "node:test";
 import { overflow, serving, shot, sizes, told } from "./browser.mjs";
 import { base, freePorts, startNginx } from "./nginx.mjs";
 import { demoPassword } from "./sessions.mjs";
+import { organiser, Vote } from "./vote.mjs";
 
 const [port, ...portals] = await freePorts(3);
 const origin = `https://localhost:${port}`;
@@ -92,6 +93,29 @@ for (const [strips, code] of [
       problems.length = 0; // the icon of nginx's own page
     }));
 }
+
+it("prints links that residents can open", () =>
+  behindNginx({ size: "phone", strips: true }, async (page) => {
+    await open(page, "/bs?kind=xw-report&community=0101");
+    await button(page, "开始填写").click();
+    await page.getByLabel("路灯、楼道灯不亮").check();
+    await page.getByLabel("怎么回事").fill("路灯不亮三天了，晚上看不见台阶。");
+    await page.getByLabel("具体位置").fill("3 号楼门口");
+    await button(page, "提交").click();
+    await button(page, "复制查询链接").click();
+    assert.ok((await page.getByRole("link", { name: /\/bs#/ }).innerText()).startsWith(`${home}/bs#`));
+
+    const vote = new Vote(at.url);
+    await vote.propose();
+    await vote.importRoll();
+    await vote.open();
+    const [letter] = (await vote.ask(organiser, "POST", `/polls/${vote.number}/letters`, {})).items;
+    assert.ok(letter.url.startsWith(`${home}/v#`), letter.url);
+    await page.goto(letter.url);
+    await page.getByText("外墙与屋面改造").first().waitFor();
+    await linksStay(page);
+    await open(page, `/gs/${vote.number}`);
+  }));
 
 it("takes a complaint about the administrator on a phone, and brings the answer", () =>
   behindNginx({ size: "phone" }, async (page, context) => {

@@ -9,11 +9,11 @@ import { createRoot } from "react-dom/client";
 import { RouterProvider } from "react-router";
 import { trackUserActivity } from "./api/activity";
 import "./app/app.css";
+import { FrameBlockedPage } from "./app/FrameBlockedPage";
 import { queryClient } from "./app/queryClient";
 import { router } from "./app/router";
 import { theme } from "./app/theme";
 import { EmptyState } from "./components/Loaded";
-import { FrameBlockedPage } from "./features/login/FrameBlockedPage";
 import { isFramed, keepsSession } from "./lib/frame";
 
 dayjs.locale("zh-cn");

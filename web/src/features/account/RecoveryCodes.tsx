@@ -1,15 +1,15 @@
 import { Alert, App, Button } from "antd";
+import { copied } from "../../lib/clipboard";
 
 /** Recovery codes, which nobody can show a second time. */
 export function RecoveryCodes({ codes, onDone }: { codes: string[]; onDone: () => void }) {
   const { message } = App.useApp();
   const shown = codes.map((c) => `${c.slice(0, 5)}-${c.slice(5)}`);
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(shown.join("\n"));
+    if (await copied(shown.join("\n"))) {
       message.success("已复制");
-    } catch {
-      message.warning("浏览器不允许复制，请抄下来。"); // as over plain HTTP
+    } else {
+      message.warning("浏览器不允许复制，请抄下来。");
     }
   };
   return (

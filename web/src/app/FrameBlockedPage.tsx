@@ -1,5 +1,5 @@
 import { Button } from "antd";
-import "./login.css";
+import "../features/login/login.css";
 
 /** Replaces the console in a frame in which the browser would not keep a session. */
 export function FrameBlockedPage() {

@@ -143,8 +143,9 @@ services:
         # yes: only the workers of one VERSION get work, for an upgrade without a stop.
         GONGZHI_WORKER_VERSIONS: ${GONGZHI_WORKER_VERSIONS:-}
         GONGZHI_BLOB_URL: file:///var/lib/gongzhi
-        # Under which residents reach the votes: printed on letters, and the start of links in messages.
+        # Under which residents reach the votes: printed on letters, and the start of links in messages. Its path is the base path.
         GONGZHI_PUBLIC_URL: ${GONGZHI_PUBLIC_URL:-}
+        # Portals that may show the pages in a frame: https://portal.example.cn, comma-separated.
         GONGZHI_FRAME_ORIGINS: ${GONGZHI_FRAME_ORIGINS:-}
         # Where text messages are written for a gateway: /var/lib/gongzhi-sms, which is the volume sms, or a file in it.
         GONGZHI_SMS_DIR: ${GONGZHI_SMS_DIR:-}

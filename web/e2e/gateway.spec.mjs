@@ -110,8 +110,8 @@ it("prints links that residents can open", () =>
     await vote.importRoll();
     await vote.open();
     const [letter] = (await vote.ask(organiser, "POST", `/polls/${vote.number}/letters`, {})).items;
-    assert.ok(letter.url.startsWith(`${home}/v#`), letter.url);
-    await page.goto(letter.url);
+    assert.ok(letter.link.startsWith(`${home}/v#`), letter.link);
+    await page.goto(letter.link);
     await page.getByText("外墙与屋面改造").first().waitFor();
     await linksStay(page);
     await open(page, `/gs/${vote.number}`);

@@ -209,6 +209,8 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 		return p.PublicURL + "/feedback?tab=waiting"
 	case d.Kind == notify.FeedbackAnswer:
 		return p.PublicURL + "/feedback?tab=own"
+	case d.Kind == notify.System:
+		return p.PublicURL + "/systems"
 	case d.Kind == notify.Review:
 		return p.PublicURL + "/ops"
 	case d.Kind == notify.Prepared || d.Kind == notify.Returned:

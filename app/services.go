@@ -52,6 +52,7 @@ type services struct {
 	forecaster forecaster
 	notifying  notifyapi.Notifying
 	workplace  *workplace.Link // nil without an app
+	allowed    channel.Allowed // the hosts of outgoing requests
 	caller     *calls.Caller
 	machine    repairer
 	starter    *engine.Batches
@@ -92,11 +93,10 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 	if c.notifying, err = notifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
-	allowed, err := channel.ParseAllowed(cfg.WebhookHosts)
-	if err != nil {
+	if c.allowed, err = channel.ParseAllowed(cfg.WebhookHosts); err != nil {
 		return nil, err
 	}
-	c.caller = calls.New(s, allowed, time.Now)
+	c.caller = calls.New(s, c.allowed, time.Now)
 	if err := c.linkWorkplace(); err != nil {
 		return nil, err
 	}

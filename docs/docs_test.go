@@ -163,7 +163,8 @@ var setting = regexp.MustCompile(`GONGZHI_[A-Z_]*[A-Z]`)
 
 // sets tells whether the programs, or Compose, know the settings of a line. Each may also be given as NAME_FILE.
 func (p project) sets(line string) bool {
-	known := setting.FindAllString(p.files["app/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"], -1)
+	known := setting.FindAllString(p.files["app/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"]+
+		p.files["cmd/internal/caseclient/client.go"], -1)
 	return !slices.ContainsFunc(setting.FindAllString(line, -1), func(s string) bool {
 		return !slices.Contains(known, s) && !slices.Contains(known, strings.TrimSuffix(s, "_FILE"))
 	})
@@ -201,7 +202,7 @@ func (p project) runs(line string) bool {
 			return false
 		}
 	}
-	shared := makers[slices.IndexFunc(makers, func(f string) bool { return strings.Contains(f, ") flags(") })]
+	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !strings.Contains(f, ") flags(") }), "")
 	return slices.ContainsFunc(last, func(f string) bool {
 		if strings.Contains(f, ".flags(") {
 			f += shared

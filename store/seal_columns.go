@@ -37,6 +37,7 @@ func (s *Store) SealedColumns() []rolls.Column {
 		column("投诉建议", "feedback", "body", byOne(feedbackOwner), "id"),
 		column("投诉建议", "feedback", "answer", byOne(feedbackAnswerOwner), "id"),
 		column("外部系统的地址和密钥", "connections", "endpoint", byOne(connectionOwner), "id"),
+		column("事件订阅的地址和密钥", "subscriptions", "target", byOne(subscriptionOwner), "id"),
 		column("近一天的请求", "onces", "digest", byTwo(onceOwner), "user_id", "id"),
 		column("近一天的请求", "onces", "answer", byTwo(onceOwner), "user_id", "id"),
 		{Title: "通知地址和机器人", Table: "notify_choices", Name: "body", Key: []string{"user_id"}, Renew: s.renewChoice},

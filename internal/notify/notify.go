@@ -40,6 +40,7 @@ const (
 	Review    Kind = "review"    // 规则、三员的修改等第二个人复核
 	Verify    Kind = "verify"    // 两人办理的事被拦下，等核实本人
 	Reset     Kind = "reset"     // 本人的密码或者动态口令被别人重置
+	System    Kind = "system"    // 对接系统的令牌或者推送要负责人处理
 	Digest    Kind = "digest"    // 每日汇总：提前提醒合为一条
 	Trial     Kind = "trial"     // 测试消息：本人试一试自己的机器人；没有模板，不留送达记录
 
@@ -50,14 +51,14 @@ const (
 // Kinds lists all kinds in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Escalated, Urged, Copied, Closed, Vote, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
-		Review, Verify, Reset, Feedback, FeedbackAnswer, Digest}
+		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Digest}
 }
 
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
-	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", Received: "告知编号", Progress: "告知结果",
+	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
 }
 
 // Title returns the display name of the kind.

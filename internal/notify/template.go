@@ -95,6 +95,7 @@ var defaults = map[Kind][2]string{
 	Review:    {"请复核：{{.Title}}", "{{.Name}}，{{.From}}提出了「{{.Title}}」，复核以后才生效。请到「运行监控」的「待复核的事项」里办理。"},
 	Verify:    {"请核实本人：{{.Title}}", "{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。"},
 	Reset:     {"您的账号已被{{.Title}}", "{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。"},
+	System:    {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
 	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" + aboutWhat + "\n{{end}}"},
 
 	Feedback:       {"有投诉建议等您答复", "{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。"},

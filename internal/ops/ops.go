@@ -31,17 +31,18 @@ const (
 	Circling    Kind = "circling"     // returned again and again
 	Undelivered Kind = "undelivered"  // a notice did not reach its person
 	Workplace   Kind = "workplace"    // 企业微信 or 钉钉 refuses, or its quota runs out
+	Systems     Kind = "systems"      // a service account has no token or no responsible person, or its events do not arrive
 )
 
 // Kinds lists all kinds in the order of the list.
 func Kinds() []Kind {
-	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace}
+	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems}
 }
 
 var titles = map[Kind]string{
 	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
 	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
-	Workplace: "企业微信或钉钉",
+	Workplace: "企业微信或钉钉", Systems: "对接系统",
 }
 
 // Title returns the display name of the kind.

@@ -4,9 +4,23 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/systems"
 )
+
+// WithSystems adds the module of service accounts, with an allow-list of hosts. Nothing is sent unless the test runs the dispatcher.
+func WithSystems(hosts string) func(*Config) {
+	return func(c *Config) {
+		c.Features = append(c.Features, func(w *World) Feature {
+			allowed, err := channel.ParseAllowed(hosts)
+			require.NoError(w.T, err)
+			a := w.App
+			return systems.New(systems.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Store: w.Store, Hosts: allowed, Clock: a.Clock, Logger: a.Logger})
+		})
+	}
+}
 
 // System creates a service account for which "clerk" is responsible, and returns a client with its token. The token's id is "t-" and the
 // code. With record.ScopeStart the account may start the World's procedure.

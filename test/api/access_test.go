@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
@@ -26,8 +27,11 @@ var update = flag.Bool("update", false, "write "+accessFile+" anew")
 var callers = []struct{ login, title string }{
 	{"", "未登录"}, {"clerk", "部门经办"}, {"member", "联审成员"}, {"colleague", "联审成员的同事"}, {"office", "准入办"}, {"street", "街道"},
 	{"director", "社区主任"}, {"committee", "选举委员会"}, {"witness", "监票人"}, {"street2", "另一街道"}, {"stranger", "外区"},
-	{"operator", "运行监控"}, {"admin", "系统管理"}, {"auditor", "审计"}, {"inspector", "督查"},
+	{"operator", "运行监控"}, {"admin", "系统管理"}, {"auditor", "审计"}, {"inspector", "督查"}, {systemLogin, "对接系统"},
 }
+
+// systemLogin stands for a service account of the applying department that has every scope.
+const systemLogin = "service:platform"
 
 // What a route says to somebody.
 const (
@@ -169,6 +173,10 @@ func arrive(t *testing.T, s sample) *visited {
 	t.Helper()
 	v := &visited{inside: map[string]guest{}}
 	v.World, v.sample = s.world(t)
+	system := v.System("platform", "XW-TJ", record.Scopes()...)
+	who, err := v.App.Access.ServicePrincipal(t.Context(), "platform")
+	require.NoError(t, err)
+	v.inside[systemLogin] = guest{*system, who}
 	if s.shared() {
 		return v
 	}
@@ -220,7 +228,7 @@ const accessHead = `# 权限表：谁能看什么、做什么
 
 每行是一项操作，每列是一种人。● 可以；○ 被拒绝，并记入[管理记录](accounts.md#管理记录)；空白表示对他来说不存在。
 
-例子：区统计局申请的一项社区工作，区财政局参加联审；槐荫社区的一次表决和一次换届选举，都在同一个街道。「可以」指这个岗位能用，本人还要符合这一步的条件。
+例子：区统计局申请的一项社区工作，区财政局参加联审；槐荫社区的一次表决和一次换届选举，都在同一个街道。「可以」指这个岗位能用，本人还要符合这一步的条件。最后一列是区统计局的一个[对接系统](systems.md)，三项权限都有。
 
 `
 

@@ -444,6 +444,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, definitionSamples())
 	maps.Copy(all, connectionSamples())
 	maps.Copy(all, residentSamples())
+	maps.Copy(all, systemSamples())
 	maps.Copy(all, contractSamples())
 	maps.Copy(all, offerSamples())
 	maps.Copy(all, signInSamples())

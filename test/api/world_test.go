@@ -13,5 +13,5 @@ import (
 // newWorld is a world with every feature.
 func newWorld(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 	t.Helper()
-	return servertest.New(t, append(change, servertest.WithWorkplace, pollstest.With, electionstest.With, purchasestest.With)...)
+	return servertest.New(t, append(change, servertest.WithWorkplace, servertest.WithSystems("in.example.cn"), pollstest.With, electionstest.With, purchasestest.With)...)
 }

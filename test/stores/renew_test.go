@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/internal/seal"
+	"gongzhi/procedure"
 	"gongzhi/store/rolls"
 	"gongzhi/store/storetest"
 )
@@ -36,6 +37,9 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	require.NoError(t, b.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
 	require.NoError(t, b.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
 	require.NoError(t, b.SaveConnection(ctx, record.Connection{ID: "k", District: "XW", Endpoint: record.Endpoint{Token: "theirs"}}, record.AuditEntry{}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "SA", Name: "示例区", Level: procedure.District, Path: "/SA/", District: "SA"}))
+	require.NoError(t, b.CreateServiceAccount(ctx, record.ServiceAccount{Code: "hotline", Name: "热线", Unit: "SA", Responsible: "sun"}))
+	require.NoError(t, b.CreateSubscription(ctx, record.Subscription{ID: "s", Account: "hotline", URL: "https://in.example.cn/", Secret: "whsec_AAAA"}))
 	meeting := committee.Meeting{Case: "XW-CG-2026-009", Round: 1}
 	_, err = b.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
 		m.History = make([]committee.Entry, 1)
@@ -51,9 +55,11 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 		require.NoError(t, err)
 		connections, err := b.Connections(ctx, "XW")
 		require.NoError(t, err)
+		subscriptions, err := b.Subscriptions(ctx, "")
+		require.NoError(t, err)
 		var p people
 		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, b)})
-		return []any{connections, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
+		return []any{connections, subscriptions, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
 	}
 }
 

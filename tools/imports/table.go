@@ -24,7 +24,7 @@ var (
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
 	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/connections", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
-		"gongzhi/server/reporting", "gongzhi/server/residents", "gongzhi/server/workplaceapi"}
+		"gongzhi/server/reporting", "gongzhi/server/residents", "gongzhi/server/systems", "gongzhi/server/workplaceapi"}
 	// fixtures are what a feature's test fixture builds on.
 	fixtures = join(services, []string{"internal/roll", "server/servertest", "store"})
 	// featureStores are what the store of a feature builds on, and modules what a feature is assembled from.
@@ -131,6 +131,8 @@ var Table = []Rule{
 	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "server/rest"}), Never: frameworks},
 	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
+	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.
+	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/netfault", "internal/notify/channel"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
@@ -145,6 +147,7 @@ var Table = []Rule{
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},
 	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
+	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
 

@@ -110,7 +110,7 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 }
 
 // withoutSettings are the commands that work on nothing but their arguments, so that anybody on the machine can run them.
-var withoutSettings = []string{"help", "version", "completion", cobra.ShellCompRequestCmd, "demo", "black-out", "staff table",
+var withoutSettings = []string{"case", "help", "version", "completion", cobra.ShellCompRequestCmd, "demo", "black-out", "staff table",
 	"verify archive", "verify checkpoint", "verify receipt", "verify vote"}
 
 // Before runs load before each command of root that depends on the settings.

@@ -46,6 +46,7 @@ const routes: RouteObject[] = [
               { path: "/notices/:id", lazy: () => import("../features/notices/NoticePage") },
               { path: "/delegations", lazy: () => import("../features/delegations/DelegationsPage") },
               { path: "/feedback", lazy: () => import("../features/feedback/FeedbackPage") },
+              { path: "/systems", lazy: () => import("../features/systems/SystemsPage") },
               { path: "/ops/health", lazy: () => import("../features/ops/HealthPage") },
               { path: "/ops/batches", lazy: () => import("../features/batch/BatchesPage") },
               { path: "/ops/batches/new", lazy: () => import("../features/batch/NewBatchPage") },

@@ -1,5 +1,6 @@
 import { App } from "antd";
 import { FactorSection } from "./FactorSection";
+import { OwnSystems } from "./OwnSystems";
 import { PasswordForm } from "./PasswordForm";
 import { SessionSection } from "./SessionSection";
 import { SignIns } from "./SignIns";
@@ -16,6 +17,7 @@ export function Component() {
         <h2 id="password-title">密码</h2>
         <PasswordForm onChanged={() => message.success("密码已修改，其他设备已退出")} />
       </section>
+      <OwnSystems />
       <SignIns />
     </div>
   );

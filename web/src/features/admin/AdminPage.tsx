@@ -2,6 +2,7 @@ import { Tabs } from "antd";
 import { useNavigate, useParams } from "react-router";
 import { useMe } from "../../app/session";
 import { DocumentTemplates } from "../doctemplates/DocumentTemplates";
+import { SystemSection } from "../systems/SystemSection";
 import { TemplateSection } from "../templates/TemplateSection";
 import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
@@ -27,6 +28,7 @@ const sections = [
   { key: "templates", label: "通知模板", children: <TemplateSection /> },
   { key: "documents", label: "文书模板", children: <DocumentTemplates /> },
   { key: "rules", label: "规则包", children: <RuleSection /> },
+  { key: "systems", label: "对接系统", children: <SystemSection /> },
   { key: "connections", label: "外部系统", children: <ConnectionSection /> },
   { key: "sign-in", label: "登录规则", children: <SignInSection /> },
 ];

@@ -104,6 +104,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
             <CardTag card={c.card} />
             <span className="muted">
               {c.kind_name} · {c.unit_name} {c.initiator_name}
+              {c.reference && ` · 对方编号 ${c.reference}`}
             </span>
             <VerifyBadge number={c.number} head={detail.head} />
           </p>

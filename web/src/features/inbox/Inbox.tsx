@@ -102,6 +102,7 @@ const targets: Partial<Record<Message["kind"], string>> = {
   prepared: "/desk",
   returned: "/desk",
   review: "/ops",
+  system: "/systems",
   feedback: "/feedback?tab=waiting",
   feedback_answer: "/feedback?tab=own",
 };

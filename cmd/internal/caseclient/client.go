@@ -1,0 +1,192 @@
+package caseclient
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+
+	"gongzhi/internal/netfault"
+	"gongzhi/server/rest"
+)
+
+const (
+	serverVariable = "GONGZHI_SERVER"
+	tokenVariable  = "GONGZHI_TOKEN"
+
+	requestTimeout = 2 * time.Minute // an upload of 20 MiB on a slow line
+	maxResponse    = 32 << 20
+	maxPause       = time.Minute
+	// tries is how often a request is sent, except by watch, which never gives up once it has begun.
+	tries = 4
+)
+
+// client calls the API with a token.
+type client struct {
+	base     string // up to and including /api/v1
+	token    string
+	http     *http.Client
+	warn     io.Writer
+	pause    time.Duration // before the first retry; it doubles
+	persists bool
+}
+
+// apiBase returns the URL of the API for that of the site, which may have a base path.
+func apiBase(address string, allowHTTP bool) (string, error) {
+	if address = strings.TrimSpace(address); address == "" {
+		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn", serverVariable)
+	}
+	u, err := url.Parse(address)
+	if err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+		return "", errors.New("服务器的地址应是以 https:// 开头的网址，可以带路径，不带账号、? 和 #")
+	}
+	ip, _ := netip.ParseAddr(u.Hostname())
+	if u.Scheme == "http" && !allowHTTP && !ip.IsLoopback() && u.Hostname() != "localhost" {
+		return "", errors.New("http:// 不加密，令牌会被别人看到。请改用 https://；内网确实没有证书的，加 --allow-http")
+	}
+	site := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimSuffix(strings.TrimRight(u.Path, "/"), rest.Prefix) + rest.Prefix}
+	return site.String(), nil
+}
+
+// readToken takes the token from a file or the environment. There is no flag for the token itself: other users of a machine see flags.
+func readToken(file string, getenv func(string) string) (string, error) {
+	token := getenv(tokenVariable)
+	if file == "" && token == "" {
+		file = getenv(tokenVariable + "_FILE")
+	}
+	if file != "" {
+		content, err := os.ReadFile(file)
+		if err != nil { // without the name: it may be the token itself
+			return "", fmt.Errorf("令牌文件读不了：%w", cmp.Or(errors.Unwrap(err), err))
+		}
+		token = string(content)
+	}
+	token = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(strings.TrimPrefix(token, byteOrderMark)), "Bearer "))
+	switch {
+	case token == "":
+		return "", fmt.Errorf("没有令牌。请把它放进环境变量 %s，或者用 --token-file 给出存着它的文件", tokenVariable)
+	case !strings.HasPrefix(token, "gzs_") || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }):
+		return "", errors.New("令牌的格式不对：它以 gzs_ 开头，只有一行")
+	}
+	return token, nil
+}
+
+const byteOrderMark = "\ufeff"
+
+// request is one call. It is sent again unchanged, so a write takes effect once.
+type request struct {
+	method, path     string
+	key, contentType string
+	body             []byte
+}
+
+// refusal is an error response of the API.
+type refusal struct{ rest.Problem }
+
+func (r refusal) Error() string {
+	text := plain(r.Detail + "（" + r.Code + "）")
+	for _, e := range r.Errors {
+		text += "\n  " + plain(e.Path+"："+e.Message)
+	}
+	return text
+}
+
+// transient is a failure after which the same request may succeed.
+type transient struct {
+	error
+	pause time.Duration // that the server has asked for
+}
+
+func (c *client) get(ctx context.Context, path string, into any) error {
+	return c.do(ctx, request{method: http.MethodGet, path: path}, into)
+}
+
+func (c *client) do(ctx context.Context, r request, into any) error {
+	pause := c.pause
+	for try := 1; ; try++ {
+		err := c.once(ctx, r, into)
+		again, ok := errors.AsType[transient](err)
+		if !ok || ctx.Err() != nil || try == tries && !c.persists {
+			return cmp.Or(ctx.Err(), err)
+		}
+		wait := min(max(pause, again.pause), maxPause)
+		fmt.Fprintf(c.warn, "注意：%s；%s 后重试\n", strings.TrimSuffix(again.Error(), "。"), wait)
+		if err := sleep(ctx, wait); err != nil {
+			return err
+		}
+		pause = min(2*pause, maxPause)
+	}
+}
+
+func sleep(ctx context.Context, d time.Duration) error {
+	select {
+	case <-time.After(d):
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (c *client) once(ctx context.Context, r request, into any) error {
+	sent, err := http.NewRequestWithContext(ctx, r.method, c.base+r.path, bytes.NewReader(r.body))
+	if err != nil {
+		return err
+	}
+	sent.Header.Set("Authorization", "Bearer "+c.token)
+	if r.key != "" {
+		sent.Header.Set(rest.KeyHeader, r.key)
+		sent.Header.Set("Content-Type", r.contentType)
+	}
+	answer, err := c.http.Do(sent)
+	if err != nil {
+		return unreached(sent.URL.Host, err)
+	}
+	defer answer.Body.Close()
+	body, err := io.ReadAll(io.LimitReader(answer.Body, maxResponse))
+	if err != nil {
+		return unreached(sent.URL.Host, err)
+	}
+	status := answer.StatusCode
+	if status/100 == 2 && json.Unmarshal(body, into) == nil {
+		return nil
+	}
+	var no refusal
+	switch {
+	case status >= http.StatusBadRequest && json.Unmarshal(body, &no.Problem) == nil && no.Code != "":
+		err = no
+	case status/100 == 3:
+		err = fmt.Errorf("服务器要求转到别的地址（%d）。令牌不会跟着转过去，请直接给出最终的地址", status)
+	case status >= http.StatusInternalServerError:
+		err = fmt.Errorf("服务器或者它前面的网关回答 %d", status)
+	default:
+		err = fmt.Errorf("%s 的回答（%d）不是共治的接口。请核对服务器的地址，部署在子路径下的要带上路径", c.base, status)
+	}
+	if status == http.StatusTooManyRequests || status >= http.StatusInternalServerError || no.Code == "idempotency.running" {
+		seconds, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
+		return transient{err, time.Duration(min(seconds, int(maxPause/time.Second))) * time.Second}
+	}
+	return err
+}
+
+func unreached(host string, err error) error {
+	cause := netfault.Of(err)
+	if cause == "" {
+		return transient{error: fmt.Errorf("连不上 %s：%s", host, plain(err.Error()))}
+	}
+	err = fmt.Errorf("连不上 %s：%s。请检查：%s", host, cause, cause.Advice())
+	switch cause {
+	case netfault.Refused, netfault.DNS, netfault.Timeout, netfault.Unreachable, netfault.Closed:
+		return transient{error: err}
+	}
+	return err
+}

@@ -1,0 +1,163 @@
+// Package caseclient is `gongzhi case`: it starts and follows cases through the API of a running server, with the token of a service
+// account. It reads neither the settings nor the database.
+package caseclient
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/text/width"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+)
+
+// options are the flags that all commands share.
+type options struct {
+	server, tokenFile string
+	allowHTTP, json   bool
+
+	getenv func(string) string
+	pause  time.Duration
+}
+
+// Command returns `case` with its subcommands.
+func Command(getenv func(string) string) *cobra.Command {
+	return command(&options{getenv: getenv, pause: time.Second})
+}
+
+func command(o *options) *cobra.Command {
+	c := &cobra.Command{Use: "case", Short: "用对接系统的令牌发起、查看办件",
+		Long: "用对接系统的令牌发起、查看办件。\n服务器的地址取自 --server 或者环境变量 " + serverVariable + "；令牌取自 --token-file、" + tokenVariable + " 或者 " +
+			tokenVariable + "_FILE 指向的文件。"}
+	c.AddCommand(startCommand(o), listCommand(o), showCommand(o), watchCommand(o))
+	return c
+}
+
+func (o *options) flags(c *cobra.Command) *cobra.Command {
+	c.Flags().StringVar(&o.server, "server", "", "服务器的地址，可以带子路径；不写则用 "+serverVariable)
+	c.Flags().StringVar(&o.tokenFile, "token-file", "", "存着令牌的文件；不写则用 "+tokenVariable)
+	c.Flags().BoolVar(&o.allowHTTP, "allow-http", false, "允许把令牌不加密地发给别的机器")
+	c.Flags().BoolVar(&o.json, "json", false, "输出 JSON")
+	return c
+}
+
+func (o *options) client(c *cobra.Command) (*client, error) {
+	server := o.server
+	if server == "" {
+		server = o.getenv(serverVariable)
+	}
+	base, err := apiBase(server, o.allowHTTP)
+	if err != nil {
+		return nil, err
+	}
+	token, err := readToken(o.tokenFile, o.getenv)
+	web := &http.Client{Timeout: requestTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	return &client{base: base, token: token, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
+}
+
+// arguments accepts from least to most arguments.
+func arguments(least, most int) cobra.PositionalArgs {
+	return func(c *cobra.Command, args []string) error {
+		if len(args) < least || len(args) > most {
+			return errors.New("用法：" + c.UseLine())
+		}
+		return nil
+	}
+}
+
+// casePath returns the path of a case whose number may have been typed with full-width characters.
+func casePath(typed string) (string, error) {
+	number := strings.TrimSpace(width.Fold.String(typed))
+	if strings.Trim(number, ".") == "" || strings.Contains(number, "/") {
+		return "", errors.New("请给出办件的编号，如 XW-BS-2026-001")
+	}
+	return "/cases/" + url.PathEscape(number), nil
+}
+
+// maxPage is the largest page of a list.
+const maxPage = 200
+
+func listCommand(o *options) *cobra.Command {
+	var kind, text string
+	var open, closed bool
+	var limit int
+	c := &cobra.Command{Use: "list", Short: "列出看得到的办件，最近发起的在前", Args: arguments(0, 0),
+		RunE: func(c *cobra.Command, _ []string) error {
+			if open && closed || limit < 0 {
+				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
+			}
+			api, err := o.client(c)
+			if err != nil {
+				return err
+			}
+			query := url.Values{"sort": {"started"}}
+			for name, value := range map[string]string{"kind": kind, "text": text} {
+				if value != "" {
+					query.Set(name, value)
+				}
+			}
+			if open || closed {
+				query.Set("open", strconv.FormatBool(open))
+			}
+			rows := []json.RawMessage{}
+			for more := true; more; {
+				size := maxPage
+				if limit > 0 {
+					size = min(size, limit-len(rows))
+				}
+				query.Set("limit", strconv.Itoa(size))
+				var page record.Page[json.RawMessage]
+				if err := api.get(c.Context(), "/cases?"+query.Encode(), &page); err != nil {
+					return err
+				}
+				query.Set("after", page.Next)
+				rows, more = append(rows, page.Items...), page.Next != "" && len(page.Items) > 0
+				if more && limit > 0 && len(rows) >= limit {
+					fmt.Fprintf(c.ErrOrStderr(), "注意：只列出了最近的 %d 件；要全部的，加 --limit 0\n", limit)
+					break
+				}
+			}
+			return output(c.OutOrStdout(), o.json, rows, printCases)
+		}}
+	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report")
+	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表里查找")
+	c.Flags().BoolVar(&open, "open", false, "只列在办的")
+	c.Flags().BoolVar(&closed, "closed", false, "只列已结束的")
+	c.Flags().IntVar(&limit, "limit", 50, "至多列多少件；0 是全部")
+	return o.flags(c)
+}
+
+func showCommand(o *options) *cobra.Command {
+	return o.flags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: arguments(1, 1),
+		RunE: func(c *cobra.Command, args []string) error {
+			path, err := casePath(args[0])
+			if err != nil {
+				return err
+			}
+			api, err := o.client(c)
+			if err != nil {
+				return err
+			}
+			var raw json.RawMessage
+			if err := api.get(c.Context(), path, &raw); err != nil {
+				return err
+			}
+			return output(c.OutOrStdout(), o.json, raw, printCase)
+		}})
+}
+
+// detail is what the commands print of a case.
+type detail struct {
+	Case     record.Case
+	Sentence struct{ Text string }
+	Tasks    []record.Task
+	Replies  []cases.Reply
+}

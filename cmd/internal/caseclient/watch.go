@@ -1,0 +1,183 @@
+package caseclient
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/events"
+	"gongzhi/procedure"
+)
+
+func watchCommand(o *options) *cobra.Command {
+	var after, cursorFile string
+	var every, timeout time.Duration
+	c := &cobra.Command{Use: "watch [办件编号]", Short: "跟着一个办件直到结束；不给编号则一直列出新的事件", Args: arguments(0, 1),
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) == 1 && (after != "" || cursorFile != "") {
+				return errors.New("--after 和 --cursor-file 用于不给办件编号的时候")
+			}
+			if every <= 0 || timeout < 0 {
+				return errors.New("--every 和 --timeout 应是一段时间，如 5s、2h")
+			}
+			api, err := o.client(c)
+			if err != nil {
+				return err
+			}
+			ctx := c.Context()
+			if timeout > 0 {
+				var cancel context.CancelFunc
+				ctx, cancel = context.WithTimeout(ctx, timeout)
+				defer cancel()
+			}
+			w := watcher{api: api, out: c.OutOrStdout(), json: o.json, every: every}
+			if len(args) == 1 {
+				if err = w.followCase(ctx, args[0]); err != nil && ctx.Err() != nil {
+					return errors.New("已停止等待，办件还没有结束")
+				}
+				return err
+			}
+			if err = w.followFeed(ctx, after, cursorFile); ctx.Err() != nil && api.persists {
+				return nil
+			} else if ctx.Err() != nil {
+				return errors.New("已停止等待，还没有连上服务器")
+			}
+			return err
+		}}
+	c.Flags().StringVar(&after, "after", "", "从这个位置以后读；0 是从头读；不写则从现在起")
+	c.Flags().StringVar(&cursorFile, "cursor-file", "", "把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
+	c.Flags().DurationVar(&every, "every", 2*time.Second, "隔多久问一次")
+	c.Flags().DurationVar(&timeout, "timeout", 0, "至多等多久，如 30m；0 是一直等")
+	return o.flags(c)
+}
+
+type watcher struct {
+	api   *client
+	out   io.Writer
+	json  bool
+	every time.Duration
+}
+
+// eventsPage is the largest page of a case's events.
+const eventsPage = 500
+
+// followCase prints the record of a case from its beginning, and returns when the case has ended.
+func (w watcher) followCase(ctx context.Context, number string) error {
+	path, err := casePath(number)
+	if err != nil {
+		return err
+	}
+	for seq, ended := int64(0), false; !ended; {
+		var page []json.RawMessage
+		if err := w.api.get(ctx, fmt.Sprintf("%s/events?after_seq=%d&limit=%d", path, seq, eventsPage), &page); err != nil {
+			return err
+		}
+		w.api.persists = true
+		for _, raw := range page {
+			var e cases.EventView
+			if err := errors.Join(json.Unmarshal(raw, &e), output(w.out, w.json, raw, printEvent)); err != nil {
+				return err
+			}
+			seq, ended = e.Seq, ended || e.Type == procedure.CaseClosed
+		}
+		if !ended && len(page) < eventsPage {
+			if err := sleep(ctx, w.every); err != nil {
+				return err
+			}
+		}
+	}
+	if w.json {
+		return nil
+	}
+	var d detail
+	if err := w.api.get(ctx, path, &d); err != nil {
+		return err
+	}
+	fmt.Fprintln(w.out)
+	printCase(w.out, d)
+	return nil
+}
+
+// followFeed prints events until its context ends. It saves a position after the events before it, so a restart repeats rather than skips.
+func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error {
+	saved := ""
+	if cursorFile != "" {
+		content, err := os.ReadFile(cursorFile)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("记位置的文件读不了：%w", err)
+		}
+		if saved = strings.TrimSpace(string(content)); strings.Trim(saved, "0123456789") != "" {
+			return fmt.Errorf("%s 里不是本命令记下的位置，请换一个文件", cursorFile)
+		}
+	}
+	for after = cmp.Or(saved, after, "now"); ; {
+		var page struct {
+			Items []json.RawMessage
+			Next  string
+			More  bool
+		}
+		if err := w.api.get(ctx, "/events?after="+url.QueryEscape(after), &page); err != nil {
+			return err
+		}
+		w.api.persists = true
+		for _, raw := range page.Items {
+			if err := output(w.out, w.json, raw, printFeedEvent); err != nil {
+				return err
+			}
+		}
+		if after = page.Next; cursorFile != "" && after != saved {
+			if err := saveCursor(cursorFile, after); err != nil {
+				return fmt.Errorf("位置记不下来：%w", err)
+			}
+			saved = after
+		}
+		if !page.More {
+			if err := sleep(ctx, w.every); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// saveCursor replaces the file atomically and durably: an empty one would mean "from now on".
+func saveCursor(name, cursor string) error {
+	file, err := os.Create(name + ".new")
+	if err != nil {
+		return err
+	}
+	_, err = file.WriteString(cursor + "\n")
+	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+		return err
+	}
+	return os.Rename(file.Name(), name)
+}
+
+func printEvent(w io.Writer, e cases.EventView) {
+	fmt.Fprintln(w, moment(e.At)+"  "+plain(strings.TrimSpace(e.Text+" "+e.Note)))
+}
+
+func printFeedEvent(w io.Writer, e events.FeedEvent) {
+	words := []string{moment(e.Timestamp), e.Data.Case, string(e.Type)}
+	for _, k := range events.Kinds() {
+		if k.Type == e.Type {
+			words[2] = k.Title
+		}
+	}
+	for _, more := range []string{e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
+		if more != "" {
+			words = append(words, more)
+		}
+	}
+	fmt.Fprintln(w, plain(strings.Join(words, "  ")))
+}

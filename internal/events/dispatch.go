@@ -1,0 +1,137 @@
+package events
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"sync"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Queue stores subscriptions and their pushes. Any number of servers may work on it at once.
+type Queue interface {
+	Reader
+	ClaimPush(ctx context.Context, subscription string, now, until time.Time) (*record.Push, error)
+	QueuePushes(ctx context.Context, sub record.Subscription, to int64, pushes []record.Push, now time.Time) error
+	SettlePush(ctx context.Context, p record.Push, o record.PushOutcome) error
+	Subscription(ctx context.Context, account, id string) (record.Subscription, error)
+	Subscriptions(ctx context.Context, account string) ([]record.Subscription, error)
+	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+}
+
+// Dispatcher delivers events to subscriptions, at least once. Each subscription has its own goroutine, so a slow receiver delays no other.
+type Dispatcher struct {
+	Queue Queue
+	// Principal returns that of a service account, or nil if it is disabled.
+	Principal func(ctx context.Context, code string) (*access.Principal, error)
+	// Check refuses a URL that is not on the allow-list, and Client is the client that enforces the rest of it.
+	Check  func(url string) error
+	Client *http.Client
+	Now    func() time.Time // real time: receivers check the age of a signature
+	Logger *slog.Logger
+
+	serving sync.Map // ids of subscriptions
+	running sync.WaitGroup
+}
+
+const (
+	queueBatch = 200
+	// lease is how long a claimed push is left to its sender. It exceeds Timeout.
+	lease = time.Minute
+)
+
+// Dispatch starts to serve every subscription that is not being served by this process, and returns without waiting.
+func (d *Dispatcher) Dispatch(ctx context.Context) {
+	all, err := d.Queue.Subscriptions(ctx, "")
+	d.report(ctx, err)
+	for _, sub := range all {
+		if sub.State != record.SubscriptionActive {
+			continue
+		}
+		if _, busy := d.serving.LoadOrStore(sub.ID, true); busy {
+			continue
+		}
+		d.running.Go(func() {
+			defer d.serving.Delete(sub.ID)
+			for more := true; more; {
+				var err error
+				more, err = d.step(ctx, sub.Account, sub.ID)
+				d.report(ctx, err)
+			}
+		})
+	}
+}
+
+// Wait returns when what Dispatch has started is done.
+func (d *Dispatcher) Wait() { d.running.Wait() }
+
+func (d *Dispatcher) report(ctx context.Context, err error) {
+	if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil { // a refusal: the subscription has just been deleted
+		d.Logger.WarnContext(ctx, "events are not pushed yet", "error", err)
+	}
+}
+
+// step queues new events and makes one attempt. It reads subscription and account anew, so that a change applies to the next request.
+func (d *Dispatcher) step(ctx context.Context, account, id string) (more bool, err error) {
+	sub, err := d.Queue.Subscription(ctx, account, id)
+	if err != nil || sub.State != record.SubscriptionActive {
+		return false, err
+	}
+	who, err := d.Principal(ctx, account)
+	if who == nil {
+		return false, err
+	}
+	if more, err = d.enqueue(ctx, sub, who); err != nil {
+		return false, err
+	}
+	now := d.Now()
+	if now.Before(sub.NotBefore) {
+		return more, nil
+	}
+	p, err := d.Queue.ClaimPush(ctx, id, now, now.Add(lease))
+	if p == nil || err != nil {
+		return more && err == nil, err
+	}
+	outcome, err := d.attempt(ctx, sub, who, *p)
+	if err == nil {
+		err = d.Queue.SettlePush(ctx, *p, outcome)
+	}
+	return err == nil, err
+}
+
+func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *access.Principal) (more bool, err error) {
+	b, err := Read(ctx, d.Queue, who, Query{After: sub.Position, Types: sub.Types, Limit: queueBatch})
+	if err != nil || b.Next == sub.Position {
+		return false, err
+	}
+	pushes := make([]record.Push, len(b.Events))
+	for i, e := range b.Events {
+		if pushes[i], err = PushOf(sub.ID, e); err != nil {
+			return false, err
+		}
+	}
+	return b.More, d.Queue.QueuePushes(ctx, sub, b.Next, pushes, d.Now())
+}
+
+// PushOf returns the push of an event to a subscription.
+func PushOf(subscription string, e FeedEvent) (record.Push, error) {
+	body, err := json.Marshal(e)
+	return record.Push{Subscription: subscription, ID: e.ID, Position: e.position, Case: e.Data.Case, Type: e.Type, Body: string(body)}, err
+}
+
+// attempt sends a push, unless the account has lost sight of its case since it was queued. After an error the lease runs out.
+func (d *Dispatcher) attempt(ctx context.Context, sub record.Subscription, who *access.Principal, p record.Push) (record.PushOutcome, error) {
+	if p.Type != Ping {
+		visible, err := d.Queue.Visible(ctx, who.Scope, []string{p.Case})
+		if err != nil || !visible[p.Case] {
+			return record.PushOutcome{State: record.PushWithheld, Attempt: record.PushAttempt{At: d.Now(), Error: "这个对接系统已经无权查看该办件，没有发送"}}, err
+		}
+	}
+	r := d.send(ctx, sub, p)
+	return judge(p, r, d.Now()), ctx.Err()
+}

@@ -1,0 +1,157 @@
+// Package events tells other systems what happens in cases: a feed for those who poll, and subscriptions that are signed as Standard
+// Webhooks. Both read the table of changes, whose ids become visible in order, so a position in it never skips an event.
+package events
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// EventKind is a type of event that other systems can receive.
+type EventKind struct {
+	Type  procedure.EventType `json:"type"`
+	Title string              `json:"title"`
+}
+
+// Kinds returns the types of event that other systems can receive.
+func Kinds() []EventKind {
+	return []EventKind{
+		{procedure.CaseStarted, "办件发起"}, {procedure.CasePhased, "进入执行"}, {procedure.CaseClosed, "办件结束"}, {procedure.CaseSuspended, "挂起"},
+		{procedure.CaseContinued, "解除挂起"}, {procedure.CaseJoined, "并案或者取消并案"}, {procedure.TaskOpened, "待办开启"}, {procedure.TaskMoved, "待办转交"},
+		{procedure.TaskAnswered, "待办办结"}, {procedure.TaskReopened, "待办重新开启"}, {procedure.TaskClosed, "待办关闭"}, {procedure.NoticePosted, "公告发布"},
+	}
+}
+
+// Known reports whether a type is one of Kinds.
+func Known(t procedure.EventType) bool {
+	return slices.ContainsFunc(Kinds(), func(k EventKind) bool { return k.Type == t })
+}
+
+// Ping is the type of the test event of a subscription.
+const Ping procedure.EventType = "ping"
+
+// FeedEvent is an item of the feed and the body of a webhook. It has ids and codes, and nothing that a person has written.
+type FeedEvent struct {
+	ID        string              `json:"id" doc:"the same in the feed and at every delivery"`
+	Type      procedure.EventType `json:"type"`
+	Timestamp time.Time           `json:"timestamp"`
+	Data      FeedEventData       `json:"data"`
+
+	position int64
+}
+
+// FeedEventData says what an event is about.
+type FeedEventData struct {
+	Case      string              `json:"case,omitempty"`
+	Seq       int64               `json:"seq,omitempty" doc:"orders the events of one case"`
+	Kind      procedure.Kind      `json:"kind,omitempty"`
+	Reference string              `json:"reference,omitempty" doc:"the reader's own number, if it has filed the case with one"`
+	State     procedure.CaseState `json:"state,omitempty" doc:"of case.phased and case.closed"`
+	Task      string              `json:"task,omitempty"`
+	Stage     string              `json:"stage,omitempty"`
+	Answer    procedure.Answer    `json:"answer,omitempty"`
+	Yours     bool                `json:"yours,omitempty" doc:"the event gives the task to the reader by name, or records the reader's answer"`
+}
+
+// Reader is the part of the store that the feed reads.
+type Reader interface {
+	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
+	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	LastChange(ctx context.Context) (int64, error)
+	VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int) ([]record.Change, error)
+}
+
+// Query selects events. Empty Types and Case mean all.
+type Query struct {
+	After int64
+	Types []procedure.EventType
+	Case  string
+	Limit int
+}
+
+// Batch is a part of the feed. It may be empty although More is set.
+type Batch struct {
+	Events []FeedEvent
+	Next   int64
+	More   bool
+}
+
+// window is how many changes one read looks at, which bounds its time for a reader who sees few of them.
+const window = 100_000
+
+// Read returns the events after a position that a principal may see now, oldest first.
+func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch, error) {
+	head, err := r.LastChange(ctx)
+	if err != nil {
+		return Batch{}, err
+	}
+	if q.After > head {
+		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead", "这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
+	}
+	if len(q.Types) == 0 {
+		for _, k := range Kinds() {
+			q.Types = append(q.Types, k.Type)
+		}
+	}
+	b := Batch{Events: []FeedEvent{}, Next: min(head, q.After+window)}
+	changes, err := r.VisibleChanges(ctx, who.Scope, q.Types, q.Case, q.After, b.Next, q.Limit)
+	if err != nil {
+		return b, err
+	}
+	if len(changes) == q.Limit {
+		b.Next = changes[len(changes)-1].ID
+	}
+	b.More = b.Next < head
+	numbers := make([]string, len(changes))
+	for i, c := range changes {
+		numbers[i] = c.Case
+	}
+	cases, err := r.CasesByNumber(ctx, numbers)
+	if err != nil {
+		return b, err
+	}
+	for _, c := range changes {
+		e, err := describe(ctx, r, c, cases[c.Case], who.User.ID)
+		if err != nil {
+			return b, err
+		}
+		b.Events = append(b.Events, e)
+	}
+	return b, nil
+}
+
+func describe(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
+	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
+	if err != nil {
+		return FeedEvent{}, err
+	}
+	var p struct {
+		Task, Stage string
+		Answer      procedure.Answer
+		State       procedure.CaseState
+		Holder      struct{ User string }
+		Outcome     struct{ State procedure.CaseState }
+	}
+	if len(recorded) > 0 {
+		if err := json.Unmarshal(recorded[0].Data, &p); err != nil {
+			return FeedEvent{}, fmt.Errorf("event %d of %s: %w", c.Seq, c.Case, err)
+		}
+	}
+	data := FeedEventData{Case: c.Case, Seq: c.Seq, Kind: kase.Kind, State: p.State, Task: p.Task, Stage: p.Stage, Answer: p.Answer, Yours: p.Holder.User == reader}
+	if c.Type == procedure.CaseClosed {
+		data.State = p.Outcome.State
+	}
+	if kase.Initiator == reader {
+		data.Reference = kase.Reference
+	}
+	id := fmt.Sprintf("%s_%d", strings.ReplaceAll(c.Case, ".", "_"), c.Seq) // dots separate the signed parts
+	return FeedEvent{ID: id, Type: c.Type, Timestamp: c.At, Data: data, position: c.ID}, nil
+}

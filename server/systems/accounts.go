@@ -1,0 +1,241 @@
+package systems
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/events"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// Duties are separated as for people: an administrator decides what an account may do, and only its responsible person gets a token.
+
+const defaultPerMinute = 300
+
+var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
+
+// officer returns the person's post with one of the roles whose area has the account.
+func officer(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
+	for _, in := range who.InEachPost() {
+		if slices.Contains(roles, in.Active.Role) && strings.HasPrefix(a.Path, in.Area) {
+			return in.Active, true
+		}
+	}
+	return post, false
+}
+
+// inOffice reports whether a person is enabled and holds a post in the area of an account today.
+func (s *Service) inOffice(ctx context.Context, login string, a record.ServiceAccount) (bool, error) {
+	person, err := s.Access.Account(ctx, login)
+	if procedure.AsError(err) != nil {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	units, err := s.Access.Units(ctx)
+	near := func(p record.Post) bool { return access.InArea(units[p.Unit], a.Area()) }
+	return !person.User.Disabled && slices.ContainsFunc(person.Posts, near), err
+}
+
+// rights returns what the session may do with an account, and whether it sees it.
+func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
+	who := access.From(ctx)
+	if who.User.ID == a.Responsible {
+		if may.Issue, err = s.inOffice(ctx, a.Responsible, a); err != nil {
+			return may, false, err
+		}
+	}
+	_, may.Change = officer(who, a, procedure.Admin)
+	_, operator := officer(who, a, procedure.Operator)
+	_, auditor := officer(who, a, procedure.Auditor)
+	may.Subscribe = may.Issue || may.Change
+	may.Operate = may.Subscribe || operator
+	return may, may.Operate || auditor, nil
+}
+
+// right is one of ServiceRights, with those who have it in words.
+type right struct {
+	in  func(ServiceRights) bool
+	who string
+}
+
+var (
+	toSee       = right{func(ServiceRights) bool { return true }, ""}
+	toChange    = right{func(r ServiceRights) bool { return r.Change }, "系统管理员"}
+	toIssue     = right{func(r ServiceRights) bool { return r.Issue }, "它的负责人"}
+	toSubscribe = right{func(r ServiceRights) bool { return r.Subscribe }, "它的负责人或者系统管理员"}
+	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "它的负责人、系统管理员或者运行监控"}
+)
+
+// account returns an account on which the session has a right, and a context in the post that the audit log should name.
+func (s *Service) account(ctx context.Context, code string, need right) (context.Context, record.ServiceAccount, error) {
+	a, err := s.Store.ServiceAccount(ctx, code)
+	if err != nil {
+		return ctx, a, err
+	}
+	may, sees, err := s.rights(ctx, a)
+	switch {
+	case err != nil:
+		return ctx, a, err
+	case !sees:
+		return ctx, a, errNoAccount
+	case !need.in(may):
+		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。", a.Name, need.who)
+	}
+	if post, ok := officer(access.From(ctx), a, procedure.Admin, procedure.Operator); ok {
+		ctx = access.Prefer(ctx, access.PostID(post.ID))
+	}
+	return ctx, a, nil
+}
+
+func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
+	who := access.From(ctx)
+	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
+		Webhooks: s.Hosts.Any()}
+	for _, p := range s.Cases.Catalog() {
+		near := func(in *access.Principal) bool { return p.Offered(cmp.Or(in.District, p.District)) }
+		if p.TakesSystems() && slices.ContainsFunc(who.InEachPost(), near) {
+			out.Procedures = append(out.Procedures, ServiceProcedure{p.Kind, p.Name})
+		}
+	}
+	all, err := s.Store.ServiceAccounts(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range all {
+		may, sees, err := s.rights(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		if !sees {
+			continue
+		}
+		v, _, err := s.inspect(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		v.May = may
+		out.Items = append(out.Items, v)
+	}
+	return rest.Answer(out), nil
+}
+
+func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
+	code := strings.TrimSpace(in.Body.Code)
+	if !procedure.ValidServiceCode(code) {
+		return nil, rest.Invalid("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
+	}
+	a := in.Body.applied(record.ServiceAccount{Code: code})
+	if err := s.checkGrant(ctx, record.ServiceAccount{}, a); err != nil {
+		return nil, err
+	}
+	if err := s.Store.CreateServiceAccount(ctx, a); err != nil {
+		return nil, err
+	}
+	return s.saved(ctx, code)
+}
+
+func (s *Service) change(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
+	ctx, old, err := s.account(ctx, in.Code, toChange)
+	if err != nil {
+		return nil, err
+	}
+	a := in.Body.applied(old)
+	a.Disabled, a.Revision = in.Body.Disabled, in.Body.Revision
+	if !a.Disabled || !sameGrant(old, a) { // to disable must always work, whatever has become of its unit and its people
+		if err := s.checkGrant(ctx, old, a); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.Store.ChangeServiceAccount(ctx, a); err != nil {
+		return nil, err
+	}
+	return s.saved(ctx, a.Code)
+}
+
+// saved follows a change: the account's open tasks may have lost or regained their holder, and its responsible person may have work.
+func (s *Service) saved(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
+	s.Cases.StaffChanged(ctx)
+	a, err := s.Store.ServiceAccount(ctx, code)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.remind(ctx, a); err != nil { // the chores try again
+		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)
+	}
+	return rest.Answer(a), nil
+}
+
+// applied returns an account with the settings.
+func (in ServiceSettings) applied(a record.ServiceAccount) record.ServiceAccount {
+	a.Name, a.Unit, a.Responsible = strings.TrimSpace(in.Name), in.Unit, strings.TrimSpace(in.Responsible)
+	a.Scopes, a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Scopes))), slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
+	a.PerMinute = cmp.Or(in.PerMinute, a.PerMinute, defaultPerMinute)
+	return a
+}
+
+func sameGrant(a, b record.ServiceAccount) bool {
+	return a.Name == b.Name && a.Unit == b.Unit && a.Responsible == b.Responsible && slices.Equal(a.Scopes, b.Scopes) && slices.Equal(a.Kinds, b.Kinds)
+}
+
+// checkGrant refuses settings that the session's administrator may not give an account. old is empty for a new one.
+func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) error {
+	unit, err := s.Access.GovernedUnit(ctx, a.Unit)
+	if err != nil {
+		return err
+	}
+	if err := access.RequireInUse(unit); err != nil && a.Unit != old.Unit {
+		return err
+	}
+	a.Path, a.District = unit.Path, access.DistrictOf(unit.Code, map[string]record.Unit{unit.Code: unit})
+	switch {
+	case a.Name == "":
+		return rest.Invalid("service.name", "请填写名称。")
+	case len(a.Scopes) == 0:
+		return rest.Invalid("service.scopes", "请至少选择一项权限。")
+	case a.Has(record.ScopeStart) != (len(a.Kinds) > 0):
+		return rest.Invalid("service.kinds", "「发起办件」的权限和可以发起的事项要一起选择。")
+	case a.Has(record.ScopeStart) && a.District == "":
+		return rest.Invalid("service.unit", "办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
+	}
+	for _, kind := range a.Kinds {
+		if a.Unit == old.Unit && slices.Contains(old.Kinds, kind) { // it may have been retired since
+			continue
+		}
+		p, known := s.Cases.Procedure(kind)
+		if !known || p.Retired || p.District != "" && p.District != a.District {
+			return rest.Invalid("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
+		}
+		if no := cases.FitsSystem(p, unit); no != nil {
+			return rest.Invalid("service.kinds", "%s", no.Message)
+		}
+	}
+	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
+		return cmp.Or[error](err, rest.Invalid("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
+	}
+	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.Auth.RequireProof(ctx))
+}
+
+// requireOtherHolder refuses an administrator who would grant rights to a token that he has or can issue. As with posts, the rule applies
+// once the three officers have been appointed.
+func (s *Service) requireOtherHolder(ctx context.Context, old, a record.ServiceAccount) error {
+	if separated, err := s.Access.DutiesSeparated(ctx, a.Area()); err != nil || !separated {
+		return err
+	}
+	me, now := access.From(ctx).User.ID, s.Clock.Engine()
+	if a.Responsible == me {
+		return rest.Conflict("service.own", "定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
+	}
+	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
+	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {
+		return rest.Conflict("service.own", "定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
+	}
+	return err
+}

@@ -1,0 +1,182 @@
+package systems_test
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	. "gongzhi/server/servertest"
+	"gongzhi/server/systems"
+)
+
+const (
+	get, post, put, del = http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete
+
+	hotline = "/service-accounts/hotline"
+	day     = 24 * time.Hour
+)
+
+// settings returns those of an account of the clerk's department, with changes given as pairs.
+func settings(changes ...any) Object {
+	body := Object{"name": "12345 热线", "unit": "XW-TJ", "responsible": "clerk", "scopes": []string{record.ScopeStart, record.ScopeRead}, "kinds": []string{"admission"}}
+	for i := 0; i < len(changes); i += 2 {
+		body[changes[i].(string)] = changes[i+1]
+	}
+	return body
+}
+
+// succeeds sends a request that must pass.
+func succeeds(c *Client, method, path string, body any) {
+	c.T.Helper()
+	r := c.Do(method, path, body)
+	require.Less(c.T, r.Code, 300, r.Body.String())
+}
+
+func withHotline(t *testing.T, hosts string) *World {
+	t.Helper()
+	w := New(t, WithSystems(hosts))
+	succeeds(w.As("admin"), post, "/service-accounts", settings("code", "hotline"))
+	return w
+}
+
+// issue returns a new token, and a client that sends it.
+func issue(w *World, days int) (systems.IssuedToken, *Client) {
+	w.T.Helper()
+	token := Read[systems.IssuedToken](w.T, w.As("clerk").Do(post, hotline+"/tokens", Object{"days": days}))
+	require.NotEmpty(w.T, token.Token)
+	c := w.Client()
+	c.Head.Set("Authorization", "Bearer "+token.Token)
+	return token, c
+}
+
+// incidents returns the sentences of the module's findings.
+func incidents(w *World) (all string) {
+	w.T.Helper()
+	found, err := FeatureOf[*systems.Service](w).Module().Detectors[0].Detect(w.T.Context(), w.Now)
+	require.NoError(w.T, err)
+	for _, f := range found {
+		all += f.Sentence.Text
+	}
+	return all
+}
+
+func TestSettingsAreChecked(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	admin := w.As("admin")
+	for _, c := range []struct {
+		status int
+		code   string
+		change []any
+	}{
+		{422, "service.code", []any{"code", "热线"}},
+		{409, "service.exists", []any{"code", "hotline"}},
+		{422, "service.name", []any{"name", "　"}},
+		{422, "service.scopes", []any{"scopes", []string{}}},
+		{422, "service.kinds", []any{"kinds", []string{}}},
+		{422, "service.kinds", []any{"kinds", []string{"wedding"}}},
+		{422, "service.kinds", []any{"unit", "0101"}}, // a department applies for admission
+		{422, "service.responsible", []any{"responsible", "nobody"}},
+		{422, "service.responsible", []any{"responsible", "stranger"}},
+		{409, "service.own", []any{"responsible", "admin"}},
+	} {
+		RefusedWith(t, admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)), c.status, c.code)
+	}
+	require.Equal(t, 4, admin.Do(post, "/service-accounts", settings("code", "city", "unit", "HC")).Code/100, "another district")
+	succeeds(admin, post, "/service-accounts", settings("code", " city "))
+	RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
+
+	w.Leaves("clerk")
+	w.App.Access.Forget()
+	require.Contains(t, incidents(w), "示例-孙一已离任")
+	succeeds(admin, put, hotline, settings("revision", 1, "disabled", true))
+	RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422, "service.responsible")
+}
+
+func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	RefusedWith(t, w.As("admin").Do(post, hotline+"/tokens", Object{}), 403, "auth.forbidden")
+	RefusedWith(t, w.As("member").Do(post, hotline+"/tokens", Object{}), 404, "service.not_found")
+	first, old := issue(w, 30)
+	second, fresh := issue(w, 90)
+	RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", Object{}), 409, "token.many")
+	succeeds(fresh, get, "/cases", nil)
+	w.After(time.Hour)
+	succeeds(old, get, "/cases", nil)
+	RefusedWith(t, old.Do(get, "/cases", nil, "Authorization", "Bearer "+first.Token[:70]), 401, "token.malformed")
+	afar := *old
+	afar.Addr = "192.0.2.9:5000"
+	w.App.Auth.Demo = false
+	RefusedWith(t, afar.Do(get, "/cases", nil), 403, "auth.insecure")
+
+	require.Empty(t, incidents(w))
+	w.After(28 * day)
+	require.Contains(t, incidents(w), "新的令牌还没有用过")
+	told := w.Rows("outbox")
+	for range 2 {
+		require.NoError(t, FeatureOf[*systems.Service](w).Chores(t.Context()))
+	}
+	require.Equal(t, told+1, w.Rows("outbox"), "the responsible person is told once")
+	w.After(2 * day)
+	require.Contains(t, RefusedWith(t, old.Do(get, "/cases", nil), 401, "token.expired").Detail, "10 月 21 日")
+	require.Empty(t, incidents(w))
+
+	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", true))
+	RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "service.disabled")
+	RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", Object{}), 409, "service.disabled")
+	succeeds(w.As("admin"), put, hotline, settings("revision", 2, "disabled", false))
+	succeeds(fresh, get, "/cases", nil)
+	RefusedWith(t, w.As("auditor").Do(del, hotline+"/tokens/"+second.ID, nil), 403, "auth.forbidden")
+	succeeds(w.As("operator"), del, hotline+"/tokens/"+second.ID, nil)
+	RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
+
+	auditor := w.As("auditor")
+	everything := w.Kept() + w.Log.String() + auditor.Do(get, "/deeds", nil).Body.String() + auditor.Do(get, "/service-accounts", nil).Body.String()
+	require.Contains(t, everything, "吊销令牌")
+	require.NotContains(t, everything, "gzs_")
+}
+
+func TestRequestsAreLimited(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "per_minute", 2))
+	_, c := issue(w, 1)
+	succeeds(c, get, "/cases", nil)
+	succeeds(c, get, "/cases", nil)
+	r := c.Do(get, "/cases", nil)
+	RefusedWith(t, r, 429, "service.rate_limited")
+	require.Equal(t, "30", r.Header().Get("Retry-After"))
+	succeeds(w.System("city", "XW", record.ScopeRead), get, "/cases", nil)
+	w.After(30 * time.Second)
+	succeeds(c, get, "/cases", nil)
+}
+
+func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	_, c := issue(w, 1)
+	filing := func(title string) Object {
+		return Object{"kind": "admission", "reference": "RX-1", "form": Object{"title": title}}
+	}
+	filed := Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底")))
+	by := w.Commands[filed.Command].Actor
+	require.Equal(t, []string{"service:hotline", "12345 热线", "clerk"}, []string{by.User, by.Name, by.Responsible})
+	require.Equal(t, filed.Number, Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number, "under another key")
+	RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
+	RefusedWith(t, w.As("clerk").Do(post, "/cases", filing("摸底")), 422, "reference.unexpected")
+	RefusedWith(t, c.Do(get, "/users", nil), 403, "service.closed")
+
+	city := w.System("city", "XW", record.ScopeRead, record.ScopeAnswer)
+	RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
+	answer := Object{"action": "answer", "answer": "agree"}
+	RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
+	w.TaskRows[1].Holder = procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
+	RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", Object{"action": "transfer", "target": Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")
+	succeeds(city, post, w.TaskPath(w.TaskID)+"/actions", answer)
+}

@@ -1,0 +1,197 @@
+package systems
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// One inspection of an account gives the notes on its page, the messages to its responsible person and its incidents.
+
+// concern is something about an account that needs attention.
+type concern struct {
+	cause    string // stable while it lasts
+	text     string // follows the account's name
+	incident bool
+	// occasion distinguishes the messages about one cause; empty: nobody is told.
+	occasion string
+}
+
+const (
+	day = 24 * time.Hour
+	// A token's expiry is announced twice. A short-lived one is announced in its last third.
+	firstWarning, lastWarning = 14 * day, 3 * day
+	// endedTokens is how many tokens that have ended the page lists.
+	endedTokens = 3
+)
+
+// inspect returns the view of an account, without rights, and its concerns. A disabled account has none.
+func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (ServiceAccountView, []concern, error) {
+	v := ServiceAccountView{ServiceAccount: a, Tokens: []ServiceTokenView{}, Subscriptions: []SubscriptionView{}, Notes: []string{}}
+	now := s.Clock.Engine()
+	tokens, err1 := s.Store.ServiceTokens(ctx, a.Code)
+	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
+	troubles, err3 := s.Store.PushTroubles(ctx)
+	serves, err4 := s.inOffice(ctx, a.Responsible, a)
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
+		return v, nil, err
+	}
+	ended := 0
+	for _, t := range tokens {
+		if !t.ValidAt(now) {
+			ended++
+		}
+		if t.ValidAt(now) || ended <= endedTokens {
+			v.Tokens = append(v.Tokens, ServiceTokenView{t, t.ValidAt(now)})
+		}
+	}
+	concerns := tokenConcerns(a, tokens, now)
+	if !serves {
+		concerns = append(concerns, concern{cause: "responsible", incident: true,
+			text: "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定"})
+	}
+	for _, sub := range subscriptions {
+		view := subscriptionView(sub, troubles[sub.ID], now)
+		v.Subscriptions = append(v.Subscriptions, view)
+		concerns = append(concerns, pushConcerns(view, now)...)
+	}
+	if a.Disabled {
+		return v, nil, nil
+	}
+	for _, c := range concerns {
+		v.Notes = append(v.Notes, "「"+a.Name+"」"+c.text+"。")
+	}
+	return v, concerns, nil
+}
+
+func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now time.Time) SubscriptionView {
+	v := SubscriptionView{ID: sub.ID, Types: sub.Types, State: sub.State, PushTrouble: trouble}
+	if u, err := url.Parse(sub.URL); err == nil {
+		u.RawQuery = ""
+		v.Receiver = u.String()
+	}
+	if sub.NotBefore.After(now) {
+		v.NotBefore = &sub.NotBefore
+	}
+	if sub.FormerUntil.After(now) {
+		v.FormerUntil = &sub.FormerUntil
+	}
+	return v
+}
+
+// tokenConcerns takes the tokens newest first.
+func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now time.Time) (found []concern) {
+	valid := slices.DeleteFunc(slices.Clone(tokens), func(t record.ServiceToken) bool { return !t.ValidAt(now) })
+	switch {
+	case len(valid) == 0 && len(tokens) > 0 && tokens[0].Revoked == nil:
+		return []concern{{cause: "token", text: "的令牌已经到期，它调用不了本系统，请负责人签发新的", incident: true, occasion: "expired." + tokens[0].ID}}
+	case len(valid) == 0:
+		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: fmt.Sprint("none.", len(tokens))}}
+	}
+	if i := slices.IndexFunc(valid, func(t record.ServiceToken) bool { return t.Issuer != a.Responsible }); i >= 0 {
+		found = append(found, concern{cause: "issuer", text: "有一个令牌是原来的负责人" + valid[i].IssuerName + "签发的，请换用新的，再吊销它", occasion: valid[i].ID})
+	}
+	// The one that was used last counts: a successor helps only once the other system has it.
+	current := valid[0]
+	for _, t := range valid {
+		if t.Used != nil && (current.Used == nil || t.Used.After(*current.Used)) {
+			current = t
+		}
+	}
+	left, lifetime := current.Expires.Sub(now), current.Expires.Sub(current.Issued)
+	if left > min(firstWarning, lifetime/3) {
+		return found
+	}
+	advice := "请负责人签发新的，交给对方换用"
+	if current.ID != valid[0].ID {
+		advice = "新的令牌还没有用过，请对方换用"
+	}
+	return append(found, concern{cause: "token", text: "的令牌将于 " + calendar.DateOf(current.Expires).Long() + "到期，" + advice, incident: left <= lastWarning,
+		occasion: fmt.Sprint(current.ID, ".", left <= lastWarning)})
+}
+
+func pushConcerns(v SubscriptionView, now time.Time) []concern {
+	host := v.Receiver
+	if u, err := url.Parse(v.Receiver); err == nil {
+		host = u.Host
+	}
+	c := concern{cause: "push." + v.ID, incident: true, occasion: calendar.DateOf(now).String()}
+	switch {
+	case v.State == record.SubscriptionGone:
+		c.text, c.occasion = "的订阅已停止："+host+" 回答 410，不再接收。还要推送的请恢复，不要的请删除", "gone"
+	case v.State == record.SubscriptionPaused:
+		return nil
+	case v.Failed > 0:
+		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功，已经放弃。原因见推送记录，排除以后请重发", v.Failed, host)
+	case v.Failing > 0:
+		c.text = fmt.Sprintf("有 %d 个事件推送不到 %s，正在重试。原因见推送记录", v.Failing, host)
+	default:
+		return nil
+	}
+	return []concern{c}
+}
+
+// Chores tells the responsible persons of their accounts' concerns, and trims the delivery log. It is idempotent.
+func (s *Service) Chores(ctx context.Context) error {
+	all, err := s.Store.ServiceAccounts(ctx, "")
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	for _, a := range all {
+		err = errors.Join(err, s.remind(ctx, a))
+	}
+	return errors.Join(err, s.Store.ClearPushes(ctx, s.Clock.Engine().Add(-keepPushes)))
+}
+
+func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
+	_, concerns, err := s.inspect(ctx, a)
+	var messages []notify.Message
+	for _, c := range concerns {
+		if c.occasion != "" {
+			messages = append(messages, notify.Message{Source: "system." + a.Code + "." + c.cause + "." + c.occasion, Kind: notify.System, At: s.Clock.Now(),
+				Title: a.Name, Remark: c.text, To: procedure.Holder{Unit: a.Unit, User: a.Responsible}})
+		}
+	}
+	if len(messages) == 0 {
+		return err
+	}
+	return s.Store.Tell(ctx, messages)
+}
+
+// detector finds the incidents of service accounts.
+type detector struct{ *Service }
+
+// Kind implements ops.Detector.
+func (detector) Kind() ops.Kind { return ops.Systems }
+
+// Detect implements ops.Detector. No case waits for a push, so a finding lists none.
+func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
+	all, err := d.Store.ServiceAccounts(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range all {
+		_, concerns, err := d.inspect(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range concerns {
+			if !c.incident {
+				continue
+			}
+			name, rest := "「"+a.Name+"」", c.text+"。"
+			found = append(found, ops.Finding{Cause: a.Code + "/" + c.cause, Court: a.UnitName, Unit: a.Unit, Facts: map[string]string{"system": a.Code},
+				Sentence: procedure.Sentence{Text: name + rest, Tone: procedure.ToneYellow, Parts: []procedure.Phrase{{Text: name, Strong: true}, {Text: rest}}}})
+		}
+	}
+	return found, nil
+}

@@ -1,0 +1,136 @@
+// Package systems has the routes of service accounts (对接系统): the accounts, their tokens and subscriptions, and the feed of events.
+package systems
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/clock"
+	"gongzhi/internal/events"
+	"gongzhi/internal/module"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/server/auth"
+	"gongzhi/server/rest"
+)
+
+// Deps are the dependencies of the Service. All are required.
+type Deps struct {
+	Access *access.Directory
+	Cases  *cases.Service
+	Auth   *auth.Service
+	Store  Store
+	Hosts  Hosts
+	Clock  clock.Clock
+	Logger *slog.Logger
+}
+
+// Hosts is the allow-list of outgoing requests.
+type Hosts interface {
+	Any() bool
+	Check(url string) error
+	Client() *http.Client
+}
+
+// Store keeps service accounts, their tokens and their subscriptions.
+type Store interface {
+	events.Queue
+
+	ServiceAccount(ctx context.Context, code string) (record.ServiceAccount, error)
+	ServiceAccounts(ctx context.Context, area string) ([]record.ServiceAccount, error)
+	CreateServiceAccount(ctx context.Context, a record.ServiceAccount) error
+	ChangeServiceAccount(ctx context.Context, a record.ServiceAccount) error
+
+	ServiceTokens(ctx context.Context, account string) ([]record.ServiceToken, error)
+	AddServiceToken(ctx context.Context, t record.ServiceToken) error
+	RevokeServiceToken(ctx context.Context, account, id string, at time.Time) error
+
+	CreateSubscription(ctx context.Context, sub record.Subscription) error
+	ChangeSubscription(ctx context.Context, account, id, what string, change func(*record.Subscription)) error
+	DeleteSubscription(ctx context.Context, account, id string) error
+
+	Pushes(ctx context.Context, subscription string, state record.PushState, after string, limit int) (record.Page[record.Push], error)
+	PushTroubles(ctx context.Context) (map[string]record.PushTrouble, error)
+	QueueTestPush(ctx context.Context, account string, p record.Push, now time.Time) error
+	ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (int64, error)
+	ClearPushes(ctx context.Context, before time.Time) error
+
+	// Tell adds messages to the outbox. It is idempotent by source and holder.
+	Tell(ctx context.Context, list []notify.Message) error
+}
+
+// Service holds the handlers.
+type Service struct {
+	Deps
+	Dispatcher *events.Dispatcher
+}
+
+// New returns the service.
+func New(d Deps) *Service {
+	client := d.Hosts.Client()
+	client.Timeout = events.Timeout
+	if t, ok := client.Transport.(*http.Transport); ok {
+		t.ResponseHeaderTimeout = events.Timeout
+	}
+	return &Service{Deps: d, Dispatcher: &events.Dispatcher{Queue: d.Store, Principal: d.Access.ServicePrincipal, Check: d.Hosts.Check, Client: client,
+		Now: d.Clock.Engine, Logger: d.Logger}}
+}
+
+// Module returns what the service adds to the program.
+func (s *Service) Module() module.Module {
+	return module.Module{Name: "systems", Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Run: s.run}
+}
+
+const (
+	dispatchEvery = time.Second
+	choresEvery   = 5 * time.Minute
+	// keepPushes is how long the delivery log keeps a push after its last attempt.
+	keepPushes = 30 * 24 * time.Hour
+)
+
+func (s *Service) run(ctx context.Context) error {
+	defer s.Dispatcher.Wait()
+	var chores time.Time
+	return module.Every(ctx, dispatchEvery, func(ctx context.Context) {
+		s.Dispatcher.Dispatch(ctx)
+		if now := s.Clock.Engine(); now.After(chores) {
+			chores = now.Add(choresEvery)
+			if err := s.Chores(ctx); err != nil && ctx.Err() == nil {
+				s.Logger.WarnContext(ctx, "the chores of service accounts are not done yet", "error", err)
+			}
+		}
+	})
+}
+
+func (s *Service) routes() []rest.Route {
+	const account, subscription = "/service-accounts/{code}", "/service-accounts/{code}/subscriptions/{id}"
+	return []rest.Route{
+		rest.Get("/events", "events", access.Sees, "办件事件", rest.Bind(s.feed)).ForSystems(record.Scopes()...).
+			Described("先发生的在前。把 next 作为下一次的 after，就不会遗漏；more 为真时马上再读，否则过几秒再读。"),
+
+		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.list)).
+			Described("系统管理、运行监控、审计看到本区的，其他人看到自己负责的。"),
+		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统", rest.Once(s.create)).
+			Described("三员分立以后，负责人不能是操作的系统管理员本人，409 service.own。"),
+		rest.Put(account, "changeServiceAccount", access.Administers, "修改、停用对接系统", rest.Once(s.change)),
+		rest.Post(account+"/tokens", "issueToken", access.Sees, "签发令牌", rest.Bind(s.issueToken)).WithoutKey().
+			Described("只有负责人能签发。令牌只在这个回答里出现一次。"),
+		rest.Delete(account+"/tokens/{id}", "revokeToken", access.Sees, "吊销令牌", rest.Once(s.revokeToken)),
+
+		rest.Post(account+"/subscriptions", "subscribe", access.Sees, "订阅办件事件", rest.Bind(s.subscribe)).WithoutKey().
+			Described("从现在起推送。签名密钥只在这个回答里出现一次。"),
+		rest.Put(subscription, "changeSubscription", access.Sees, "修改、暂停订阅", rest.Once(s.changeSubscription)).WithSecretBody().
+			Described("没写的不变。暂停期间的事件在恢复以后补发。"),
+		rest.Delete(subscription, "unsubscribe", access.Sees, "删除订阅", rest.Once(s.unsubscribe)),
+		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).WithoutKey().
+			Described("此后 24 小时，每次推送带新旧两个签名。"),
+		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.ping)),
+		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.pushes)),
+		rest.Post(subscription+"/resend", "resendPushes", access.Sees, "重发事件", rest.Once(s.resend)),
+	}
+}

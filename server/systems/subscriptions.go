@@ -1,0 +1,205 @@
+package systems
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/events"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+func (s *Service) feed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage], error) {
+	q := events.Query{Case: in.Case, Limit: in.Limit}
+	for _, t := range in.Types {
+		q.Types = append(q.Types, procedure.EventType(t))
+	}
+	err := checkTypes(q.Types)
+	if err == nil {
+		q.After, err = s.position(ctx, in.After)
+	}
+	if err != nil {
+		return nil, err
+	}
+	b, err := events.Read(ctx, s.Store, access.From(ctx), q)
+	return rest.Answer(FeedPage{Items: b.Events, Next: strconv.FormatInt(b.Next, 10), More: b.More}), err
+}
+
+// position reads a cursor of the feed.
+func (s *Service) position(ctx context.Context, cursor string) (int64, error) {
+	if cursor == "now" {
+		return s.Store.LastChange(ctx)
+	}
+	n, err := strconv.ParseInt(cmp.Or(cursor, "0"), 10, 64)
+	if err != nil || n < 0 {
+		return 0, rest.Invalid("cursor.invalid", "after 应是上一次回答里的 next，或者 now。")
+	}
+	return n, nil
+}
+
+func checkTypes(types []procedure.EventType) error {
+	for _, t := range types {
+		if !events.Known(t) {
+			var known []string
+			for _, k := range events.Kinds() {
+				known = append(known, string(k.Type))
+			}
+			return rest.Invalid("event.type", "没有 %.40s 这种事件。可以选：%s。", t, strings.Join(known, "、"))
+		}
+	}
+	return nil
+}
+
+// checkReceiver refuses a URL to which nothing could be sent.
+func (s *Service) checkReceiver(address string) error {
+	u, err := url.Parse(address)
+	switch {
+	case err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" || strings.ContainsAny(address, " \u3000#"):
+		return rest.Invalid("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
+	case u.User != nil:
+		return rest.Invalid("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")
+	}
+	if err := s.Hosts.Check(address); err != nil {
+		return rest.Invalid("subscription.host", "不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
+	}
+	return nil
+}
+
+func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscription]) (*rest.Reply[SubscriptionSecret], error) {
+	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	if err != nil {
+		return nil, err
+	}
+	sub := record.Subscription{ID: rest.NewID(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
+		Secret: events.NewSecret()}
+	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types), s.Auth.RequireProof(ctx)); err != nil {
+		return nil, err
+	}
+	if sub.Position, err = s.Store.LastChange(ctx); err != nil {
+		return nil, err
+	}
+	return rest.Answer(SubscriptionSecret{sub.ID, sub.Secret}), s.Store.CreateSubscription(ctx, sub)
+}
+
+func (s *Service) changeSubscription(ctx context.Context, in *partInput[SubscriptionChange]) (*rest.Done, error) {
+	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	b, address := in.Body, strings.TrimSpace(in.Body.URL)
+	if err == nil && address != "" {
+		err = cmp.Or(s.checkReceiver(address), s.Auth.RequireProof(ctx))
+	}
+	if err == nil && b.Types != nil {
+		err = checkTypes(*b.Types)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Store.ChangeSubscription(ctx, a.Code, in.ID, "修改事件订阅", func(sub *record.Subscription) {
+		if sub.URL = cmp.Or(address, sub.URL); b.Types != nil {
+			sub.Types = *b.Types
+		}
+		if b.Paused != nil {
+			if sub.State = record.SubscriptionActive; *b.Paused {
+				sub.State = record.SubscriptionPaused
+			}
+		}
+	})
+}
+
+func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, error) {
+	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Store.DeleteSubscription(ctx, a.Code, in.ID)
+}
+
+func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[SubscriptionSecret], error) {
+	ctx, a, err := s.account(ctx, in.Code, toSubscribe)
+	if err == nil {
+		err = s.Auth.RequireProof(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	secret := events.NewSecret()
+	return rest.Answer(SubscriptionSecret{in.ID, secret}), s.Store.ChangeSubscription(ctx, a.Code, in.ID, "更换签名密钥", func(sub *record.Subscription) {
+		sub.Secret, sub.Former, sub.FormerUntil = secret, sub.Secret, s.Clock.Engine().Add(events.Overlap)
+	})
+}
+
+// served is account for a request that sends something to a subscription. It refuses one that is not being served.
+func (s *Service) served(ctx context.Context, in PartPath) (context.Context, error) {
+	ctx, a, err := s.account(ctx, in.Code, toOperate)
+	if err != nil {
+		return ctx, err
+	}
+	sub, err := s.Store.Subscription(ctx, a.Code, in.ID)
+	switch {
+	case err != nil:
+		return ctx, err
+	case a.Disabled:
+		return ctx, rest.Conflict("service.disabled", "「%s」已停用，不推送事件。", a.Name)
+	case sub.State != record.SubscriptionActive:
+		return ctx, rest.Conflict("subscription.paused", "这个订阅没有在推送，请先恢复。")
+	}
+	return ctx, nil
+}
+
+func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
+	ctx, err := s.served(ctx, *in)
+	if err != nil {
+		return nil, err
+	}
+	now := s.Clock.Engine()
+	id := "ping_" + strconv.FormatInt(now.UnixMilli(), 10) + "_" + rest.NewID() // tests at one position sort by time
+	p, err := events.PushOf(in.ID, events.FeedEvent{ID: id, Type: events.Ping, Timestamp: now})
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Store.QueueTestPush(ctx, in.Code, p, now)
+}
+
+func (s *Service) resend(ctx context.Context, in *partInput[Resend]) (*rest.Reply[Resent], error) {
+	ctx, err := s.served(ctx, in.PartPath)
+	if err != nil {
+		return nil, err
+	}
+	n, err := s.Store.ResendPushes(ctx, in.Code, in.ID, in.Body.ID, s.Clock.Engine())
+	return rest.Answer(Resent{n}), err
+}
+
+func (s *Service) pushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
+	ctx, a, err := s.account(ctx, in.Code, toSee)
+	if err == nil {
+		_, err = s.Store.Subscription(ctx, a.Code, in.ID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	page, err := s.Store.Pushes(ctx, in.ID, in.State, in.After, in.Limit)
+	if err != nil {
+		return nil, err
+	}
+	return rest.Answer(page), s.hideUnseen(ctx, page.Items)
+}
+
+// hideUnseen takes out of the log what it says of cases that the session may not see, beyond their numbers: the responsible person may
+// see less than the account.
+func (s *Service) hideUnseen(ctx context.Context, pushes []record.Push) error {
+	var numbers []string
+	for _, p := range pushes {
+		numbers = append(numbers, p.Case)
+	}
+	visible, err := s.Store.Visible(ctx, access.From(ctx).Scope, numbers)
+	for i, p := range pushes {
+		if p.Case != "" && !visible[p.Case] {
+			pushes[i].Body = ""
+		}
+	}
+	return err
+}

@@ -1,0 +1,49 @@
+package systems
+
+import (
+	"cmp"
+	"context"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/server/rest"
+)
+
+const (
+	defaultTokenDays = 90
+	hintLength       = 4
+)
+
+func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*rest.Reply[IssuedToken], error) {
+	ctx, a, err := s.account(ctx, in.Code, toIssue)
+	if err != nil {
+		return nil, err
+	}
+	if a.Disabled {
+		return nil, rest.Conflict("service.disabled", "「%s」已停用，不能签发令牌。", a.Name)
+	}
+	if a.Granted.User != "" { // he may have made or reset the account of the responsible person
+		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "给对接系统定权限和签发令牌", Unit: a.Unit}, a.Granted); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.Auth.RequireProof(ctx); err != nil {
+		return nil, err
+	}
+	who, now := access.From(ctx), s.Clock.Engine()
+	text, digest := access.NewToken()
+	t := record.ServiceToken{ID: rest.NewID(), Account: a.Code, Digest: digest, Hint: text[len(text)-hintLength:], Issuer: who.User.ID,
+		IssuerName: who.User.Title(), Issued: now, Expires: now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays))}
+	if err := s.Store.AddServiceToken(ctx, t); err != nil {
+		return nil, err
+	}
+	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), nil
+}
+
+func (s *Service) revokeToken(ctx context.Context, in *PartPath) (*rest.Done, error) {
+	ctx, a, err := s.account(ctx, in.Code, toOperate)
+	if err != nil {
+		return nil, err
+	}
+	return &rest.Done{}, s.Store.RevokeServiceToken(ctx, a.Code, in.ID, s.Clock.Engine())
+}

@@ -1,0 +1,145 @@
+import { Button, Form, Input, Select, Tag } from "antd";
+import { useState } from "react";
+import { api, data, once } from "../../api/client";
+import { CreateModal } from "../../components/CreateModal";
+import { longMoment } from "../../lib/dates";
+import { eventTitle, type Subscription, type System, type Systems, systemsKey } from "./api";
+import { Pushes } from "./Pushes";
+import type { Secret } from "./SecretDialog";
+import { WriteButton } from "./WriteButton";
+
+interface Props {
+  all: Systems;
+  of: System;
+  onSecret: (secret: Secret) => void;
+}
+
+const states: Record<Subscription["state"], [title: string, color?: string]> = {
+  active: ["推送中", "green"],
+  paused: ["已暂停"],
+  gone: ["对方已拒收", "red"],
+};
+
+const route = "/api/v1/service-accounts/{code}/subscriptions/{id}";
+
+export function Subscriptions(props: Props) {
+  const { all, of } = props;
+  const [editing, setEditing] = useState<Subscription | "new">();
+  return (
+    <section aria-label={`${of.name}的事件订阅`}>
+      <div className="system-bar">
+        <h3>事件订阅</h3>
+        {of.may.subscribe && all.webhooks && (
+          <Button size="small" onClick={() => setEditing("new")}>
+            新建订阅
+          </Button>
+        )}
+      </div>
+      {!all.webhooks && <p className="muted">要推送事件，请运维人员先把对方的主机写进 GONGZHI_WEBHOOK_HOSTS。对方也可以凭令牌自己来取。</p>}
+      {all.webhooks && of.subscriptions.length === 0 && <p className="muted">还没有订阅。订阅以后，它看得到的办件一有进展就推送给它。</p>}
+      <ul>
+        {of.subscriptions.map((s) => (
+          <Item key={s.id} {...props} sub={s} onEdit={() => setEditing(s)} />
+        ))}
+      </ul>
+      {editing && <SubscriptionForm {...props} sub={editing === "new" ? undefined : editing} onClose={() => setEditing(undefined)} />}
+    </section>
+  );
+}
+
+function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; onEdit: () => void }) {
+  const [log, setLog] = useState(false);
+  const path = { code: of.code, id: sub.id };
+  const active = sub.state === "active";
+  const [state, color] = of.disabled ? ["随系统停用"] : states[sub.state];
+  const pause = async () => {
+    await api.PUT(route, { params: { header: once(), path }, body: { paused: active } });
+    return active ? "已暂停，恢复以后补发这期间的事件" : "已恢复";
+  };
+  const rotate = async () => {
+    const made = await data(api.POST(`${route}/secret`, { params: { path } }));
+    onSecret({ title: "新的签名密钥", text: made.secret, hint: "24 小时内每次推送带新旧两个签名，请对方在这期间换用新的。" });
+    return undefined;
+  };
+  const remove = async () => {
+    await api.DELETE(route, { params: { header: once(), path } });
+    return "已删除";
+  };
+  const facts = [
+    sub.types.length > 0 ? sub.types.map((t) => eventTitle(all, t)).join("、") : "全部事件",
+    sub.waiting > 0 && `${sub.waiting} 个等待发送`,
+    sub.failed > 0 && `${sub.failed} 个已放弃`,
+    sub.not_before && `对方要求 ${longMoment(sub.not_before)} 以后再发`,
+    sub.former_until && `旧密钥用到 ${longMoment(sub.former_until)}`,
+  ];
+  return (
+    <li className="system-line">
+      <div>
+        <p>
+          <Tag color={color}>{state}</Tag> {sub.receiver || "地址已不能解密，请重新填写并更换密钥"}
+        </p>
+        <p className="muted">{facts.filter(Boolean).join(" · ")}</p>
+      </div>
+      <div className="row">
+        <Button size="small" onClick={() => setLog(true)}>
+          推送记录
+        </Button>
+        {of.may.subscribe && (
+          <>
+            <Button size="small" onClick={onEdit}>
+              修改订阅
+            </Button>
+            <WriteButton label={active ? "暂停" : "恢复"} write={pause} />
+            <WriteButton label="更换密钥" confirm="现在的密钥再用 24 小时，更早的马上作废。" write={rotate} />
+            <WriteButton label="删除" danger confirm="没有发出的事件和推送记录一起删除。" write={remove} />
+          </>
+        )}
+      </div>
+      {log && <Pushes all={all} of={of} sub={sub} onClose={() => setLog(false)} />}
+    </li>
+  );
+}
+
+interface Values {
+  url: string;
+  types: string[];
+}
+
+function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: Subscription; onClose: () => void }) {
+  const save = async (body: Values) => {
+    if (sub) {
+      await api.PUT(route, { params: { header: once(), path: { code: of.code, id: sub.id } }, body });
+      return;
+    }
+    const made = await data(api.POST("/api/v1/service-accounts/{code}/subscriptions", { params: { path: { code: of.code } }, body }));
+    onSecret({ title: "签名密钥", text: made.secret, hint: "对方用它核对推送来自本系统。对方配好以后，请在「推送记录」里发送测试事件。" });
+  };
+  return (
+    <CreateModal<Values>
+      open
+      title={sub ? "修改订阅" : "新建订阅"}
+      submit="保存"
+      initial={{ url: "", types: sub?.types ?? [] }}
+      create={save}
+      list={systemsKey}
+      onClose={onClose}
+    >
+      <Form.Item
+        name="url"
+        label="接收地址"
+        extra={sub ? "不改的留空" : "由对方提供。主机须在运维人员允许之列"}
+        rules={[{ required: !sub, whitespace: !sub, message: "请填写接收地址" }]}
+      >
+        <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder={sub?.receiver ?? "https://"} />
+      </Form.Item>
+      <Form.Item name="types" label="事件">
+        <Select
+          mode="multiple"
+          placeholder="不选就是全部"
+          showSearch={{ optionFilterProp: "label" }}
+          options={all.events.map((e) => ({ value: e.type, label: `${e.title} ${e.type}` }))}
+        />
+      </Form.Item>
+    </CreateModal>
+  );
+}

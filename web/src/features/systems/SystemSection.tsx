@@ -1,0 +1,101 @@
+import { Alert, Button, Tag } from "antd";
+import { useState } from "react";
+import { api, once } from "../../api/client";
+import { EmptyState, Loaded } from "../../components/Loaded";
+import { type System, type Systems, scopes, useSystems } from "./api";
+import { type Secret, SecretDialog } from "./SecretDialog";
+import { Subscriptions } from "./Subscriptions";
+import { SystemForm } from "./SystemForm";
+import { Tokens } from "./Tokens";
+import { WriteButton } from "./WriteButton";
+import "./systems.css";
+
+const refreshEvery = 15_000;
+
+/** The service accounts that the user administers, monitors or is responsible for. */
+export function SystemSection() {
+  const query = useSystems(refreshEvery);
+  const [editing, setEditing] = useState<System | "new">();
+  const [secret, setSecret] = useState<Secret>();
+  return (
+    <Loaded query={query} rows={6}>
+      {(all) => (
+        <div className="systems">
+          <div className="system-bar">
+            <p className="muted">12345 热线、市级平台等其他系统，凭令牌发起和查看办件，接收办件的进展。</p>
+            {all.may_create && (
+              <Button type="primary" onClick={() => setEditing("new")}>
+                新建对接系统
+              </Button>
+            )}
+          </div>
+          {all.items.length === 0 && (
+            <EmptyState title="还没有对接系统" hint={all.may_create ? "点「新建对接系统」。" : "对接系统由系统管理员新建，并指定负责人。"} />
+          )}
+          {all.items.map((s) => (
+            <Card key={s.code} all={all} of={s} onEdit={() => setEditing(s)} onSecret={setSecret} />
+          ))}
+          {editing && <SystemForm all={all} of={editing === "new" ? undefined : editing} onClose={() => setEditing(undefined)} />}
+          {secret && <SecretDialog of={secret} onDone={() => setSecret(undefined)} />}
+        </div>
+      )}
+    </Loaded>
+  );
+}
+
+interface CardProps {
+  all: Systems;
+  of: System;
+  onEdit: () => void;
+  onSecret: (secret: Secret) => void;
+}
+
+function Card({ all, of, onEdit, onSecret }: CardProps) {
+  const toggle = async () => {
+    const { name, unit, responsible, kinds, per_minute, revision } = of;
+    await api.PUT("/api/v1/service-accounts/{code}", {
+      params: { header: once(), path: { code: of.code } },
+      body: { name, unit, responsible, scopes: of.scopes, kinds, per_minute, revision, disabled: !of.disabled },
+    });
+    return of.disabled ? "已启用" : "已停用";
+  };
+  const kindName = (kind: string) => `${all.procedures.find((p) => p.kind === kind)?.name ?? "已停用的事项"}（${kind}）`;
+  return (
+    <article className="system stack" aria-label={of.name}>
+      <div className="system-bar">
+        <h2>
+          {of.name} <code className="muted">{of.code}</code> {of.disabled && <Tag>已停用</Tag>}
+        </h2>
+        {of.may.change && (
+          <div className="row">
+            <Button size="small" onClick={onEdit}>
+              修改
+            </Button>
+            <WriteButton
+              label={of.disabled ? "启用" : "停用"}
+              danger={!of.disabled}
+              confirm={
+                of.disabled
+                  ? "没有到期的令牌重新有效，停用期间的事件补发给它。"
+                  : "它的令牌马上不能用，也不再推送。已经发起的办件照常办理。"
+              }
+              write={toggle}
+            />
+          </div>
+        )}
+      </div>
+      <div>
+        <p>
+          {of.unit_name} · 负责人{of.responsible_name} · 每分钟至多 {of.per_minute} 次请求
+        </p>
+        <p>权限：{of.scopes.map((s) => scopes[s][0]).join("、")}</p>
+        {of.kinds.length > 0 && <p>可以发起：{of.kinds.map(kindName).join("、")}</p>}
+      </div>
+      {of.notes.map((note) => (
+        <Alert key={note} type="warning" showIcon title={note} />
+      ))}
+      <Tokens of={of} onSecret={onSecret} />
+      <Subscriptions all={all} of={of} onSecret={onSecret} />
+    </article>
+  );
+}

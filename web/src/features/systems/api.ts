@@ -1,0 +1,43 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { App } from "antd";
+import { api, data } from "../../api/client";
+import { errorMessage } from "../../api/errors";
+import type { components } from "../../api/schema";
+
+type S = components["schemas"];
+
+export type Systems = S["ServiceAccounts"];
+export type System = S["ServiceAccountView"];
+export type Settings = S["ServiceSettings"];
+export type Subscription = S["SubscriptionView"];
+export type Push = S["Push"];
+export type Scope = System["scopes"][number];
+
+export const systemsKey = ["systems"] as const;
+
+export const scopes: Record<Scope, [title: string, hint: string]> = {
+  "cases:start": ["发起办件", "只能发起下面选定的事项"],
+  "cases:read": ["查阅本单位的办件", "含下级单位的；所属单位选区，就是全区的"],
+  "tasks:answer": ["答复交给它的环节", "事项里写明等它答复的环节"],
+};
+
+/** The service accounts that the user may see. The counts of pushes change by themselves, so a page may poll. */
+export function useSystems(refetchInterval?: number) {
+  return useQuery({ queryKey: systemsKey, queryFn: () => data(api.GET("/api/v1/service-accounts")), refetchInterval });
+}
+
+/** A write behind one button. It shows its refusal, or the text that it returns, and reloads the accounts. */
+export function useWrite(write: () => Promise<string | undefined>) {
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  return useMutation({
+    mutationFn: write,
+    onSuccess: (done) => void (done && message.success(done)),
+    onError: (error) => void message.warning(errorMessage(error), 8),
+    onSettled: () => client.invalidateQueries({ queryKey: systemsKey }),
+  });
+}
+
+export function eventTitle(all: Systems, type: string): string {
+  return type === "ping" ? "测试事件" : (all.events.find((e) => e.type === type)?.title ?? type);
+}

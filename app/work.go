@@ -42,8 +42,8 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	if err != nil {
 		return err
 	}
-	if c.workplace != nil {
-		notifier.Senders[notify.Workplace] = c.workplace
+	if built.workplace != nil {
+		notifier.Senders[notify.Workplace] = built.workplace
 	}
 	messagesDue := func(ctx context.Context) (bool, error) {
 		f, err := notifier.FanOutMessages(ctx)

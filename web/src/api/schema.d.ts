@@ -1038,6 +1038,71 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/connections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 本区登记的外部系统 */
+        get: operations["connections"];
+        put?: never;
+        /**
+         * 登记外部系统
+         * @description 有接收地址的，回答里的 secret 是签名密钥，只给这一次。地址的主机须在 GONGZHI_WEBHOOK_HOSTS 里。
+         */
+        post: operations["createConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/connections/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * 修改外部系统
+         * @description 名称不能改。token 不写就不变，从不读出；换了主机须重新给。正在重发的办件下一次就用新的设置。
+         */
+        put: operations["saveConnection"];
+        post?: never;
+        /**
+         * 删除外部系统
+         * @description 现行的事项或者在办的办件还用着的，409 connection.used。
+         */
+        delete: operations["deleteConnection"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/connections/{id}/trial": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 给外部系统发一条测试消息
+         * @description 发一条 type 为 connection.test 的消息，最多等 15 秒，当场回答收到没有。
+         */
+        post: operations["tryConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/contracts": {
         parameters: {
             query?: never;
@@ -2191,6 +2256,26 @@ export interface paths {
         };
         /** 试算另一个选举日 */
         get: operations["electionTrial"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 办件事件
+         * @description 先发生的在前。把 next 作为下一次的 after，就不会遗漏；more 为真时马上再读，否则过几秒再读。
+         */
+        get: operations["events"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4498,6 +4583,196 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/service-accounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * 对接系统
+         * @description 系统管理、运行监控、审计看到本区的，其他人看到自己负责的。
+         */
+        get: operations["serviceAccounts"];
+        put?: never;
+        /**
+         * 新建对接系统
+         * @description 三员分立以后，负责人不能是操作的系统管理员本人，409 service.own。
+         */
+        post: operations["createServiceAccount"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** 修改、停用对接系统 */
+        put: operations["changeServiceAccount"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 订阅办件事件
+         * @description 从现在起推送。签名密钥只在这个回答里出现一次。
+         */
+        post: operations["subscribe"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * 修改、暂停订阅
+         * @description 没写的不变。暂停期间的事件在恢复以后补发。
+         */
+        put: operations["changeSubscription"];
+        post?: never;
+        /** 删除订阅 */
+        delete: operations["unsubscribe"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions/{id}/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 推送记录 */
+        get: operations["pushes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions/{id}/ping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 发送测试事件 */
+        post: operations["pingSubscription"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions/{id}/resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 重发事件 */
+        post: operations["resendPushes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/subscriptions/{id}/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 更换签名密钥
+         * @description 此后 24 小时，每次推送带新旧两个签名。
+         */
+        post: operations["rotateSecret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/tokens": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 签发令牌
+         * @description 只有负责人能签发。令牌只在这个回答里出现一次。
+         */
+        post: operations["issueToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/service-accounts/{code}/tokens/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** 吊销令牌 */
+        delete: operations["revokeToken"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/session": {
         parameters: {
             query?: never;
@@ -5295,6 +5570,97 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/workplace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** 企业微信或钉钉的用量和故障 */
+        get: operations["workplace"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/workplace/attempts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 开始在企业微信或钉钉里登录 */
+        post: operations["beginWorkplace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/workplace/directory": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 读取企业微信或钉钉的通讯录
+         * @description 每次读一部分。把回答里的 pending 再发来，直到它是空的。
+         */
+        post: operations["readDirectory"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/workplace/session": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** 用企业微信或钉钉登录 */
+        post: operations["finishWorkplace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/workplace/staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * 把通讯录整理成人员表
+         * @description file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。
+         */
+        post: operations["directoryTable"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -5546,7 +5912,7 @@ export interface components {
             /** @description of this one incident only */
             id?: string;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
             /** @enum {string} */
             state?: "open" | "acknowledged" | "assigned";
             text?: string;
@@ -5854,6 +6220,10 @@ export interface components {
             open_tasks: number;
             parent?: string;
             paused?: boolean;
+            /** @description its number in the system that filed it */
+            reference?: string;
+            /** @description who was responsible for that system then */
+            responsible?: string;
             result?: string;
             segment: string;
             /** Format: int64 */
@@ -5915,6 +6285,8 @@ export interface components {
             procedure: components["schemas"]["ProcedureHead"];
             /** @description the session sees the case only through posts that read and do not act */
             reads_only?: boolean;
+            /** @description the answers that are meant for the resident, oldest first */
+            replies?: components["schemas"]["Reply"][];
             sentence: components["schemas"]["Sentence"];
             stages: components["schemas"]["Stage"][];
             tasks: components["schemas"]["TaskView"][];
@@ -5928,6 +6300,8 @@ export interface components {
             kind: string;
             /** @description the assistant's filing that this one submits; the record names both */
             preparation?: components["schemas"]["PreparationRef"];
+            /** @description a service account's own number for the case; it files one case for each */
+            reference?: string;
         };
         CaseObjection: {
             answer?: string;
@@ -6032,6 +6406,10 @@ export interface components {
             open_tasks: number;
             parent?: string;
             paused?: boolean;
+            /** @description its number in the system that filed it */
+            reference?: string;
+            /** @description who was responsible for that system then */
+            responsible?: string;
             result?: string;
             segment: string;
             /** Format: int64 */
@@ -6327,6 +6705,48 @@ export interface components {
             /** @enum {string} */
             level: "normal" | "degraded" | "down";
             text: string;
+        };
+        ConnectionAccount: {
+            code: string;
+            name: string;
+        };
+        ConnectionChange: {
+            /** @description the code of the service account that answers; absent: none does */
+            account?: string;
+            disabled?: boolean;
+            /** @description replace the signing secret */
+            new_secret?: boolean;
+            /** Format: int64 */
+            revision: number;
+            /** @description sent as a bearer token; absent: unchanged; empty: none */
+            token?: string;
+            /** @description absent: it is not called */
+            url?: string;
+        };
+        ConnectionList: {
+            accounts: components["schemas"]["ConnectionAccount"][];
+            items: components["schemas"]["ConnectionView"][];
+        };
+        ConnectionTrial: {
+            arrived: boolean;
+            reason?: string;
+        };
+        ConnectionView: {
+            account: string;
+            disabled: boolean;
+            has_token: boolean;
+            id: string;
+            name: string;
+            /** @description why it cannot be called, or cannot answer */
+            problem?: string;
+            /**
+             * Format: int64
+             * @description to be sent with every change
+             */
+            revision: number;
+            url: string;
+            /** @description the procedures whose version in force, or whose running cases, use it */
+            used_by: string[];
         };
         ConsentRule: {
             art278: boolean;
@@ -7390,6 +7810,8 @@ export interface components {
             revision: number;
         };
         DefinitionList: {
+            /** @description that a step can call or wait for */
+            connections: components["schemas"]["FlowConnection"][];
             items: components["schemas"]["DefinitionRow"][];
             may_edit: boolean;
             /** @description that a stage can have */
@@ -7511,7 +7933,7 @@ export interface components {
             held?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             kind_title: string;
             name: string;
             /**
@@ -7562,6 +7984,53 @@ export interface components {
              */
             second: number;
             what: string;
+        };
+        DirectoryNote: {
+            account: string;
+            name: string;
+            why: string;
+        };
+        DirectoryPart: {
+            /** @description once for each of a member's departments */
+            members: components["schemas"]["WorkplaceMember"][];
+            /** @description departments found in this step */
+            pending: components["schemas"]["WorkplaceDepartment"][];
+        };
+        DirectoryStep: {
+            /** @description none: start at the top */
+            pending?: components["schemas"]["WorkplaceDepartment"][];
+        };
+        DirectoryTable: {
+            /** @description who is in the table on an assumption */
+            check: components["schemas"]["DirectoryNote"][];
+            /**
+             * Format: int64
+             * @description of them, those who are disabled or have left
+             */
+            closed: number;
+            /** @description who is left out */
+            left: components["schemas"]["DirectoryNote"][];
+            /** @description accounts in use whose workplace account is closed or not in the directory */
+            missing: components["schemas"]["DirectoryNote"][];
+            /**
+             * Format: int64
+             * @description in the directory
+             */
+            people: number;
+            /**
+             * Format: int64
+             * @description of them, those whose mobile number it gives
+             */
+            phones: number;
+            /** @description an .xlsx file of those who are left out, to complete and import */
+            rest?: string;
+            /**
+             * Format: int64
+             * @description of the table
+             */
+            rows: number;
+            /** @description an .xlsx file for the staff import; absent without rows */
+            table?: string;
         };
         Disk: {
             /**
@@ -8042,6 +8511,10 @@ export interface components {
             /** @description absent: no report is in force, or the session may not read it */
             standings?: components["schemas"]["BidStandings"];
         };
+        EventKind: {
+            title: string;
+            type: string;
+        };
         EventView: {
             about?: string;
             actor: components["schemas"]["ProcedureActor"];
@@ -8113,6 +8586,39 @@ export interface components {
             /** @description number; empty: of the whole program */
             case?: string;
             on: boolean;
+        };
+        FeedEvent: {
+            data: components["schemas"]["FeedEventData"];
+            /** @description the same in the feed and at every delivery */
+            id: string;
+            /** Format: date-time */
+            timestamp: string;
+            type: string;
+        };
+        FeedEventData: {
+            answer?: string;
+            case?: string;
+            kind?: string;
+            /** @description the reader's own number, if it has filed the case with one */
+            reference?: string;
+            /**
+             * Format: int64
+             * @description orders the events of one case
+             */
+            seq?: number;
+            stage?: string;
+            /** @description of case.phased and case.closed */
+            state?: string;
+            task?: string;
+            /** @description the event gives the task to the reader by name, or records the reader's answer */
+            yours?: boolean;
+        };
+        FeedPage: {
+            items: components["schemas"]["FeedEvent"][];
+            /** @description there may be more already, even if this page is empty */
+            more: boolean;
+            /** @description always set */
+            next: string;
         };
         FeedbackAnswer: {
             text: string;
@@ -8345,6 +8851,17 @@ export interface components {
             /** @description absent: always */
             when?: components["schemas"]["FlowTest"][];
         };
+        FlowCall: {
+            /** @description the name under which the district has registered the system */
+            connection: string;
+            /** @description that are sent beside the case number; none of them is private */
+            fields?: string[];
+            /** @description the private fields that are sent too */
+            private?: string[];
+            title: string;
+            /** @description gets a task while the call keeps failing */
+            who: components["schemas"]["FlowWho"];
+        };
         FlowChoice: {
             group?: string;
             title: string;
@@ -8372,6 +8889,14 @@ export interface components {
             period?: components["schemas"]["FlowPeriod"];
             /** @description with cases: only those filed in the same calendar year */
             same_year?: boolean;
+        };
+        FlowConnection: {
+            /** @description it has a service account */
+            answers: boolean;
+            disabled: boolean;
+            name: string;
+            /** @description it has an address */
+            sends: boolean;
         };
         FlowCopy: {
             who: components["schemas"]["FlowWho"];
@@ -8532,6 +9057,8 @@ export interface components {
         };
         FlowLine: {
             ask?: components["schemas"]["FlowStage"];
+            /** @description a request to another system */
+            call?: components["schemas"]["FlowCall"];
             clock?: components["schemas"]["FlowAct"];
             copy?: components["schemas"]["FlowCopy"];
             each?: components["schemas"]["FlowEach"];
@@ -8696,6 +9223,8 @@ export interface components {
             silence?: string;
             /** @description silence applies only then; otherwise the duty remains */
             silence_when?: components["schemas"]["FlowTest"][];
+            /** @description the connection that answers it; who follows that up, and may answer in its place */
+            system?: string;
             title: string;
             /** @description why it has no period */
             undated?: string;
@@ -9041,7 +9570,7 @@ export interface components {
             how?: string;
             id: string;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
             kind_title: string;
             may: components["schemas"]["IncidentRights"];
             /** Format: date-time */
@@ -9218,6 +9747,12 @@ export interface components {
             status: string;
             url?: string;
             workflow: string;
+        };
+        IssuedToken: {
+            /** Format: date-time */
+            expires: string;
+            id: string;
+            token: string;
         };
         ItemChange: {
             /** @description as it is; absent when removed */
@@ -9543,7 +10078,7 @@ export interface components {
             contract?: string;
             id: string;
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             /** @description 催办 */
             kind_title: string;
             /** Format: date-time */
@@ -9676,6 +10211,16 @@ export interface components {
             to?: components["schemas"]["ProcedureAddressee"];
             told?: boolean;
         };
+        NewConnection: {
+            /** @description the code of the service account that answers; absent: none does */
+            account?: string;
+            disabled?: boolean;
+            name: string;
+            /** @description sent as a bearer token; absent: unchanged; empty: none */
+            token?: string;
+            /** @description absent: it is not called */
+            url?: string;
+        };
         NewDefinition: {
             /** @description instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK */
             bytes?: string;
@@ -9708,6 +10253,33 @@ export interface components {
             to?: string;
             unit: string;
             user: string;
+        };
+        NewServiceAccount: {
+            code: string;
+            /** @description the procedures that it may start */
+            kinds?: string[];
+            name: string;
+            /**
+             * Format: int64
+             * @description default: 300
+             */
+            per_minute?: number;
+            /** @description a login */
+            responsible: string;
+            scopes: ("cases:start" | "cases:read" | "tasks:answer")[];
+            unit: string;
+        };
+        NewSubscription: {
+            /** @description empty: all */
+            types?: string[];
+            url: string;
+        };
+        NewToken: {
+            /**
+             * Format: int64
+             * @description until it expires; default: 90
+             */
+            days?: number;
         };
         NewUnit: {
             code: string;
@@ -10095,7 +10667,7 @@ export interface components {
             /** Format: int64 */
             count: number;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
             title: string;
         };
         OpsStateSum: {
@@ -10313,6 +10885,10 @@ export interface components {
         };
         PagePublicPurchase: {
             items: components["schemas"]["PublicPurchase"][];
+            next?: string;
+        };
+        PagePush: {
+            items: components["schemas"]["Push"][];
             next?: string;
         };
         PageRegisterRowView: {
@@ -10806,6 +11382,7 @@ export interface components {
             post?: string;
             preparer?: string;
             preparer_name?: string;
+            responsible?: string;
             role?: string;
             unit?: string;
             user?: string;
@@ -11107,6 +11684,7 @@ export interface components {
             settled?: string[];
             sign?: string;
             silence?: string;
+            system?: string;
             title: string;
             undated?: string;
             within?: components["schemas"]["ProcedureSpan"];
@@ -11293,6 +11871,8 @@ export interface components {
             /** @description 16 digits; the same Idempotency-Key gives the same */
             code: string;
             number: string;
+            /** @description number and result go to the resident's mobile number as SMS */
+            texted?: boolean;
             /** @description it is an emergency */
             urgent?: boolean;
         };
@@ -11315,6 +11895,39 @@ export interface components {
             visible: boolean;
             /** @description once the result is announced */
             winner?: string;
+        };
+        Push: {
+            /** @description the last 20, oldest first */
+            attempts: components["schemas"]["PushAttempt"][];
+            body: string;
+            case?: string;
+            /**
+             * Format: date-time
+             * @description of the next attempt, while it is pending
+             */
+            due: string;
+            /**
+             * Format: int64
+             * @description since it was queued or resent
+             */
+            failures: number;
+            /** @description the webhook-id */
+            id: string;
+            /** Format: date-time */
+            queued: string;
+            /** @enum {string} */
+            state: "pending" | "delivered" | "failed" | "withheld";
+            type: string;
+        };
+        PushAttempt: {
+            /** Format: date-time */
+            at: string;
+            error?: string;
+            /**
+             * Format: int64
+             * @description absent: there was no response
+             */
+            status?: number;
         };
         Question: {
             /** @description the value that was chosen; empty: the question is open */
@@ -11642,6 +12255,14 @@ export interface components {
             changes: string[];
             summary: string;
         };
+        Reply: {
+            /** Format: date-time */
+            at: string;
+            label: string;
+            text: string;
+            /** @description by name */
+            unit: string;
+        };
         Represented: {
             /** @description empty: every procedure */
             kinds: string[];
@@ -11649,6 +12270,14 @@ export interface components {
             /** @description civil day, inclusive */
             until: string;
             user: string;
+        };
+        Resend: {
+            /** @description of one delivery; empty: all that have failed and not arrived since */
+            id?: string;
+        };
+        Resent: {
+            /** Format: int64 */
+            count: number;
         };
         ResetCode: {
             code: string;
@@ -11719,6 +12348,8 @@ export interface components {
             /** @description 16 digits; the same Idempotency-Key gives the same */
             code: string;
             notice: components["schemas"]["Notice"];
+            /** @description the result goes to the resident's mobile number as SMS */
+            texted?: boolean;
         };
         Result: {
             /** @description the area of each choice, and left in each test of the agreeing area, are not public and read 0 */
@@ -11863,7 +12494,7 @@ export interface components {
         };
         RouteInput: {
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             mail: boolean;
             /** @enum {string} */
             sms: "never" | "fallback" | "always";
@@ -11872,7 +12503,7 @@ export interface components {
         RouteView: {
             default: components["schemas"]["Route"];
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             mail: boolean;
             /** @enum {string} */
             sms: "never" | "fallback" | "always";
@@ -12020,7 +12651,7 @@ export interface components {
             /** Format: int64 */
             found: number;
             /** @enum {string} */
-            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+            kind: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
             /** Format: date-time */
             last_ok?: string;
             title: string;
@@ -12048,12 +12679,24 @@ export interface components {
         };
         SSOOffer: {
             on: boolean;
+            /**
+             * @description the app inside which people sign in without a password
+             * @enum {string}
+             */
+            workplace?: "wecom" | "dingtalk";
         };
         SSOWay: {
             /** @description kept by the page until the browser is back */
             secret?: string;
             /** @description where the browser goes; after a sign-out it may be missing */
             url?: string;
+        };
+        SavedConnection: {
+            id: string;
+            /** Format: int64 */
+            revision: number;
+            /** @description a new signing secret; it is not shown again */
+            secret?: string;
         };
         ScoredIndicator: {
             /** @description the catalogue lacks its procedure */
@@ -12156,6 +12799,116 @@ export interface components {
             stage?: string;
             title: string;
             what: string;
+        };
+        ServiceAccount: {
+            code: string;
+            disabled: boolean;
+            district?: string;
+            /** @description the procedures that it may start */
+            kinds: string[];
+            name: string;
+            /**
+             * Format: int64
+             * @description requests, on each server
+             */
+            per_minute: number;
+            /** @description the login of the person who issues its tokens */
+            responsible: string;
+            responsible_name: string;
+            /** Format: int64 */
+            revision: number;
+            scopes: ("cases:start" | "cases:read" | "tasks:answer")[];
+            unit: string;
+            unit_name: string;
+        };
+        ServiceAccountView: {
+            code: string;
+            disabled: boolean;
+            district?: string;
+            /** @description the procedures that it may start */
+            kinds: string[];
+            may: components["schemas"]["ServiceRights"];
+            name: string;
+            /** @description what needs attention */
+            notes: string[];
+            /**
+             * Format: int64
+             * @description requests, on each server
+             */
+            per_minute: number;
+            /** @description the login of the person who issues its tokens */
+            responsible: string;
+            responsible_name: string;
+            /** Format: int64 */
+            revision: number;
+            scopes: ("cases:start" | "cases:read" | "tasks:answer")[];
+            subscriptions: components["schemas"]["SubscriptionView"][];
+            /** @description the valid ones and the last that have ended, newest first */
+            tokens: components["schemas"]["ServiceTokenView"][];
+            unit: string;
+            unit_name: string;
+        };
+        ServiceAccounts: {
+            events: components["schemas"]["EventKind"][];
+            items: components["schemas"]["ServiceAccountView"][];
+            may_create: boolean;
+            /** @description those that an account can be allowed to start */
+            procedures: components["schemas"]["ServiceProcedure"][];
+            /** @description the allow-list of hosts is not empty */
+            webhooks: boolean;
+        };
+        ServiceChange: {
+            disabled: boolean;
+            /** @description the procedures that it may start */
+            kinds?: string[];
+            name: string;
+            /**
+             * Format: int64
+             * @description default: 300
+             */
+            per_minute?: number;
+            /** @description a login */
+            responsible: string;
+            /**
+             * Format: int64
+             * @description the one that was read
+             */
+            revision: number;
+            scopes: ("cases:start" | "cases:read" | "tasks:answer")[];
+            unit: string;
+        };
+        ServiceProcedure: {
+            kind: string;
+            name: string;
+        };
+        ServiceRights: {
+            change: boolean;
+            /** @description tokens */
+            issue: boolean;
+            /** @description revoke tokens, test and resend */
+            operate: boolean;
+            /** @description create, change and delete subscriptions */
+            subscribe: boolean;
+        };
+        ServiceTokenView: {
+            /** Format: date-time */
+            expires: string;
+            /** @description its last four characters */
+            hint: string;
+            id: string;
+            /** Format: date-time */
+            issued: string;
+            issuer: string;
+            issuer_name: string;
+            /** Format: date-time */
+            revoked?: string;
+            /**
+             * Format: date-time
+             * @description last, to the minute
+             */
+            used?: string;
+            used_from?: string;
+            valid: boolean;
         };
         Setup: {
             /** @description empty: the administrator's area has no district yet */
@@ -12379,6 +13132,49 @@ export interface components {
              * Format: int64
              * @description no result yet
              */
+            waiting: number;
+        };
+        SubscriptionChange: {
+            /** @description false also resumes after a 410 */
+            paused?: boolean;
+            /** @description empty: all */
+            types?: string[];
+            url?: string;
+        };
+        SubscriptionSecret: {
+            /** @description of the subscription */
+            id: string;
+            secret: string;
+        };
+        SubscriptionView: {
+            /**
+             * Format: int64
+             * @description given up
+             */
+            failed: number;
+            /**
+             * Format: int64
+             * @description of those: have failed at least twice
+             */
+            failing: number;
+            /**
+             * Format: date-time
+             * @description the former secret signs too until then
+             */
+            former_until?: string;
+            id: string;
+            /**
+             * Format: date-time
+             * @description the receiver has asked for a pause until then
+             */
+            not_before?: string;
+            /** @description the URL without its query */
+            receiver: string;
+            /** @enum {string} */
+            state: "active" | "paused" | "gone";
+            /** @description empty: all */
+            types: string[];
+            /** Format: int64 */
             waiting: number;
         };
         SupplierLetter: {
@@ -12721,7 +13517,7 @@ export interface components {
             changed: boolean;
             default: components["schemas"]["TemplateWords"];
             /** @enum {string} */
-            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+            kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             subject: string;
             text: string;
             title: string;
@@ -13107,6 +13903,49 @@ export interface components {
             /** @description number of the process; empty: the worker names itself otherwise */
             process: string;
         };
+        WorkplaceDepartment: {
+            /** Format: int64 */
+            id: number;
+            /** @description names from the top down, its own last */
+            path: string[];
+        };
+        WorkplaceMember: {
+            account: string;
+            /** @description disabled, or has left */
+            closed?: boolean;
+            department: string[];
+            mail?: string;
+            /** @description this is the member's main department */
+            main?: boolean;
+            name: string;
+            phone?: string;
+            title?: string;
+        };
+        WorkplaceStatus: {
+            /**
+             * Format: int64
+             * @description of this installation in this month, as far as they count against the quota
+             */
+            calls: number;
+            /**
+             * Format: int64
+             * @description calls a month; 0: unlimited
+             */
+            quota: number;
+            /** @description of the vendor; empty: there is no app */
+            title: string;
+            troubles: string[];
+        };
+        WorkplaceWay: {
+            /** @description 钉钉: an argument of requestAuthCode */
+            client_id?: string;
+            /** @description 钉钉: an argument of requestAuthCode */
+            corp_id?: string;
+            /** @description kept by the page until it has the code */
+            secret: string;
+            /** @description 企业微信: where the browser goes */
+            url?: string;
+        };
     };
     responses: never;
     parameters: never;
@@ -13354,7 +14193,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description of incidents; empty: of cases */
-                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
             };
             header?: never;
             path?: never;
@@ -15284,6 +16123,175 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Committees"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    connections: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionList"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createConnection: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewConnection"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SavedConnection"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    saveConnection: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConnectionChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SavedConnection"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    deleteConnection: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tryConnection: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionTrial"];
                 };
             };
             /** @description 出错 */
@@ -17891,6 +18899,41 @@ export interface operations {
             };
         };
     };
+    events: {
+        parameters: {
+            query?: {
+                /** @description next of the previous response; now: begin with what happens from now on; empty: with the first event */
+                after?: string;
+                type?: string[] | null;
+                case?: string;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeedPage"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     receivedFeedback: {
         parameters: {
             query?: {
@@ -17996,7 +19039,7 @@ export interface operations {
                 /** @description cursor of the previous page */
                 after?: string;
                 limit?: number;
-                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered";
+                kind?: "no_engine" | "code" | "no_worker" | "disagree" | "sweeping" | "retrying" | "unmanned" | "child_failed" | "clock" | "lost" | "overdue" | "silent" | "circling" | "undelivered" | "workplace" | "systems";
                 /** @description empty: what is not over */
                 state?: "open" | "acknowledged" | "assigned" | "resolved" | "all";
                 /** @description in the court of this unit, or of one below it */
@@ -19688,7 +20731,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             };
             cookie?: never;
         };
@@ -19722,7 +20765,7 @@ export interface operations {
                 "Idempotency-Key": string;
             };
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             };
             cookie?: never;
         };
@@ -19757,7 +20800,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "feedback" | "feedback_answer" | "digest";
+                kind: "opened" | "moved" | "reopened" | "early" | "yellow" | "due" | "red" | "escalated" | "urged" | "copied" | "closed" | "vote" | "term_ends" | "owing" | "funding" | "written" | "mandate" | "prepared" | "returned" | "review" | "verify" | "reset" | "system" | "feedback" | "feedback_answer" | "digest" | "received" | "progress";
             };
             cookie?: never;
         };
@@ -22744,6 +23787,423 @@ export interface operations {
             };
         };
     };
+    serviceAccounts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccounts"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createServiceAccount: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewServiceAccount"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccount"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changeServiceAccount: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ServiceChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceAccount"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    subscribe: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewSubscription"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SubscriptionSecret"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changeSubscription: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SubscriptionChange"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    unsubscribe: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    pushes: {
+        parameters: {
+            query?: {
+                /** @description cursor of the previous page */
+                after?: string;
+                limit?: number;
+                state?: "pending" | "delivered" | "failed" | "withheld";
+            };
+            header?: never;
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PagePush"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    pingSubscription: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resendPushes: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Resend"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Resent"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rotateSecret: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SubscriptionSecret"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issueToken: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewToken"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedToken"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    revokeToken: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                code: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     me: {
         parameters: {
             query?: never;
@@ -24683,6 +26143,166 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OpenedVote"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    workplace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkplaceStatus"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    beginWorkplace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkplaceWay"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    readDirectory: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectoryStep"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectoryPart"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    finishWorkplace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SSOInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Me"];
+                };
+            };
+            /** @description 出错 */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    directoryTable: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "multipart/form-data": {
+                    /** Format: binary */
+                    file: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectoryTable"];
                 };
             };
             /** @description 出错 */

@@ -91,8 +91,6 @@ func table(w io.Writer, rows [][]string) {
 
 func moment(at time.Time) string { return at.In(calendar.Zone).Format("2006-01-02 15:04") }
 
-func stateOf(c record.Case) string { return cmp.Or(c.StateName, c.State.Title()) }
-
 func printCases(w io.Writer, list []record.Case) {
 	if len(list) == 0 {
 		fmt.Fprintln(w, "没有符合条件的办件")
@@ -100,7 +98,7 @@ func printCases(w io.Writer, list []record.Case) {
 	}
 	rows := [][]string{{"编号", "对方编号", "状态", "发起时间", "当前环节", "标题"}}
 	for _, c := range list {
-		rows = append(rows, []string{c.Number, c.Reference, stateOf(c), moment(c.StartedAt), c.NextTitle, c.Title})
+		rows = append(rows, []string{c.Number, c.Reference, c.StateName, moment(c.StartedAt), c.NextTitle, c.Title})
 	}
 	table(w, rows)
 }
@@ -112,7 +110,7 @@ func printCase(w io.Writer, d detail) {
 		rows = append(rows, []string{"对方编号", c.Reference})
 	}
 	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", moment(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
-		[]string{"状态", stateOf(c)})
+		[]string{"状态", c.StateName})
 	if c.State.Open() {
 		rows = append(rows, []string{"进展", d.Sentence.Text})
 	}

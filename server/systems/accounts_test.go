@@ -104,6 +104,7 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	RefusedWith(t, w.As("admin").Do(post, hotline+"/tokens", Object{}), 403, "auth.forbidden")
 	RefusedWith(t, w.As("member").Do(post, hotline+"/tokens", Object{}), 404, "service.not_found")
 	first, old := issue(w, 30)
+	w.After(time.Minute)
 	second, fresh := issue(w, 90)
 	RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", Object{}), 409, "token.many")
 	succeeds(fresh, get, "/cases", nil)
@@ -117,14 +118,14 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 
 	require.Empty(t, incidents(w))
 	w.After(28 * day)
-	require.Contains(t, incidents(w), "新的令牌还没有用过")
+	require.Contains(t, incidents(w), "对方还没有换用新的")
 	told := w.Rows("outbox")
 	for range 2 {
 		require.NoError(t, FeatureOf[*systems.Service](w).Chores(t.Context()))
 	}
 	require.Equal(t, told+1, w.Rows("outbox"), "the responsible person is told once")
 	w.After(2 * day)
-	require.Contains(t, RefusedWith(t, old.Do(get, "/cases", nil), 401, "token.expired").Detail, "10 月 21 日")
+	require.Contains(t, RefusedWith(t, old.Do(get, "/cases", nil), 401, "token.expired").Detail, "10月21日")
 	require.Empty(t, incidents(w))
 
 	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", true))

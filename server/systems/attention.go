@@ -113,7 +113,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	}
 	advice := "请负责人签发新的，交给对方换用"
 	if current.ID != valid[0].ID {
-		advice = "新的令牌还没有用过，请对方换用"
+		advice = "对方还没有换用新的，请催对方更换"
 	}
 	return append(found, concern{cause: "token", text: "的令牌将于 " + calendar.DateOf(current.Expires).Long() + "到期，" + advice, incident: left <= lastWarning,
 		occasion: fmt.Sprint(current.ID, ".", left <= lastWarning)})

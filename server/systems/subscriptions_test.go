@@ -133,7 +133,7 @@ func TestEventsAreSignedAndLimitedToWhatTheAccountSees(t *testing.T) {
 	got := s.after(0)
 	require.Equal(t, []string{own}, ids(got))
 	require.True(t, got[0].signedWith(s.secret))
-	require.JSONEq(t, `{"id":"`+own+`","type":"case.started","timestamp":"2026-09-01T09:00:00+08:00","data":{"case":"XW-ZR-2026-102","seq":1,"kind":"admission"}}`,
+	require.JSONEq(t, `{"id":"`+own+`","type":"case.started","timestamp":"2026-09-01T01:00:00Z","data":{"case":"XW-ZR-2026-102","seq":1,"kind":"admission"}}`,
 		string(got[0].body))
 	require.Empty(t, s.after(time.Hour), "what has arrived is not sent again")
 

@@ -30,6 +30,7 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	require.NoError(t, err)
 	require.NoError(t, b.PrepareFactor(ctx, "sun", "NEXT"))
 	require.NoError(t, b.SaveNotifyChoice(ctx, "sun", notify.Choice{From: "21:00", To: "08:00", Address: "sun@example.cn", URL: "https://robot.example/k"}))
+	require.NoError(t, b.ChangeContact(ctx, "sun", record.Contact{Phone: "13800000001"}.Change()))
 	_, _, err = b.ReserveKey(ctx, "sun", "k", "digest")
 	require.NoError(t, err)
 	require.NoError(t, b.FinishKey(ctx, "sun", "k", []byte("answer")))
@@ -57,9 +58,11 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 		require.NoError(t, err)
 		subscriptions, err := b.Subscriptions(ctx, "")
 		require.NoError(t, err)
+		contacts, err := b.Contacts(ctx, "sun")
+		require.NoError(t, err)
 		var p people
 		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, b)})
-		return []any{connections, subscriptions, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
+		return []any{connections, subscriptions, contacts, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
 	}
 }
 

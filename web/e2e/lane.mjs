@@ -4,7 +4,7 @@ import { describe } from "node:test";
 import { browser } from "./browser.mjs";
 
 // CORE=1 leaves these out, to keep CI under half an hour. `make browser` plays all.
-const extended = ["batch", "connections", "consent", "convention", "correct", "departure", "gateway", "menu", "midterm", "official-day", "paper", "party", "reports", "republish", "systems", "votes", "workplace"];
+const extended = ["batch", "connections", "consent", "convention", "correct", "departure", "gateway", "menu", "midterm", "official-day", "paper", "party", "reach", "reports", "republish", "systems", "votes", "workplace"];
 
 /** Plays the specs at even (0) or odd (1) places of the alphabet. */
 export function lane(place) {

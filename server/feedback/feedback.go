@@ -25,12 +25,12 @@ type FeedbackInput struct {
 	Kind  string              `json:"kind" enum:"complaint,suggestion"`
 	Desk  record.FeedbackDesk `json:"desk" enum:"admin,oversight"`
 	About string              `json:"about,omitempty" maxLength:"64" doc:"one of the desks' people, who must neither read nor answer it"`
-	Text  string              `json:"text" maxLength:"2000"`
+	Text  string              `json:"text" maxLength:"2000" text:"lines"`
 }
 
 // FeedbackAnswer is the answer to a complaint or suggestion.
 type FeedbackAnswer struct {
-	Text string `json:"text" maxLength:"2000"`
+	Text string `json:"text" maxLength:"2000" text:"lines"`
 }
 
 // FeedbackView is a complaint or suggestion as its writer and its readers see it.

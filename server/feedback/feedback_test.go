@@ -28,7 +28,7 @@ func written(c *servertest.Client, desk record.FeedbackDesk, about string) strin
 }
 
 func answer(c *servertest.Client, id string) *httptest.ResponseRecorder {
-	return c.Do(http.MethodPost, "/feedback/"+id+"/answer", feedback.FeedbackAnswer{Text: "今后当天办"})
+	return c.Do(http.MethodPost, "/feedback/"+id+"/answer", feedback.FeedbackAnswer{Text: "已经查明\n今后当天办"})
 }
 
 func list(c *servertest.Client, path string) []feedback.FeedbackView {
@@ -62,7 +62,7 @@ func TestFeedbackIsAnsweredOnce(t *testing.T) {
 	servertest.RefusedWith(t, answer(admin, id), 409, "feedback.closed")
 	servertest.RefusedWith(t, clerk.Do(http.MethodDelete, "/me/feedback/"+id, nil), 409, "feedback.closed")
 	own := list(clerk, "/me/feedback")[0]
-	require.Equal(t, []any{record.FeedbackAnswered, "今后当天办", "示例-陈十（星梧区·系统管理）"}, []any{own.State, own.Answer, own.AnsweredBy})
+	require.Equal(t, []any{record.FeedbackAnswered, "已经查明\n今后当天办", "示例-陈十（星梧区·系统管理）"}, []any{own.State, own.Answer, own.AnsweredBy})
 	require.Equal(t, []string{"clerk"}, told(w, notify.FeedbackAnswer))
 	require.Empty(t, list(admin, "/feedback"))
 	require.Len(t, list(admin, "/feedback?state=answered"), 1)

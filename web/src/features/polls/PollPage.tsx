@@ -37,13 +37,13 @@ function BoardView({ board }: { board: Board }) {
   const [search, set] = useFilters();
   const tab = oneOf(search.get("tab"), tabs) ?? "overview";
   const [state, tone] = pollStates[poll.state] ?? [poll.state, "grey"];
-  const href = `/cases/${encodeURIComponent(poll.number)}`;
+  const casePath = `/cases/${encodeURIComponent(poll.number)}`;
   return (
     <>
       <div className="page-head">
         <div className="grow">
           <p className="muted num">
-            <Link to={href}>办件 {poll.number}</Link> / 表决板
+            <Link to={casePath}>办件 {poll.number}</Link> / 表决板
           </p>
           <h1>{poll.title}</h1>
           <p className="row case-meta">

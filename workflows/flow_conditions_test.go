@@ -2,7 +2,6 @@ package workflows
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strconv"
 	"testing"
@@ -17,14 +16,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
-
-func testDefinition(t *testing.T, name string) *flow.Definition {
-	file, err := os.ReadFile("testdata/definitions/" + name + ".yaml")
-	require.NoError(t, err)
-	d, err := flow.Read(file)
-	require.NoError(t, err)
-	return d
-}
 
 // flowMove is an answer to the open task of a stage, by its holder.
 type flowMove struct {
@@ -145,7 +136,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d := testDefinition(t, "expenses")
+			d := testDefinition("expenses")
 			if c.change != nil {
 				c.change(d)
 			}
@@ -168,7 +159,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 
 func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 	t.Parallel()
-	d := testDefinition(t, "expenses")
+	d := testDefinition("expenses")
 	d.Order[1] = flow.Line{Name: "posted", Show: &flow.Notice{Title: "报销公告", Text: "{amount}"}}
 	require.Empty(t, flow.Check(d).Flaws)
 	correction := procedure.Command{Action: procedure.ActAnswer, Actor: director("0101"), Answer: "done",
@@ -187,7 +178,7 @@ func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 // A version whose stage is come back to without its clock must still reach its end.
 func TestFlow_ACorrectionLeadsBackToAStoppedClock(t *testing.T) {
 	t.Parallel()
-	d := testDefinition(t, "expenses")
+	d := testDefinition("expenses")
 	d.Clocks = []flow.Clock{{Name: "total", Title: "审批时限", Within: []flow.Period{{N: 5, Unit: calendar.Workday}}, Basis: ownBasis}}
 	d.Stage("head").Within, d.Stage("head").On = nil, "total"
 	clock := func(do flow.Verb) flow.Line {
@@ -204,7 +195,7 @@ func TestFlow_SilenceIsNoConsentInAVersionInForce(t *testing.T) {
 	for rounds, older := range map[int][]string{1: nil, 2: {"flow-silence-1"}} { // older code has opened the round, and noted its silence
 		t.Run(fmt.Sprint(rounds), func(t *testing.T) {
 			t.Parallel()
-			s := script{start: monday, filing: flowFiling(testDefinition(t, "venue"), director("0101"), yuan(0)), state: procedure.Rejected, street: "XW-01",
+			s := script{start: monday, filing: flowFiling(testDefinition("venue"), director("0101"), yuan(0)), state: procedure.Rejected, street: "XW-01",
 				scenes: []scene{says("2026-10-20 10:00", "a", procedure.Object, street("XW-01"))}}
 			c := performBefore(t, s, func(c *harness) { c.recordedBefore(older...) })
 			require.Equal(t, rounds, c.count(procedure.StageEntered))

@@ -26,7 +26,7 @@ import (
 
 // TestRecord plays every script on a real engine and keeps the histories, which replay_test.go then replays:
 //
-//	go test -tags record -run TestRecord$ ./workflows
+//	go test -tags record -run TestRecord/NAME ./workflows
 func TestRecord(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
@@ -43,7 +43,7 @@ func TestRecord(t *testing.T) {
 		if _, err := os.Stat(historyFile(s.name)); err == nil {
 			continue // a history that is kept is one that runs somewhere: another way of a procedure is recorded under another name
 		}
-		recordScript(ctx, t, c, s)
+		t.Run(s.name, func(t *testing.T) { recordScript(ctx, t, c, s) })
 	}
 }
 

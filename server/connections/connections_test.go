@@ -19,8 +19,9 @@ func TestSecretsAreGivenOnceAndStayWithTheirHost(t *testing.T) {
 	w := servertest.New(t)
 	admin := w.As("admin")
 	const address = "https://in.example.cn/orders?key=in-query"
-	saved := servertest.Read[connections.SavedConnection](t, admin.Do(http.MethodPost, "/connections",
-		object{"name": " 城运　平台 ", "url": " " + address, "token": "Bearer their-token\n"}))
+	r := admin.Do(http.MethodPost, "/connections", object{"name": " 城运　平台 ", "url": " " + address, "token": "Bearer their-token "})
+	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	saved := servertest.Read[connections.SavedConnection](t, r)
 	require.Regexp(t, "^whsec_", saved.Secret)
 	stored := func() record.Connection {
 		all, err := w.Store.Connections(t.Context(), "XW")

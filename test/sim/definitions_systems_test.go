@@ -14,7 +14,7 @@ import (
 const workOrder = `format: 3
 name: 维修派单
 summary: 维修派单
-prefix: WX
+prefix: WXD
 starts: [community.director]
 title: "{matter}"
 above: {role: street.head, at: streets}

@@ -8,7 +8,7 @@ type S = components["schemas"];
 
 export type Systems = S["ServiceAccounts"];
 export type System = S["ServiceAccountView"];
-export type Settings = S["ServiceSettings"];
+export type Settings = Omit<S["NewServiceAccount"], "code">;
 export type Subscription = S["SubscriptionView"];
 export type Push = S["Push"];
 export type Scope = System["scopes"][number];

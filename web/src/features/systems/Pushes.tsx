@@ -1,4 +1,4 @@
-import { Checkbox, Drawer, Grid, Tag } from "antd";
+import { Checkbox, Drawer, Grid } from "antd";
 import { useEffect, useState } from "react";
 import { Link } from "react-router";
 import { api, data, once } from "../../api/client";
@@ -9,11 +9,11 @@ import { longMoment } from "../../lib/dates";
 import { eventTitle, type Push, type Subscription, type System, type Systems, systemsKey } from "./api";
 import { WriteButton } from "./WriteButton";
 
-const states: Record<Push["state"], [title: string, color?: string]> = {
-  pending: ["等待发送", "gold"],
-  delivered: ["已送达", "green"],
+const states: Record<Push["state"], [title: string, color: string]> = {
+  pending: ["等待发送", "yellow"],
+  delivered: ["已送达", "accent"],
   failed: ["已放弃", "red"],
-  withheld: ["没有发送"],
+  withheld: ["没有发送", "grey"],
 };
 
 const route = "/api/v1/service-accounts/{code}/subscriptions/{id}";
@@ -77,7 +77,7 @@ function Delivery({ title, of }: { title: string; of: Push }) {
   return (
     <div>
       <p>
-        <Tag color={color}>{state}</Tag> {title} {of.case && of.body ? <Link to={`/cases/${of.case}`}>{of.case}</Link> : of.case}
+        <span className={`tag tag-${color}`}>{state}</span> {title} {of.case && of.body ? <Link to={`/cases/${of.case}`}>{of.case}</Link> : of.case}
       </p>
       {last?.error && <p>{last.error}</p>}
       <details>

@@ -1,4 +1,4 @@
-import { Button, Form, Input, Select, Tag } from "antd";
+import { Button, Form, Input, Select } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { CreateModal } from "../../components/CreateModal";
@@ -14,9 +14,9 @@ interface Props {
   onSecret: (secret: Secret) => void;
 }
 
-const states: Record<Subscription["state"], [title: string, color?: string]> = {
-  active: ["推送中", "green"],
-  paused: ["已暂停"],
+const states: Record<Subscription["state"], [title: string, color: string]> = {
+  active: ["推送中", "accent"],
+  paused: ["已暂停", "grey"],
   gone: ["对方已拒收", "red"],
 };
 
@@ -51,7 +51,7 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   const [log, setLog] = useState(false);
   const path = { code: of.code, id: sub.id };
   const active = sub.state === "active";
-  const [state, color] = of.disabled ? ["随系统停用"] : states[sub.state];
+  const [state, color] = of.disabled ? ["随系统停用", "grey"] : states[sub.state];
   const pause = async () => {
     await api.PUT(route, { params: { header: once(), path }, body: { paused: active } });
     return active ? "已暂停，恢复以后补发这期间的事件" : "已恢复";
@@ -76,7 +76,7 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
     <li className="system-line">
       <div>
         <p>
-          <Tag color={color}>{state}</Tag> {sub.receiver || "地址已不能解密，请重新填写并更换密钥"}
+          <span className={`tag tag-${color}`}>{state}</span> {sub.receiver || "地址已不能解密，请重新填写并更换密钥"}
         </p>
         <p className="muted">{facts.filter(Boolean).join(" · ")}</p>
       </div>

@@ -1,4 +1,4 @@
-import { Alert, Button, Tag } from "antd";
+import { Alert, Button } from "antd";
 import { useState } from "react";
 import { api, once } from "../../api/client";
 import { EmptyState, Loaded } from "../../components/Loaded";
@@ -64,7 +64,7 @@ function Card({ all, of, onEdit, onSecret }: CardProps) {
     <article className="system stack" aria-label={of.name}>
       <div className="system-bar">
         <h2>
-          {of.name} <code className="muted">{of.code}</code> {of.disabled && <Tag>已停用</Tag>}
+          {of.name} <code className="muted">{of.code}</code> {of.disabled && <span className="tag tag-grey">已停用</span>}
         </h2>
         {of.may.change && (
           <div className="row">

@@ -1,4 +1,4 @@
-import { Button, Form, Select, Tag } from "antd";
+import { Button, Form, Select } from "antd";
 import { useState } from "react";
 import { api, data, once } from "../../api/client";
 import { CreateModal } from "../../components/CreateModal";
@@ -39,7 +39,7 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
           <li key={t.id} className="system-line">
             <div>
               <p>
-                <Tag color={t.valid ? "green" : undefined}>{t.valid ? "有效" : t.revoked ? "已吊销" : "已到期"}</Tag> 尾号{" "}
+                <span className={t.valid ? "tag tag-accent" : "tag tag-grey"}>{t.valid ? "有效" : t.revoked ? "已吊销" : "已到期"}</span> 尾号{" "}
                 <code>{t.hint}</code>，{t.revoked ? `${longMoment(t.revoked)} 吊销` : `有效期至 ${longMoment(t.expires)}`}
               </p>
               <p className="muted">

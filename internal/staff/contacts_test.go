@@ -34,6 +34,8 @@ func TestContactsAsPeopleBringThem(t *testing.T) {
 	r := readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n")
 	require.Empty(t, r.Bad, "an account that is there needs no post")
 	require.Equal(t, map[string]record.Contact{"tao": {Phone: "13800000001"}}, r.Contacts)
+	require.Empty(t, readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n槐荫社区,陶槐,tao,,\n").Bad, "a table of contacts may have gaps")
+	require.Len(t, readContacts(t, "手机", "槐荫社区,林杏,lin,网格员,13800000001\n槐荫社区,陶槐,tao,,\n").Bad, 1, "in a table of posts one may be forgotten")
 }
 
 func TestUnreadableAddressesAreNotedAndChangeNothing(t *testing.T) {

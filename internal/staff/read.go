@@ -33,6 +33,8 @@ type reader struct {
 
 	mentions   map[cellOf]mention
 	workplaces map[string]string // logins, by workplace account in lower case
+	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is no mistake in it.
+	onlyContacts bool
 	Report
 }
 
@@ -55,6 +57,7 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		r.workplaces[strings.ToLower(c.Workplace)] = login
 	}
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
+	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
 	r.addUnits(rows)
 	var placed []placedRow
 	for _, row := range rows {
@@ -93,7 +96,7 @@ func (r *reader) person(row *table.Row, unit record.Unit) {
 		row.Reject(personLogin, "这个账号是%s的", u.Name)
 	case u.Disabled:
 		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
-	case len(roles) == 0 && (!there || !hasContact(row)):
+	case len(roles) == 0 && (!there || !r.onlyContacts && !hasContact(row)):
 		row.Reject(postRoles, "请写岗位")
 	default:
 		if !there {

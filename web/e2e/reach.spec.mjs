@@ -48,11 +48,11 @@ it("names who cannot be reached, until the staff table has his number", () =>
     await page.getByText(/^没有填手机号：\d+ 人/).click();
     await both(page, "reach-setup");
     await page.getByRole("link", { name, exact: true }).click();
-    await button(page, "保存联系方式").waitFor();
+    await page.locator("#contact_phone:focus").waitFor();
     await both(page, "reach-contact");
 
     await enter(page, "admin.shui", "/admin/staff");
-    const buffer = Buffer.from(`单位,姓名,账号,岗位,联系电话\n槐荫社区,${name},wg0101.gu,,+86 138-0000-0001\n`);
+    const buffer = Buffer.from(`单位,姓名,账号,联系电话\n槐荫社区,${name},wg0101.gu,+86 138-0000-0001\n`);
     await page.getByLabel("人员表文件").setInputFiles({ name: "人员.csv", mimeType: "text/csv", buffer });
     await page.getByText(`手机 ${worker}`).waitFor();
     await both(page, "reach-import");

@@ -28,6 +28,8 @@ export const theme: ThemeConfig = {
     colorInfoBorder: "#b3cdcf",
     colorLink: colors.accent,
     colorSuccess: colors.accent,
+    colorSuccessBg: "#e6f0f0",
+    colorSuccessBorder: "#b3cdcf",
     colorWarning: "#b97a00",
     colorError: colors.red,
     colorTextBase: colors.text,

@@ -1,5 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Form, Input } from "antd";
+import { useLocation } from "react-router";
 import { api, data, once } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { Loaded } from "../../components/Loaded";
@@ -18,6 +19,7 @@ export function ContactSection({ user, waiting }: { user: string; waiting: strin
   const client = useQueryClient();
   const { message } = App.useApp();
   const [form] = Form.useForm<Contact>();
+  const wanted = useLocation().state?.contactOf === user;
   const path = { id: user };
   const queryKey = ["contact", user];
   const query = useQuery({
@@ -54,7 +56,7 @@ export function ContactSection({ user, waiting }: { user: string; waiting: strin
             }
           >
             <Form.Item name="phone" label="手机">
-              <Input inputMode="tel" autoComplete="off" maxLength={40} />
+              <Input autoFocus={wanted} inputMode="tel" autoComplete="off" maxLength={40} />
             </Form.Item>
             <Form.Item name="mail" label="邮箱">
               <Input inputMode="email" autoComplete="off" maxLength={254} />

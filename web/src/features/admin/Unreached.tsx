@@ -3,7 +3,7 @@ import type { Setup } from "./postTypes";
 
 type People = NonNullable<Setup["items"][number]["unreached"]>;
 
-/** The people whom no reminder reaches outside the console, by reason. Each name opens the account. */
+/** The people whom no reminder reaches outside the console, by reason. Each name opens the contact of the account. */
 export function Unreached({ people }: { people: People }) {
   const reasons = [...new Set(people.map((p) => p.why))];
   return (
@@ -18,7 +18,10 @@ export function Unreached({ people }: { people: People }) {
             <p className="vacant-units setup-scroll">
               {these.map((p) => (
                 <span key={p.user}>
-                  <Link to={`/admin/users?text=${p.user}&user=${p.user}`}>{p.name}</Link> <span className="muted">{p.unit}</span>
+                  <Link to={`/admin/users?text=${p.user}&user=${p.user}`} state={{ contactOf: p.user }}>
+                    {p.name}
+                  </Link>{" "}
+                  <span className="muted">{p.unit}</span>
                 </span>
               ))}
             </p>

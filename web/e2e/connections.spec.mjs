@@ -57,7 +57,8 @@ describe("外部系统", () => {
       await page.getByRole("tab", { name: "办理步骤" }).click();
       await button(page, "在第 1 步后面加一步").click();
       await button(page, /^发给外部系统 /).click();
-      await choose(page, page.getByRole("combobox", { name: "发送的栏目" }), "申请事项");
+      await page.getByRole("combobox", { name: "发送的栏目" }).click();
+      await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "申请事项" }).click();
       await page.keyboard.press("Escape");
       await page.getByText("把办件编号和「申请事项」发给「城运平台」").first().waitFor();
       await shot(page, "connections-call");
@@ -91,7 +92,7 @@ describe("外部系统", () => {
       const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json", "Idempotency-Key": randomUUID() };
       const { items } = await (await fetch(`${base}/api/v1/tasks?box=todo`, { headers })).json();
       const body = JSON.stringify({ action: "answer", answer: "done" });
-      assert.ok((await fetch(`${base}/api/v1/tasks/${items[0].id}/actions`, { method: "POST", headers, body })).ok);
+      assert.ok((await fetch(`${base}/api/v1/tasks/${items[0].task.id}/actions`, { method: "POST", headers, body })).ok);
       await page.getByText("街道已同意").first().waitFor();
     });
     const calls = received.filter((r) => r.body.type === "case.call");

@@ -12,7 +12,8 @@ const titles = [
 /** What an import sets or replaces in people's contacts. */
 export function StaffContacts({ contacts }: { contacts: Contacts }) {
   return (
-    <ul className="setup-scroll">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    <ul className="setup-scroll" tabIndex={0}>
       {contacts.map(({ user, name, before, after }) => (
         <li key={user} className="setup-line">
           <p>

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	. "gongzhi/server/servertest"
+	"gongzhi/server/servertest"
 	"gongzhi/server/systems"
 )
 
@@ -22,8 +22,8 @@ const (
 )
 
 // settings returns those of an account of the clerk's department, with changes given as pairs.
-func settings(changes ...any) Object {
-	body := Object{"name": "12345 热线", "unit": "XW-TJ", "responsible": "clerk", "scopes": []string{record.ScopeStart, record.ScopeRead}, "kinds": []string{"admission"}}
+func settings(changes ...any) servertest.Object {
+	body := servertest.Object{"name": "12345 热线", "unit": "XW-TJ", "responsible": "clerk", "scopes": []string{record.ScopeStart, record.ScopeRead}, "kinds": []string{"admission"}}
 	for i := 0; i < len(changes); i += 2 {
 		body[changes[i].(string)] = changes[i+1]
 	}
@@ -31,23 +31,23 @@ func settings(changes ...any) Object {
 }
 
 // succeeds sends a request that must pass.
-func succeeds(c *Client, method, path string, body any) {
+func succeeds(c *servertest.Client, method, path string, body any) {
 	c.T.Helper()
 	r := c.Do(method, path, body)
 	require.Less(c.T, r.Code, 300, r.Body.String())
 }
 
-func withHotline(t *testing.T, hosts string) *World {
+func withHotline(t *testing.T, hosts string) *servertest.World {
 	t.Helper()
-	w := New(t, WithSystems(hosts))
+	w := servertest.New(t, servertest.WithSystems(hosts))
 	succeeds(w.As("admin"), post, "/service-accounts", settings("code", "hotline"))
 	return w
 }
 
 // issue returns a new token, and a client that sends it.
-func issue(w *World, days int) (systems.IssuedToken, *Client) {
+func issue(w *servertest.World, days int) (systems.IssuedToken, *servertest.Client) {
 	w.T.Helper()
-	token := Read[systems.IssuedToken](w.T, w.As("clerk").Do(post, hotline+"/tokens", Object{"days": days}))
+	token := servertest.Read[systems.IssuedToken](w.T, w.As("clerk").Do(post, hotline+"/tokens", servertest.Object{"days": days}))
 	require.NotEmpty(w.T, token.Token)
 	c := w.Client()
 	c.Head.Set("Authorization", "Bearer "+token.Token)
@@ -55,9 +55,9 @@ func issue(w *World, days int) (systems.IssuedToken, *Client) {
 }
 
 // incidents returns the sentences of the module's findings.
-func incidents(w *World) (all string) {
+func incidents(w *servertest.World) (all string) {
 	w.T.Helper()
-	found, err := FeatureOf[*systems.Service](w).Module().Detectors[0].Detect(w.T.Context(), w.Now)
+	found, err := servertest.FeatureOf[*systems.Service](w).Module().Detectors[0].Detect(w.T.Context(), w.Now)
 	require.NoError(w.T, err)
 	for _, f := range found {
 		all += f.Sentence.Text
@@ -85,57 +85,57 @@ func TestSettingsAreChecked(t *testing.T) {
 		{422, "service.responsible", []any{"responsible", "stranger"}},
 		{409, "service.own", []any{"responsible", "admin"}},
 	} {
-		RefusedWith(t, admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)), c.status, c.code)
+		servertest.RefusedWith(t, admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)), c.status, c.code)
 	}
 	require.Equal(t, 4, admin.Do(post, "/service-accounts", settings("code", "city", "unit", "HC")).Code/100, "another district")
 	succeeds(admin, post, "/service-accounts", settings("code", " city "))
-	RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
+	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
 
 	w.Leaves("clerk")
 	w.App.Access.Forget()
 	require.Contains(t, incidents(w), "示例-孙一已离任")
 	succeeds(admin, put, hotline, settings("revision", 1, "disabled", true))
-	RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422, "service.responsible")
+	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422, "service.responsible")
 }
 
 func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	t.Parallel()
 	w := withHotline(t, "")
-	RefusedWith(t, w.As("admin").Do(post, hotline+"/tokens", Object{}), 403, "auth.forbidden")
-	RefusedWith(t, w.As("member").Do(post, hotline+"/tokens", Object{}), 404, "service.not_found")
+	servertest.RefusedWith(t, w.As("admin").Do(post, hotline+"/tokens", servertest.Object{}), 403, "auth.forbidden")
+	servertest.RefusedWith(t, w.As("member").Do(post, hotline+"/tokens", servertest.Object{}), 404, "service.not_found")
 	first, old := issue(w, 30)
 	w.After(time.Minute)
 	second, fresh := issue(w, 90)
-	RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", Object{}), 409, "token.many")
+	servertest.RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", servertest.Object{}), 409, "token.many")
 	succeeds(fresh, get, "/cases", nil)
 	w.After(time.Hour)
 	succeeds(old, get, "/cases", nil)
-	RefusedWith(t, old.Do(get, "/cases", nil, "Authorization", "Bearer "+first.Token[:70]), 401, "token.malformed")
+	servertest.RefusedWith(t, old.Do(get, "/cases", nil, "Authorization", "Bearer "+first.Token[:70]), 401, "token.malformed")
 	afar := *old
 	afar.Addr = "192.0.2.9:5000"
 	w.App.Auth.Demo = false
-	RefusedWith(t, afar.Do(get, "/cases", nil), 403, "auth.insecure")
+	servertest.RefusedWith(t, afar.Do(get, "/cases", nil), 403, "auth.insecure")
 
 	require.Empty(t, incidents(w))
 	w.After(28 * day)
 	require.Contains(t, incidents(w), "对方还没有换用新的")
 	told := w.Rows("outbox")
 	for range 2 {
-		require.NoError(t, FeatureOf[*systems.Service](w).Chores(t.Context()))
+		require.NoError(t, servertest.FeatureOf[*systems.Service](w).Chores(t.Context()))
 	}
 	require.Equal(t, told+1, w.Rows("outbox"), "the responsible person is told once")
 	w.After(2 * day)
-	require.Contains(t, RefusedWith(t, old.Do(get, "/cases", nil), 401, "token.expired").Detail, "10月21日")
+	require.Contains(t, servertest.RefusedWith(t, old.Do(get, "/cases", nil), 401, "token.expired").Detail, "10月21日")
 	require.Empty(t, incidents(w))
 
 	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", true))
-	RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "service.disabled")
-	RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", Object{}), 409, "service.disabled")
+	servertest.RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "service.disabled")
+	servertest.RefusedWith(t, w.As("clerk").Do(post, hotline+"/tokens", servertest.Object{}), 409, "service.disabled")
 	succeeds(w.As("admin"), put, hotline, settings("revision", 2, "disabled", false))
 	succeeds(fresh, get, "/cases", nil)
-	RefusedWith(t, w.As("auditor").Do(del, hotline+"/tokens/"+second.ID, nil), 403, "auth.forbidden")
+	servertest.RefusedWith(t, w.As("auditor").Do(del, hotline+"/tokens/"+second.ID, nil), 403, "auth.forbidden")
 	succeeds(w.As("operator"), del, hotline+"/tokens/"+second.ID, nil)
-	RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
+	servertest.RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
 
 	auditor := w.As("auditor")
 	everything := w.Kept() + w.Log.String() + auditor.Do(get, "/deeds", nil).Body.String() + auditor.Do(get, "/service-accounts", nil).Body.String()
@@ -151,7 +151,7 @@ func TestRequestsAreLimited(t *testing.T) {
 	succeeds(c, get, "/cases", nil)
 	succeeds(c, get, "/cases", nil)
 	r := c.Do(get, "/cases", nil)
-	RefusedWith(t, r, 429, "service.rate_limited")
+	servertest.RefusedWith(t, r, 429, "service.rate_limited")
 	require.Equal(t, "30", r.Header().Get("Retry-After"))
 	succeeds(w.System("city", "XW", record.ScopeRead), get, "/cases", nil)
 	w.After(30 * time.Second)
@@ -162,22 +162,22 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	t.Parallel()
 	w := withHotline(t, "")
 	_, c := issue(w, 1)
-	filing := func(title string) Object {
-		return Object{"kind": "admission", "reference": "RX-1", "form": Object{"title": title}}
+	filing := func(title string) servertest.Object {
+		return servertest.Object{"kind": "admission", "reference": "RX-1", "form": servertest.Object{"title": title}}
 	}
-	filed := Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底")))
+	filed := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底")))
 	by := w.Commands[filed.Command].Actor
 	require.Equal(t, []string{"service:hotline", "12345 热线", "clerk"}, []string{by.User, by.Name, by.Responsible})
-	require.Equal(t, filed.Number, Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number, "under another key")
-	RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
-	RefusedWith(t, w.As("clerk").Do(post, "/cases", filing("摸底")), 422, "reference.unexpected")
-	RefusedWith(t, c.Do(get, "/users", nil), 403, "service.closed")
+	require.Equal(t, filed.Number, servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number, "under another key")
+	servertest.RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
+	servertest.RefusedWith(t, w.As("clerk").Do(post, "/cases", filing("摸底")), 422, "reference.unexpected")
+	servertest.RefusedWith(t, c.Do(get, "/users", nil), 403, "service.closed")
 
 	city := w.System("city", "XW", record.ScopeRead, record.ScopeAnswer)
-	RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
-	answer := Object{"action": "answer", "answer": "agree"}
-	RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
+	servertest.RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
+	answer := servertest.Object{"action": "answer", "answer": "agree"}
+	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
 	w.TaskRows[1].Holder = procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
-	RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", Object{"action": "transfer", "target": Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")
+	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "transfer", "target": servertest.Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")
 	succeeds(city, post, w.TaskPath(w.TaskID)+"/actions", answer)
 }

@@ -17,14 +17,14 @@ import (
 	"gongzhi/internal/events"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	. "gongzhi/server/servertest"
+	"gongzhi/server/servertest"
 	"gongzhi/server/systems"
 	"gongzhi/store/storetest"
 )
 
 // subscriber is the hotline with a local receiver, to which it has subscribed.
 type subscriber struct {
-	*World
+	*servertest.World
 	dispatcher *events.Dispatcher
 	origin     string
 	path       string // of the subscription in the API
@@ -62,8 +62,8 @@ func subscribe(t *testing.T, networks string) *subscriber {
 	}))
 	t.Cleanup(receiver.Close)
 	s.origin, s.World = receiver.URL, withHotline(t, receiver.URL+","+networks)
-	s.dispatcher = FeatureOf[*systems.Service](s.World).Dispatcher
-	made := Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, hotline+"/subscriptions", Object{"url": receiver.URL + "/hook?key=hush"}))
+	s.dispatcher = servertest.FeatureOf[*systems.Service](s.World).Dispatcher
+	made := servertest.Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, hotline+"/subscriptions", servertest.Object{"url": receiver.URL + "/hook?key=hush"}))
 	require.NotEmpty(t, made.Secret)
 	s.path, s.secret = hotline+"/subscriptions/"+made.ID, made.Secret
 	return s
@@ -87,7 +87,7 @@ func (s *subscriber) answers(status int, headers ...string) {
 	})
 }
 
-func appendAll(w *World, script *storetest.Script) {
+func appendAll(w *servertest.World, script *storetest.Script) {
 	w.T.Helper()
 	_, err := w.Store.Append(w.T.Context(), script.Number, script.Events)
 	require.NoError(w.T, err)
@@ -122,7 +122,7 @@ func ids(got []received) (all []string) {
 // newest returns the first line of the delivery log.
 func (s *subscriber) newest() record.Push {
 	s.T.Helper()
-	return Read[record.Page[record.Push]](s.T, s.As("operator").Do(get, s.path+"/deliveries", nil)).Items[0]
+	return servertest.Read[record.Page[record.Push]](s.T, s.As("operator").Do(get, s.path+"/deliveries", nil)).Items[0]
 }
 
 func TestEventsAreSignedAndLimitedToWhatTheAccountSees(t *testing.T) {
@@ -137,16 +137,16 @@ func TestEventsAreSignedAndLimitedToWhatTheAccountSees(t *testing.T) {
 		string(got[0].body))
 	require.Empty(t, s.after(time.Hour), "what has arrived is not sent again")
 
-	next := Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, s.path+"/secret", nil)).Secret
+	next := servertest.Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, s.path+"/secret", nil)).Secret
 	succeeds(s.As("operator"), post, s.path+"/ping", nil)
 	got = s.after(0)
 	require.True(t, got[0].signedWith(s.secret) && got[0].signedWith(next))
-	succeeds(s.As("operator"), post, s.path+"/resend", Object{"id": own})
+	succeeds(s.As("operator"), post, s.path+"/resend", servertest.Object{"id": own})
 	got = s.after(events.Overlap)
 	require.Equal(t, []string{own}, ids(got))
 	require.True(t, !got[0].signedWith(s.secret) && got[0].signedWith(next))
 
-	succeeds(s.As("operator"), post, s.path+"/resend", Object{"id": own})
+	succeeds(s.As("operator"), post, s.path+"/resend", servertest.Object{"id": own})
 	succeeds(s.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "scopes", []string{record.ScopeStart}))
 	require.Empty(t, s.after(0), "it has lost sight of the case since")
 	require.Contains(t, s.As("clerk").Do(get, s.path+"/deliveries?state=withheld", nil).Body.String(), own)
@@ -169,13 +169,13 @@ func TestAFailingReceiverIsRetriedListedAndResent(t *testing.T) {
 	require.Equal(t, record.PushFailed, s.newest().State)
 	require.Contains(t, incidents(s.World), "已经放弃")
 
-	require.NoError(t, FeatureOf[*systems.Service](s.World).Chores(t.Context()))
+	require.NoError(t, servertest.FeatureOf[*systems.Service](s.World).Chores(t.Context()))
 	auditor := s.As("auditor")
 	require.NotRegexp(t, "hush|whsec_", incidents(s.World)+s.Kept()+s.Log.String()+auditor.Do(get, "/deeds", nil).Body.String()+
 		auditor.Do(get, "/service-accounts", nil).Body.String())
 
 	s.answers(http.StatusOK)
-	require.EqualValues(t, 1, Read[systems.Resent](t, s.As("operator").Do(post, s.path+"/resend", Object{})).Count)
+	require.EqualValues(t, 1, servertest.Read[systems.Resent](t, s.As("operator").Do(post, s.path+"/resend", servertest.Object{})).Count)
 	require.Equal(t, []string{id}, ids(s.after(0)))
 	require.Len(t, s.newest().Attempts, 11)
 	require.Empty(t, incidents(s.World))
@@ -206,9 +206,9 @@ func TestReceiversThatRedirectHangOrAskForAPause(t *testing.T) {
 	third := s.files("XW-TJ")
 	require.Empty(t, s.after(day))
 	require.Contains(t, incidents(s.World), "410")
-	RefusedWith(t, s.As("clerk").Do(post, s.path+"/ping", nil), 409, "subscription.paused")
+	servertest.RefusedWith(t, s.As("clerk").Do(post, s.path+"/ping", nil), 409, "subscription.paused")
 	s.answers(http.StatusOK)
-	succeeds(s.As("clerk"), put, s.path, Object{"paused": false})
+	succeeds(s.As("clerk"), put, s.path, servertest.Object{"paused": false})
 	require.ElementsMatch(t, []string{first, second, third}, ids(s.after(0)))
 }
 
@@ -225,23 +225,23 @@ func TestReceiversAreLimitedToTheAllowList(t *testing.T) {
 	for address, code := range map[string]string{
 		unlisted.URL: "subscription.host", host: "subscription.url", "http://a:b@" + host: "subscription.url", s.origin + "/a b": "subscription.url",
 	} {
-		RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", Object{"url": address}), 422, code)
-		RefusedWith(t, clerk.Do(put, s.path, Object{"url": address}), 422, code)
+		servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": address}), 422, code)
+		servertest.RefusedWith(t, clerk.Do(put, s.path, servertest.Object{"url": address}), 422, code)
 	}
-	RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", Object{"url": s.origin + "/hook?key=hush"}), 409, "subscription.exists")
-	RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", Object{"url": s.origin, "types": []string{"case.done"}}), 422, "event.type")
-	succeeds(clerk, post, hotline+"/subscriptions", Object{"url": " " + s.origin + " ", "types": []string{"case.closed"}})
+	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": s.origin + "/hook?key=hush"}), 409, "subscription.exists")
+	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": s.origin, "types": []string{"case.done"}}), 422, "event.type")
+	succeeds(clerk, post, hotline+"/subscriptions", servertest.Object{"url": " " + s.origin + " ", "types": []string{"case.closed"}})
 }
 
 func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	t.Parallel()
 	w := withHotline(t, "")
 	city, other := w.System("city", "XW", record.ScopeRead), w.System("other", "HC", record.ScopeRead)
-	read := func(c *Client, after, filter string) (all []events.FeedEvent, next string) {
+	read := func(c *servertest.Client, after, filter string) (all []events.FeedEvent, next string) {
 		for page := (systems.FeedPage{Next: after, More: true}); page.More; next = page.Next {
 			r := c.Do(get, "/events?limit=3&after="+page.Next+filter, nil)
 			require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-			page = Read[systems.FeedPage](t, r)
+			page = servertest.Read[systems.FeedPage](t, r)
 			all = append(all, page.Items...)
 		}
 		return all, next
@@ -262,7 +262,7 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	}
 	raw, err := json.Marshal(got)
 	require.NoError(t, err)
-	require.False(t, Chinese(string(raw)), "nothing that a person has written: %s", raw)
+	require.False(t, servertest.Chinese(string(raw)), "nothing that a person has written: %s", raw)
 	closed, _ := read(city, "", "&type=case.closed&case="+script.Number)
 	require.Len(t, closed, 1)
 	require.NotEmpty(t, closed[0].Data.State)
@@ -270,7 +270,7 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	require.Empty(t, unseen)
 	require.Equal(t, end, otherEnd, "the cursor passes what the reader does not see")
 
-	RefusedWith(t, city.Do(get, "/events?after=x", nil), 422, "cursor.invalid")
-	RefusedWith(t, city.Do(get, "/events?after=99999", nil), 409, "cursor.ahead")
-	RefusedWith(t, city.Do(get, "/events?type=closed", nil), 422, "event.type")
+	servertest.RefusedWith(t, city.Do(get, "/events?after=x", nil), 422, "cursor.invalid")
+	servertest.RefusedWith(t, city.Do(get, "/events?after=99999", nil), 409, "cursor.ahead")
+	servertest.RefusedWith(t, city.Do(get, "/events?type=closed", nil), 422, "event.type")
 }

@@ -221,7 +221,7 @@ func (p project) measures(line string) bool {
 	m := bench.FindStringSubmatch(line)
 	return m == nil || !slices.ContainsFunc(strings.Fields(m[2]), func(word string) bool {
 		word = strings.TrimLeft(word, "-")
-		return lower.MatchString(word) && !strings.Contains(p.sources(m[1]), `"`+word+`"`)
+		return lower.MatchString(word) && !strings.Contains(p.sources(strings.TrimSuffix(m[1], "/cmd")), `"`+word+`"`)
 	})
 }
 

@@ -86,7 +86,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	}
 	for _, changes := range []object{{"area": 86.5}, {"needs": "失业"}, {"members": []object{{"other": 1}}}, {"members": []object{{"income": "1"}}}} {
 		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
-		require.ErrorIs(t, err, errMalformed, changes)
+		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, changes)
 	}
 }
 

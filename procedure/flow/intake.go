@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -61,8 +62,13 @@ type reading struct {
 func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*reading, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
-	if json.Unmarshal(raw, &form) != nil || slices.ContainsFunc(slices.Collect(maps.Keys(form)), d.foreign) {
+	if json.Unmarshal(raw, &form) != nil {
 		return nil, errMalformed
+	}
+	for _, name := range slices.Sorted(maps.Keys(form)) {
+		if d.foreign(name) {
+			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：没有栏目 %.40q", name)
+		}
 	}
 	r := &reading{intake: i, who: who, today: calendar.DateOf(now)}
 	r.derived, r.cases = map[string]any{}, map[string][]procedure.PersonCase{}
@@ -75,6 +81,9 @@ func (i intake) read(ctx context.Context, raw []byte, who procedure.Filer, now t
 			continue
 		}
 		v, err := f.value(form[f.Name])
+		if errors.Is(err, errMalformed) {
+			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符", f.Title, f.Name)
+		}
 		if err != nil {
 			return nil, err
 		}

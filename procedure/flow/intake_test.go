@@ -112,7 +112,10 @@ func TestFormsAreJudged(t *testing.T) {
 	}
 	for _, form := range []with{{"other": 1}, {"Matter": "x"}, {"cost": 1.5}, {"cost": "1"}, {"matter": 1}, {"places": "0101"}} {
 		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, friday)
-		require.Equal(t, errMalformed, err, "%v", form)
+		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, "%v", form)
+		for name := range form {
+			require.ErrorContains(t, err, name)
+		}
 	}
 }
 

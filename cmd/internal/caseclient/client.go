@@ -35,6 +35,7 @@ const (
 type client struct {
 	base     string // up to and including /api/v1
 	token    string
+	reread   func() (string, error) // the token, which may have been replaced in its file
 	http     *http.Client
 	warn     io.Writer
 	pause    time.Duration // before the first retry; it doubles
@@ -141,6 +142,9 @@ func (c *client) once(ctx context.Context, r request, into any) error {
 	sent, err := http.NewRequestWithContext(ctx, r.method, c.base+r.path, bytes.NewReader(r.body))
 	if err != nil {
 		return err
+	}
+	if token, err := c.reread(); err == nil { // a file that is being written keeps the former one in use
+		c.token = token
 	}
 	sent.Header.Set("Authorization", "Bearer "+c.token)
 	if r.key != "" {

@@ -58,9 +58,10 @@ func (o *options) client(c *cobra.Command) (*client, error) {
 	if err != nil {
 		return nil, err
 	}
-	token, err := readToken(o.tokenFile, o.getenv)
+	read := func() (string, error) { return readToken(o.tokenFile, o.getenv) }
+	token, err := read()
 	web := &http.Client{Timeout: requestTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	return &client{base: base, token: token, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
+	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 
 // arguments accepts from least to most arguments.

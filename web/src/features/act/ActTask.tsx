@@ -1,4 +1,4 @@
-import { Button } from "antd";
+import { Alert, Button } from "antd";
 import { useState } from "react";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { ActForm } from "./ActForm";
@@ -13,9 +13,15 @@ interface Props {
 }
 
 /** The form of an action. From the answers of a task it also leads to 转办, 委派 and 加签, and back. */
-export function ActTask({ detail, offers, onDone, onClose }: Props) {
+export function ActTask({ detail: latest, offers, onDone, onClose }: Props) {
   const [other, setOther] = useState<ActionOffer>();
   const [first] = offers;
+  // A task that ends while its form is open keeps that form, so that what was typed can still be copied.
+  const ended = latest.tasks.find((t) => first?.action === "answer" && t.id === first.task && t.state === "closed");
+  const [detail, setDetail] = useState(latest);
+  if (!ended && detail !== latest) {
+    setDetail(latest);
+  }
   if (other) {
     return (
       <>
@@ -36,7 +42,8 @@ export function ActTask({ detail, offers, onDone, onClose }: Props) {
     first?.action === "answer" ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action)) : [];
   return (
     <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose}>
-      {ways.length > 0 && (
+      {ended && <Alert type="warning" showIcon title={`这件待办已经结束，不用再办${ended.why_closed ? `：${ended.why_closed}` : ""}。`} />}
+      {!ended && ways.length > 0 && (
         <fieldset className="phrases">
           <legend className="visually-hidden">交给别人</legend>
           <span className="muted">要交给别人：</span>

@@ -115,6 +115,8 @@ type Actor struct {
 	PreparerName string `json:"preparer_name,omitempty"`
 	// Responsible is the login of the person who was responsible for a service account when it acted.
 	Responsible string `json:"responsible,omitempty"`
+	// Issuer is the login of an earlier responsible person, if the token that was used is his.
+	Issuer string `json:"issuer,omitempty"`
 }
 
 // The system's own actors.
@@ -225,3 +227,6 @@ type Outcome struct {
 	// Vote is set where a vote or an election tells the definition that opened it.
 	Vote *VoteResult `json:"vote,omitempty"`
 }
+
+// EmergencyMark begins the title of a case that its definition classifies as an emergency.
+const EmergencyMark = "【紧急】"

@@ -96,11 +96,14 @@ func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
 	return n > 0, nil
 }
 
-// dropOvertaken drops the reminders that still wait when a more urgent one of the same task has followed.
-const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND kind IN ('early', 'yellow', 'due')
+// dropOvertaken drops the reminders that still wait when a more urgent one of the same task has followed, and the texts to a resident who
+// has got a later one.
+const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND (kind IN ('early', 'yellow', 'due')
 	AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number AND later.task = deliveries.task
 		AND later.user_id = deliveries.user_id AND later.at >= deliveries.at AND (later.kind = 'red'
-			OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))`
+			OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))
+	OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
+		AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent'))`
 
 // ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped,
 // and so is an overtaken reminder.
@@ -120,7 +123,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		rows = nil
 		err := tx.Exec(`UPDATE deliveries SET state = 'dropped', reason = ? WHERE state IN ('queued', 'sending') AND held <= ? AND next_at <= ?
 			AND task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`,
-			"待办已办结，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error
+			"这一步已经结束，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error
 		if err != nil {
 			return fmt.Errorf("drop deliveries: %w", err)
 		}

@@ -3,6 +3,8 @@ package store
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -48,12 +50,19 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 type outbox struct {
 	rows   []outboxRow
 	public func(caseDoc) (bool, error) // whether residents file the case's procedure
+	cases  func(numbers []string) ([]caseDoc, error)
 }
 
 func (r *Reader) newOutbox(tx *gorm.DB) outbox {
 	return outbox{public: func(c caseDoc) (bool, error) {
 		p, err := r.procedureOf(tx, c)
 		return p != nil && p.Public, err
+	}, cases: func(numbers []string) ([]caseDoc, error) {
+		var bodies []string
+		if err := fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number").Pluck("body", &bodies).Error; err != nil {
+			return nil, fmt.Errorf("read the joined cases: %w", err)
+		}
+		return db.Convert(bodies, db.Decode[caseDoc])
 	}}
 }
 
@@ -77,6 +86,11 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 		if err != nil {
 			return fmt.Errorf("message of event %d: %w", e.Seq, err)
 		}
+		if m.Task != "" && strings.HasPrefix(m.Title, procedure.EmergencyMark) {
+			if m.Emergency, err = o.public(f.c); err != nil { // elsewhere an applicant may have typed the mark
+				return err
+			}
+		}
 		if err := o.put(m); err != nil {
 			return err
 		}
@@ -88,7 +102,31 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 	if err != nil || !told {
 		return err
 	}
-	return o.put(m)
+	if err := o.put(m); err != nil {
+		return err
+	}
+	return o.putJoined(m, f.c.Joined)
+}
+
+// putJoined takes a resident's message for the cases that are joined to his, and for those that are joined to them.
+func (o *outbox) putJoined(m notify.Message, numbers []string) error {
+	for seen := []string{m.Case}; len(numbers) > 0; {
+		joined, err := o.cases(numbers)
+		if err != nil {
+			return err
+		}
+		seen, numbers = append(seen, numbers...), nil
+		for _, c := range joined {
+			if m, told := m.ForJoined(c.Case); told {
+				if err := o.put(m); err != nil {
+					return err
+				}
+				numbers = append(numbers, c.Joined...)
+			}
+		}
+		numbers = slices.DeleteFunc(numbers, func(number string) bool { return slices.Contains(seen, number) })
+	}
+	return nil
 }
 
 func (o *outbox) put(m notify.Message) error {

@@ -20,6 +20,7 @@ type contactRow struct {
 	Addresses string
 	Workplace string
 	Used      bool
+	Refused   bool
 }
 
 func (contactRow) TableName() string { return "contacts" }
@@ -30,7 +31,7 @@ func contactOwner(user string) string { return "contact " + user }
 func (v *vault) openContact(row contactRow) record.Contact {
 	text, _ := v.open(row.Addresses, contactOwner(row.UserID))
 	phone, mail, _ := strings.Cut(text, " ")
-	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace}
+	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace, Unknown: row.Refused}
 }
 
 // Contacts returns the contacts of some accounts by login; without a login, of all.
@@ -100,7 +101,8 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 		return false, fmt.Errorf("read the contact: %w", err)
 	}
 	old := s.vault.openContact(row)
-	now := record.Contact{Phone: *cmp.Or(c.Phone, &old.Phone), Mail: *cmp.Or(c.Mail, &old.Mail), Workplace: *cmp.Or(c.Workplace, &old.Workplace)}
+	now := record.Contact{Phone: *cmp.Or(c.Phone, &old.Phone), Mail: *cmp.Or(c.Mail, &old.Mail), Workplace: *cmp.Or(c.Workplace, &old.Workplace),
+		Unknown: old.Unknown}
 	if now == old {
 		return false, nil
 	}
@@ -114,6 +116,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 		}
 		row.Used = false
 	}
+	row.Refused = row.Refused && now.Workplace == old.Workplace
 	if row.Workplace = now.Workplace; now.Phone != old.Phone || now.Mail != old.Mail {
 		if row.Addresses, err = s.vault.seal(now.Phone+" "+now.Mail, contactOwner(user)); err != nil {
 			return false, err
@@ -140,6 +143,14 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) (err err
 		return err
 	}
 	return audit(tx, e)
+}
+
+// NoteWorkplaceMember stores whether the app knows the workplace account of a user.
+func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool) error {
+	if err := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known).Error; err != nil {
+		return fmt.Errorf("note whether a workplace account is known: %w", err)
+	}
+	return nil
 }
 
 // UseWorkplace records a sign-in through the workplace app. The first one with a binding starts the period of its control again.

@@ -59,6 +59,8 @@ type Choice struct {
 	Follow bool `json:"follow,omitempty"`
 	// Workplace is the person's account in the workplace app. It is not his to choose: see With.
 	Workplace string `json:"-"`
+	// Unknown means that the app has refused the last message to that account.
+	Unknown bool `json:"-"`
 	// Lost means that the robot's address and secret cannot be decrypted, because the installation's key has changed.
 	Lost bool `json:"-"`
 }
@@ -77,7 +79,8 @@ func Unchosen() Choice {
 
 // With fills in the addresses of the person's account. Those that he has entered himself come first.
 func (c Choice) With(contact record.Contact) Choice {
-	c.Address, c.Phone, c.Workplace = cmp.Or(c.Address, contact.Mail), cmp.Or(c.Phone, contact.Phone), contact.Workplace
+	c.Address, c.Phone = cmp.Or(c.Address, contact.Mail), cmp.Or(c.Phone, contact.Phone)
+	c.Workplace, c.Unknown = contact.Workplace, contact.Unknown
 	return c
 }
 
@@ -98,12 +101,12 @@ func (c Choice) InDigest(k Kind, ch Channel) bool { return c.Digest && k == Earl
 
 // Hold returns the earliest case time at which a message may be sent, given quiet hours and the digest. In-app
 // messages are never delayed.
-func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
-	if ch == InApp || c.wakes(k, ch) {
+func (c Choice) Hold(m Message, ch Channel, now time.Time) time.Time {
+	if ch == InApp || c.wakes(m, ch) {
 		return now
 	}
 	at := now
-	if c.InDigest(k, ch) {
+	if c.InDigest(m.Kind, ch) {
 		at = next(now, digestAt)
 	}
 	if end, quiet := c.quiet(at); quiet {
@@ -112,9 +115,11 @@ func (c Choice) Hold(k Kind, ch Channel, now time.Time) time.Time {
 	return at
 }
 
-// wakes reports whether a message ignores quiet hours. An urgent one does, except as an SMS that the person has not asked for: most periods
-// end at midnight.
-func (c Choice) wakes(k Kind, ch Channel) bool { return k.Urgent() && (ch != SMS || c.Wants(SMS)) }
+// wakes reports whether a message ignores quiet hours. One about an emergency does. So does an urgent kind, except as an SMS that the
+// person has not asked for: most periods end at midnight.
+func (c Choice) wakes(m Message, ch Channel) bool {
+	return m.Emergency || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
+}
 
 // quiet reports whether it is quiet at a moment, and until when.
 func (c Choice) quiet(at time.Time) (end time.Time, quiet bool) {

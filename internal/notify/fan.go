@@ -58,7 +58,7 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	for _, ch := range append([]Channel{InApp}, c.Ways(r, t.Channels)...) {
 		d := Delivery{
 			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
-			Held: c.Hold(m.Kind, ch, t.Case), Digest: c.InDigest(m.Kind, ch), Letter: l, Message: m,
+			Held: c.Hold(m, ch, t.Case), Digest: c.InDigest(m.Kind, ch) && !m.Emergency, Letter: l, Message: m,
 		}
 		switch {
 		case ch == InApp:

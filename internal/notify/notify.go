@@ -115,7 +115,7 @@ const (
 	Sent    State = "sent"    // the receiving server has accepted it; in-app: it can be read
 	Failed  State = "failed"  // given up
 	Read    State = "read"
-	Dropped State = "dropped" // its task was done before it was sent
+	Dropped State = "dropped" // its task had ended before it was sent
 )
 
 // Message is one row of the outbox: an event to notify a holder of. It contains no opinions.
@@ -127,6 +127,7 @@ type Message struct {
 	Case      string              `json:"case"`
 	Title     string              `json:"title"` // of the case
 	Procedure procedure.Kind      `json:"procedure"`
+	Emergency bool                `json:"emergency,omitempty"` // it is about a task in a resident's urgent report
 	Seq       int64               `json:"seq,omitempty"`
 	Task      string              `json:"task,omitempty"` // id
 	TaskTitle string              `json:"task_title,omitempty"`

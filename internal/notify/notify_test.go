@@ -58,9 +58,11 @@ func TestHold(t *testing.T) {
 		"a digest in quiet hours":          {late, notify.Early, notify.Mail, "2026-09-07 09:00", "2026-09-08 09:30"},
 		"no digest for a yellow card":      {digest, notify.Yellow, notify.Mail, "2026-09-07 09:00", "2026-09-07 09:00"},
 	} {
-		got := c.choice.Hold(c.kind, c.channel, at(t, c.now))
+		got := c.choice.Hold(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
 		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)
 	}
+	night := at(t, "2026-09-07 22:00")
+	require.Equal(t, night, notify.Unchosen().Hold(notify.Message{Kind: notify.Opened, Emergency: true}, notify.SMS, night))
 }
 
 func TestCheckChoice(t *testing.T) {

@@ -68,7 +68,8 @@ func (all Plans) At(path string) Plan {
 func (c Choice) Ways(r Route, ready []Channel) []Channel {
 	var ways []Channel
 	for _, ch := range Outside() {
-		routed := map[Channel]bool{Workplace: r.Workplace, Mail: r.Mail, SMS: r.SMS == SMSAlways || r.SMS == SMSFallback && len(ways) == 0}[ch]
+		fallback := r.SMS == SMSFallback && !slices.ContainsFunc(ways, c.arrives)
+		routed := map[Channel]bool{Workplace: r.Workplace, Mail: r.Mail, SMS: r.SMS == SMSAlways || fallback}[ch]
 		// A lost address still gets its delivery, which fails where the operator sees it.
 		if c.Wants(ch) && (c.Addressed(ch) || c.Lost) || c.Follow && routed && c.Addressed(ch) && slices.Contains(ready, ch) {
 			ways = append(ways, ch)
@@ -77,13 +78,19 @@ func (c Choice) Ways(r Route, ready []Channel) []Channel {
 	return ways
 }
 
+// arrives reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
+func (c Choice) arrives(ch Channel) bool { return ch != Workplace || !c.Unknown }
+
 // Unreached returns in Chinese why a person learns of a new task only in the console, or "" if some channel tells him.
 func (c Choice) Unreached(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
-	if slices.ContainsFunc(c.Ways(route, ready), func(ch Channel) bool { return slices.Contains(ready, ch) && c.Addressed(ch) }) {
+	ways := c.Ways(route, ready)
+	if slices.ContainsFunc(ways, func(ch Channel) bool { return slices.Contains(ready, ch) && c.Addressed(ch) && c.arrives(ch) }) {
 		return ""
 	}
 	switch {
+	case c.Unknown && slices.Contains(ways, Workplace):
+		return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
 	case !c.Follow && len(c.Channels) == 0:
 		return "本人在通知设置里只留了站内消息"
 	case !c.Follow:

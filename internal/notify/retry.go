@@ -52,7 +52,7 @@ func Settle(d Delivery, err error, now, at time.Time) Result {
 		return r
 	}
 	r.State = Queued
-	if !d.Choice.wakes(d.Kind, d.Channel) {
+	if !d.Choice.wakes(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 		if end, quiet := d.Choice.quiet(at); quiet {
 			r.Held = end
 		}

@@ -13,6 +13,8 @@ type Contact struct {
 	Phone     string `json:"phone" doc:"a mobile number of 11 digits"`
 	Mail      string `json:"mail"`
 	Workplace string `json:"workplace" doc:"the user id in 企业微信 or 钉钉; it can sign in as this account"`
+	// Unknown means that the app has refused the last message to Workplace.
+	Unknown bool `json:"-"`
 }
 
 // ContactChange is a partial update of a Contact. Nil fields are not written.

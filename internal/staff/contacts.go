@@ -94,7 +94,7 @@ func (r *reader) mail(row *table.Row) string {
 	if address, ok := record.ReadMail(text); ok || text == "" {
 		return address
 	}
-	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(";,、/ ", c) })
+	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(";,；，、/ ", c) })
 	if len(parts) > 1 && strings.Count(text, "@") == len(parts) {
 		if address, ok := record.ReadMail(parts[0]); ok {
 			r.table.Note(row.Sheet, row.Number, "写了 %d 个邮箱，邮件发给第一个 %s", len(parts), address)

@@ -29,6 +29,8 @@ type Store interface {
 	// vendor has answered about one delivery.
 	WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error)
 	NoteWorkplaceSend(ctx context.Context, s Sent) error
+	// NoteWorkplaceMember stores whether the last message to a user has found his account.
+	NoteWorkplaceMember(ctx context.Context, user string, known bool) error
 	// ClaimReceipts returns the messages whose outcome is to be asked for, and leases them until a time.
 	ClaimReceipts(ctx context.Context, now, until time.Time, limit int) ([]Sent, error)
 	// SettleReceipt stores when to ask again (zero: never). With a reason the delivery fails if failed is set, and otherwise only shows it.

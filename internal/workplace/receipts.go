@@ -57,6 +57,9 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 			known, reason, failure = receipts.Outcome(calls, s.Receipt)
 			l.note(calls, Outcomes, failure)
 		}
+		if unknown := reason == l.Vendor().Title()+noMember.reason; unknown || known && reason == "" {
+			l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
+		}
 		s.Asked, s.Next = s.Asked+1, time.Time{}
 		switch {
 		case known:

@@ -70,10 +70,12 @@ func (l *Link) send(ctx context.Context, p notify.Parcel) error {
 	l.note(ctx, Messages, err)
 	if err == nil || ClassOf(err) == NoMember {
 		s := Sent{Delivery: p.ID, N: answered, User: p.Person.User, At: l.Now(), Receipt: receipt}
+		ctx := context.WithoutCancel(ctx)
 		if receipt != "" {
 			s.Next = s.At.Add(askAfter[0])
+		} else {
+			l.logged(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, err == nil))
 		}
-		ctx := context.WithoutCancel(ctx)
 		l.logged(ctx, l.Store.NoteWorkplaceSend(ctx, s))
 	}
 	return err

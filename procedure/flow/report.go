@@ -20,7 +20,6 @@ type Reopening struct {
 
 // Prefixes of a case's title, which every list and message shows.
 const (
-	urgentPrefix   = "【紧急】"
 	reopenedPrefix = "【重办】"
 )
 
@@ -65,7 +64,7 @@ func (d *Definition) SetOnReopening(field string) bool {
 }
 
 func (d *Definition) titlePrefix(form Values) string {
-	return when(d.IsUrgent(form), urgentPrefix) + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+	return when(d.IsUrgent(form), procedure.EmergencyMark) + when(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
 // Class is what decides who sees a case, and how soon.

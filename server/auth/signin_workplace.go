@@ -125,7 +125,7 @@ func (s *Service) workplaceUser(ctx context.Context, code string) (u record.User
 		return u, err
 	}
 	if login == "" {
-		return forbid("workplace.no_account", "您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；已经有账号和密码的，可以先用它登录。", vendor, account)
+		return forbid("workplace.no_account", "您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；他已经填了的，可能还在等复核。已经有账号和密码的，可以先用它登录。", vendor, account)
 	}
 	if u, _, err = s.Reader.UserByLogin(ctx, login); err == nil && u.Disabled {
 		return forbid("workplace.disabled", "您在本系统的账号 %s 已经停用。还要使用的，请联系系统管理员。", login)

@@ -5,7 +5,8 @@ CREATE TABLE contacts (
     user_id   TEXT COLLATE "C" NOT NULL PRIMARY KEY REFERENCES users (id),
     addresses TEXT COLLATE "C" NOT NULL, -- phone and mail, encrypted
     workplace TEXT COLLATE "C" NOT NULL, -- the account in 企业微信 or 钉钉; empty: none
-    used      BOOLEAN NOT NULL           -- somebody has signed in with it
+    used      BOOLEAN NOT NULL,          -- somebody has signed in with it
+    refused   BOOLEAN NOT NULL           -- the app has refused the last message to it
 );
 CREATE UNIQUE INDEX contacts_workplace ON contacts (lower(workplace)) WHERE workplace <> '';
 

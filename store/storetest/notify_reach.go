@@ -47,6 +47,13 @@ func testDistrictChannels(t *testing.T, b Bundle) {
 	Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), store.CodeWorkplaceTaken)
 	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.Outside()...))
 	require.Equal(t, []string{"li@example.cn"}, urge(notify.Mail))
+	require.NoError(t, b.NoteWorkplaceMember(ctx, "li", false))
+	require.Equal(t, []string{"LiSi", "13800000001", "13800000002"}, urge(notify.Workplace, notify.SMS), "SMS stands in for a refused account")
+	choices, err := b.Recipients(ctx, []string{"li"})
+	require.NoError(t, err)
+	require.Contains(t, choices["li"].Unreached(nil, []notify.Channel{notify.Workplace}), "没有账号 LiSi")
+	require.NoError(t, b.ChangeContact(ctx, "li", record.ContactChange{Workplace: new("LiSi4")}))
+	require.Equal(t, []string{"LiSi4", "13800000002"}, urge(notify.Workplace, notify.SMS))
 
 	unit, err := b.Unit(ctx, Office.Unit)
 	require.NoError(t, err)
@@ -96,11 +103,24 @@ func testResidentTexts(t *testing.T, b Bundle) {
 	file("13900002222")
 	require.Len(t, texts(11, notify.SMS), 2+1)
 
+	joined := file("13900003333")
+	unsent := claimedAt(t, b, calendar.DateOf(Now).Start().Add(12*time.Hour), notify.SMS)[0]
+	settle := func(d notify.Delivery, err error) {
+		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{notify.Settle(d, err, Now, Now)}))
+	}
+	settle(unsent, &notify.PermanentError{Reason: "没有回答"})
+	s.Add(procedure.CaseJoined, Officer, "", procedure.Joined{Case: joined.Number, Into: s.Number})
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + "/2", Stage: "callback", Round: 1, Holder: Office,
 		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}}})
 	AppendAll(t, b, s)
 	require.Empty(t, texts(23, notify.SMS))
-	require.Contains(t, fmt.Sprint(texts(24+8, notify.SMS)), s.Number+"）已有答复。")
+	answers := claimedAt(t, b, calendar.DateOf(Now).Start().Add((24+8)*time.Hour), notify.SMS)
+	require.Len(t, answers, 2)
+	require.Contains(t, answers[0].Text, s.Number+"）已有答复。")
+	require.Contains(t, answers[1].Choice.Phone+answers[1].Text, "13900003333您的事项（编号"+joined.Number+"）已有答复。")
+	settle(answers[1], nil)
+	require.NoError(t, b.RetryDelivery(ctx, joined.Number, unsent.ID, Now))
+	require.Empty(t, texts(24+8, notify.SMS), "the number is not sent after the result")
 	file("13900001111")
 	require.Len(t, texts(24+9, notify.SMS), 1, "the limit is that of a day")
 
@@ -113,7 +133,7 @@ func testResidentTexts(t *testing.T, b Bundle) {
 	last := claimedAt(t, b, later.Case, notify.SMS)
 	require.Len(t, last, 1)
 	require.Contains(t, last[0].Text, "已办结")
-	require.NoError(t, b.SettleDeliveries(ctx, last[0].Claim, []notify.Result{notify.Settle(last[0], &notify.PermanentError{Reason: "余额不足", Channel: true}, Now, Now)}))
+	settle(last[0], &notify.PermanentError{Reason: "余额不足", Channel: true})
 	lost, err := b.Undelivered(ctx, 10)
 	require.NoError(t, err)
 	require.Len(t, lost, 1, "though the case is closed")

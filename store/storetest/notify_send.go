@@ -129,7 +129,7 @@ func testClaimDropped(t *testing.T, b Bundle) {
 	require.Equal(t, "XW-ZR-2026-002", list[0].Case)
 	d := stateOf(t, b, notify.ID("XW-ZR-2026-001.2", "li", notify.Mail))
 	require.Equal(t, notify.Dropped, d.State)
-	require.Equal(t, "待办已办结，不再发送", d.Reason)
+	require.Equal(t, "这一步已经结束，不再发送", d.Reason)
 }
 
 // testClaimOvertaken: of the reminders of a task that wait together, only the most urgent one is sent.

@@ -163,6 +163,8 @@ func (d Snapshot) Idle(c Command) *Error {
 	case t == nil:
 	case c.Action == ActUrge && t.Holder.Competent(c.Actor):
 		return Errorf(Conflict, "urge.self", "这件待办就在您手上，不必催办。")
+	case c.Action == ActUrge && t.Holder.Role == Service:
+		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。", t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
 		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无人可催。请先补岗或改派。")
 	case c.Action == ActRead && !t.Holder.Competent(c.Actor): // he lent it to a helper, who is the one to read it

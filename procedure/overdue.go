@@ -52,6 +52,8 @@ func (p Pending) unmanned(w words) words {
 		return w.strong(p.Holder.Post()).plain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
 	case p.Holder.Missing():
 		return w.plain("还没有任何单位设有").strong(role).plain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+	case p.Holder.Role == Service:
+		return w.strong(p.Holder.Title()).plain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")
 	case p.Holder.User != "" && p.Disabled:
 		return w.strong(p.Holder.Title()).plain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":

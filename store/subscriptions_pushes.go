@@ -195,16 +195,28 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 	var rows []struct {
 		Subscription             string
 		Waiting, Failing, Failed int64
+		Attempts                 string // of the oldest that has failed
 	}
 	err := r.db.Read(ctx).Raw(`SELECT subscription, count(CASE WHEN state = 'pending' THEN 1 END) AS waiting,
-		count(CASE WHEN state = 'pending' AND failures > 1 THEN 1 END) AS failing, count(CASE WHEN state = 'failed' THEN 1 END) AS failed
+		CASE WHEN sum(CASE WHEN state = 'pending' THEN failures END) > 1 THEN count(CASE WHEN state = 'pending' AND failures > 0 THEN 1 END) ELSE 0 END AS failing,
+		count(CASE WHEN state = 'failed' THEN 1 END) AS failed,
+		coalesce((SELECT attempts FROM pushes AS oldest WHERE oldest.subscription = pushes.subscription AND oldest.state IN ('pending', 'failed')
+			AND oldest.failures > 0 AND oldest.case_number <> '' ORDER BY oldest.place LIMIT 1), '[]') AS attempts
 		FROM pushes WHERE state IN ('pending', 'failed') AND case_number <> '' GROUP BY subscription`).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("count the pushes: %w", err)
 	}
 	all := map[string]record.PushTrouble{}
 	for _, row := range rows {
-		all[row.Subscription] = record.PushTrouble{Waiting: row.Waiting, Failing: row.Failing, Failed: row.Failed}
+		attempts, err := db.Decode[[]record.PushAttempt](row.Attempts)
+		if err != nil {
+			return nil, err
+		}
+		trouble := record.PushTrouble{Waiting: row.Waiting, Failing: row.Failing, Failed: row.Failed}
+		if n := len(attempts); n > 0 {
+			trouble.Cause = attempts[n-1].Error
+		}
+		all[row.Subscription] = trouble
 	}
 	return all, nil
 }

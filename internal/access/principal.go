@@ -22,6 +22,7 @@ type Principal struct {
 
 	Service *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
+	issuer string       // of a service account's token, unless he is still its responsible person
 	usable []assignment // see Usable
 	kase   record.Case  // to which ForCase has narrowed them
 }
@@ -46,7 +47,7 @@ func holder(p record.Post) procedure.Holder {
 func (p *Principal) Actor() procedure.Actor {
 	a := procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
 	if p.Service != nil {
-		a.Responsible = p.Service.Responsible
+		a.Responsible, a.Issuer = p.Service.Responsible, p.issuer
 	}
 	return a
 }

@@ -100,6 +100,9 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 			return nil, err
 		}
 	}
+	if t.Issuer != who.Service.Responsible {
+		who.issuer = t.Issuer
+	}
 	return who, nil
 }
 

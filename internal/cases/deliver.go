@@ -182,7 +182,7 @@ func (s *Service) keep(ctx context.Context, kase record.Case, t *record.Task, w 
 		return s.keepForm(ctx, kase, t, w, err)
 	}
 	p := rest.NewProblem(http.StatusConflict, refusal.Code, procedure.FullStop(refusal.Message))
-	if !w.command().HasWords() {
+	if !w.command().HasWords() || access.From(ctx).Service != nil {
 		return p
 	}
 	if s.keepDraft(ctx, kase, t, w) != nil {

@@ -28,7 +28,10 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	m.Case.StateName = m.proc.StateName(m.Case.State)
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(m),
-		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(), Replies: m.replies(),
+		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
+	}
+	if d.Replies, err = s.replies(ctx, m); err != nil {
+		return nil, err
 	}
 	alsoFor := m.alsoFor()
 	for _, t := range m.Tasks {

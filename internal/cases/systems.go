@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
@@ -98,23 +97,4 @@ func (s *Service) fileContents(ctx context.Context, ids []string) (hashes []stri
 	}
 	slices.Sort(hashes)
 	return hashes, err
-}
-
-// Reply is an answer that is meant for the resident (答复). A hotline passes it on to its caller.
-type Reply struct {
-	At    time.Time `json:"at"`
-	Unit  string    `json:"unit" doc:"by name"`
-	Label string    `json:"label"`
-	Text  string    `json:"text"`
-}
-
-// replies returns the answers that the resident reads, oldest first.
-func (m Loaded) replies() (all []Reply) {
-	for _, t := range m.Tasks {
-		if o, _ := (procedure.Stage{Options: t.Options}).Option(t.Answer); o.Told && t.State == record.TaskDone && t.Added == "" && t.ClosedAt != nil {
-			all = append(all, Reply{At: *t.ClosedAt, Unit: t.Holder.UnitName, Label: o.Word(), Text: t.Opinion})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b Reply) int { return a.At.Compare(b.At) })
-	return all
 }

@@ -49,7 +49,8 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		// A row has the answers only. The other actions need the whole case and are on its page.
 		m := s.taskOnly(who, t)
 		if by := filers[t.Case]; t.Unfinished() && m.mine(t) {
-			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole, m.Case.Responsible = by.User, by.Unit, by.Role, by.Responsible
+			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
+			m.Case.Responsible, m.Case.Issuer = by.Responsible, by.Issuer
 			if m, err = s.pinned(ctx, m); err != nil {
 				return nil, err
 			}

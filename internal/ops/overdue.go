@@ -55,6 +55,9 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		if t.Due == nil {
 			return nil, fmt.Errorf("the task %s is late and has no deadline", t.ID)
 		}
+		if t.Holder.Role == procedure.Service { // the post that follows it up is late too, and can be urged
+			continue
+		}
 		stage, _ := d.Stages(t.Kind, t.Stage)
 		court := courtOf(t.Holder)
 		looked := "还没有查看过"

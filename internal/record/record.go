@@ -44,6 +44,7 @@ type Case struct {
 
 	Reference   string `json:"reference,omitempty" doc:"its number in the system that filed it"`
 	Responsible string `json:"responsible,omitempty" doc:"who was responsible for that system then"`
+	Issuer      string `json:"issuer,omitempty" doc:"an earlier responsible person who had issued the token"`
 
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty"`
@@ -52,7 +53,7 @@ type Case struct {
 
 // Filer returns who filed the case, with unit and role.
 func (c Case) Filer() procedure.Actor {
-	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole, Responsible: c.Responsible}
+	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole, Responsible: c.Responsible, Issuer: c.Issuer}
 }
 
 // Family are the cases linked with a case (关联办件), in the order in which they were opened.

@@ -146,7 +146,8 @@ type PushOutcome struct {
 
 // PushTrouble counts the pushes of a subscription that have not arrived.
 type PushTrouble struct {
-	Waiting int64 `json:"waiting"`
-	Failing int64 `json:"failing" doc:"of those: have failed at least twice"`
-	Failed  int64 `json:"failed" doc:"given up"`
+	Waiting int64  `json:"waiting"`
+	Failing int64  `json:"failing" doc:"of those: have failed; 0 until two attempts have failed in all"`
+	Failed  int64  `json:"failed" doc:"given up"`
+	Cause   string `json:"cause,omitempty" doc:"why the last attempt at the oldest of them has failed"`
 }

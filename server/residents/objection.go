@@ -156,32 +156,24 @@ func requireFirstReport(d *flow.Definition, form []byte) error {
 	return nil
 }
 
-// maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
-const maxLeads = 20
-
 // addLeads adds what was done in the cases that a case is joined to, and returns the number of the one that is being handled. It leaves out
 // all that is about their residents: numbers, titles and call backs.
 func (s *Service) addLeads(ctx context.Context, out *Followed, k record.Case) (string, error) {
-	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
-		return k.Number, nil
+	leads, err := s.Cases.Leads(ctx, k)
+	if err != nil || len(leads) == 0 {
+		return k.Number, err
 	}
-	since := *k.JoinedAt
-	for n := 0; k.JoinedTo != "" && n < maxLeads; n++ {
-		desk, err := s.Reader.CaseDesk(ctx, access.Everything, k.JoinedTo)
-		if err != nil {
-			return "", err
-		}
+	for _, desk := range leads {
 		for _, t := range desk.Tasks {
 			callBack := slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
 			switch {
 			case callBack && t.Unfinished():
 				out.Sentence = "已经答复您，请看下面的经过。"
-			case !callBack && t.Added == "" && (t.Unfinished() || !t.ClosedAt.Before(since)):
+			case !callBack && t.Added == "":
 				out.add(t)
 			}
 		}
-		k = desk.Case
 	}
 	out.Sentence = "这件事已经有人报过，一并办理。" + out.Sentence
-	return k.Number, nil
+	return leads[len(leads)-1].Case.Number, nil
 }

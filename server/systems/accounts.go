@@ -167,9 +167,7 @@ func (s *Service) saved(ctx context.Context, code string) (*rest.Reply[record.Se
 	if err != nil {
 		return nil, err
 	}
-	if err := s.remind(ctx, a); err != nil { // the chores try again
-		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)
-	}
+	s.remindNow(ctx, a)
 	return rest.Answer(a), nil
 }
 
@@ -220,7 +218,18 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err, rest.Invalid("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
-	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.Auth.RequireProof(ctx))
+	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.requireOwnName(ctx, a), s.Auth.RequireProof(ctx))
+}
+
+// requireOwnName refuses the name of another account in the district.
+func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) error {
+	all, err := s.Store.ServiceAccounts(ctx, "")
+	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
+		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)
+	}) {
+		return rest.Conflict("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。", a.Name)
+	}
+	return err
 }
 
 // requireOtherHolder refuses an administrator who would grant rights to a token that he has or can issue. As with posts, the rule applies

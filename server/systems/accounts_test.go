@@ -134,7 +134,10 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	succeeds(w.As("admin"), put, hotline, settings("revision", 2, "disabled", false))
 	succeeds(fresh, get, "/cases", nil)
 	servertest.RefusedWith(t, w.As("auditor").Do(del, hotline+"/tokens/"+second.ID, nil), 403, "auth.forbidden")
+	told = w.Rows("outbox")
 	succeeds(w.As("operator"), del, hotline+"/tokens/"+second.ID, nil)
+	require.Contains(t, incidents(w), "令牌已经吊销")
+	require.Equal(t, told+1, w.Rows("outbox"))
 	servertest.RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
 
 	auditor := w.As("auditor")
@@ -172,6 +175,15 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	servertest.RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
 	servertest.RefusedWith(t, w.As("clerk").Do(post, "/cases", filing("摸底")), 422, "reference.unexpected")
 	servertest.RefusedWith(t, c.Do(get, "/users", nil), 403, "service.closed")
+
+	require.Empty(t, by.Issuer)
+	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "responsible", "member"))
+	later := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", servertest.Object{"kind": "admission", "form": servertest.Object{"title": "再摸底"}}))
+	recusal := procedure.Recusal{Applicant: new(w.Commands[later.Command].Actor)}
+	for user, recused := range map[string]bool{"clerk": true, "member": true, "office": false} {
+		require.Equal(t, recused, recusal.Reason(procedure.Person{User: user}, "") != "", user)
+	}
+	servertest.RefusedWith(t, w.As("admin").Do(post, "/service-accounts", settings("code", "namesake")), 409, "service.name_taken")
 
 	city := w.System("city", "XW", record.ScopeRead, record.ScopeAnswer)
 	servertest.RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")

@@ -42,7 +42,9 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
 	troubles, err3 := s.Store.PushTroubles(ctx)
 	serves, err4 := s.inOffice(ctx, a.Responsible, a)
-	if err := errors.Join(err1, err2, err3, err4); err != nil {
+	own := record.Scope{{Users: []string{a.User()}}}
+	tasks, err5 := s.Store.Counts(ctx, own, s.Clock.Today())
+	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return v, nil, err
 	}
 	ended := 0
@@ -58,6 +60,9 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	if !serves {
 		concerns = append(concerns, concern{cause: "responsible", incident: true,
 			text: "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定"})
+	}
+	if tasks.Red > 0 { // each case is listed as overdue with the post that follows it up
+		concerns = append(concerns, concern{cause: "overdue", occasion: s.Clock.Today(), text: fmt.Sprintf("有 %d 件办件超过期限还没有答复，请联系对方", tasks.Red)})
 	}
 	for _, sub := range subscriptions {
 		view := subscriptionView(sub, troubles[sub.ID], now)
@@ -94,8 +99,11 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	switch {
 	case len(valid) == 0 && len(tokens) > 0 && tokens[0].Revoked == nil:
 		return []concern{{cause: "token", text: "的令牌已经到期，它调用不了本系统，请负责人签发新的", incident: true, occasion: "expired." + tokens[0].ID}}
+	case len(valid) == 0 && len(tokens) > 0:
+		return []concern{{cause: "token", text: "的令牌已经吊销，它调用不了本系统。请负责人签发新的；不再对接的，请系统管理员停用", incident: true,
+			occasion: "revoked." + tokens[0].ID}}
 	case len(valid) == 0:
-		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: fmt.Sprint("none.", len(tokens))}}
+		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: "none"}}
 	}
 	if i := slices.IndexFunc(valid, func(t record.ServiceToken) bool { return t.Issuer != a.Responsible }); i >= 0 {
 		found = append(found, concern{cause: "issuer", text: "有一个令牌是原来的负责人" + valid[i].IssuerName + "签发的，请换用新的，再吊销它", occasion: valid[i].ID})
@@ -131,9 +139,9 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	case v.State == record.SubscriptionPaused:
 		return nil
 	case v.Failed > 0:
-		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功，已经放弃。原因见推送记录，排除以后请重发", v.Failed, host)
+		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功（%s），已经放弃。排除原因以后请重发", v.Failed, host, v.Cause)
 	case v.Failing > 0:
-		c.text = fmt.Sprintf("有 %d 个事件推送不到 %s，正在重试。原因见推送记录", v.Failing, host)
+		c.text = fmt.Sprintf("有 %d 个事件推送不到 %s（%s），正在重试", max(v.Failing, v.Waiting), host, v.Cause)
 	default:
 		return nil
 	}
@@ -150,6 +158,13 @@ func (s *Service) Chores(ctx context.Context) error {
 		err = errors.Join(err, s.remind(ctx, a))
 	}
 	return errors.Join(err, s.Store.ClearPushes(ctx, s.Clock.Engine().Add(-keepPushes)))
+}
+
+// remindNow follows a change that must not fail because of it. The chores try again.
+func (s *Service) remindNow(ctx context.Context, a record.ServiceAccount) {
+	if err := s.remind(ctx, a); err != nil {
+		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)
+	}
 }
 
 func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {

@@ -60,6 +60,7 @@ type Store interface {
 	ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (int64, error)
 	ClearPushes(ctx context.Context, before time.Time) error
 
+	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	// Tell adds messages to the outbox. It is idempotent by source and holder.
 	Tell(ctx context.Context, list []notify.Message) error
 }

@@ -181,6 +181,17 @@ func TestAFailingReceiverIsRetriedListedAndResent(t *testing.T) {
 	require.Empty(t, incidents(s.World))
 }
 
+// Retries wait behind the first attempts of a backlog, so the second failure is that of another event.
+func TestABacklogOfFirstFailuresIsListed(t *testing.T) {
+	t.Parallel()
+	s := subscribe(t, loopback)
+	s.answers(http.StatusBadGateway)
+	s.files("XW-TJ")
+	s.files("XW-TJ")
+	require.Len(t, s.after(0), 2)
+	require.Regexp(t, "2 个事件推送不到.*对方回答 502", incidents(s.World))
+}
+
 func TestReceiversThatRedirectHangOrAskForAPause(t *testing.T) {
 	t.Parallel()
 	s := subscribe(t, loopback)

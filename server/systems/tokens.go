@@ -45,5 +45,9 @@ func (s *Service) revokeToken(ctx context.Context, in *PartPath) (*rest.Done, er
 	if err != nil {
 		return nil, err
 	}
-	return &rest.Done{}, s.Store.RevokeServiceToken(ctx, a.Code, in.ID, s.Clock.Engine())
+	if err := s.Store.RevokeServiceToken(ctx, a.Code, in.ID, s.Clock.Engine()); err != nil {
+		return nil, err
+	}
+	s.remindNow(ctx, a)
+	return &rest.Done{}, nil
 }

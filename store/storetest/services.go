@@ -120,7 +120,7 @@ func testPushes(t *testing.T, b Bundle) {
 		return *p
 	}
 	ended := func(state record.PushState) record.PushOutcome {
-		return record.PushOutcome{State: state, Attempt: record.PushAttempt{At: Now}}
+		return record.PushOutcome{State: state, Attempt: record.PushAttempt{At: Now, Error: "502"}}
 	}
 	slow, second := claim(1), claim(1) // their senders have died
 	require.NoError(t, b.SettlePush(ctx, second, ended(record.PushDelivered)))
@@ -130,7 +130,7 @@ func testPushes(t *testing.T, b Bundle) {
 	require.NoError(t, b.SettlePush(ctx, again, ended(record.PushFailed)))
 	troubles, err := b.PushTroubles(ctx)
 	require.NoError(t, err)
-	require.Equal(t, map[string]record.PushTrouble{"s": {Failed: 1}}, troubles)
+	require.Equal(t, map[string]record.PushTrouble{"s": {Failed: 1, Cause: "502"}}, troubles)
 
 	n, err := b.ResendPushes(ctx, a.Code, sub.ID, "", Now)
 	require.NoError(t, err)

@@ -79,6 +79,9 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		seen := resident.Post("/public/cases/follow", Object{"code": w.library().codes[second.Number]})
 		require.Contains(t, string(seen.Body), `"note":"已经处理"`)
 		require.NotContains(t, string(seen.Body), lead.Number)
+		var joined cases.CaseDetail
+		hotline.Get("/cases/" + second.Number).Into(&joined)
+		require.Equal(t, lead.Tasks[0].Holder.UnitName+"已经处理", joined.Replies[0].Unit+joined.Replies[0].Text)
 		require.True(t, object(second, "reopen").Says("resident.not_asked"))
 		answer(hotline, lead, Object{"answer": "satisfied"}).Must()
 		require.Equal(t, procedure.Completed, second.Case.State)

@@ -60,6 +60,7 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.Contains(t, c.Sentence.Text, "现在等 "+platformName)
 		require.NotContains(t, string(p.account.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.Contains(t, string(office.Get("/cases/"+c.Number).Must().Body), "13900000731")
+		require.True(t, director.Post("/tasks/"+own.ID+"/actions", Object{"action": "urge"}).Says("urge.system"))
 		require.False(t, answer(p.account, beside.ID, Object{"order_no": "A1"}).OK())
 		require.True(t, answer(p.account, own.ID, Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
 		w.loseEngine()

@@ -6202,6 +6202,8 @@ export interface components {
             initiator: string;
             initiator_name: string;
             initiator_role?: string;
+            /** @description an earlier responsible person who had issued the token */
+            issuer?: string;
             /** @description the cases that are joined to it */
             joined?: string[];
             /** Format: date-time */
@@ -6386,6 +6388,8 @@ export interface components {
             initiator: string;
             initiator_name: string;
             initiator_role?: string;
+            /** @description an earlier responsible person who had issued the token */
+            issuer?: string;
             /** @description the cases that are joined to it */
             joined?: string[];
             /** Format: date-time */
@@ -11378,6 +11382,7 @@ export interface components {
         ProcedureActor: {
             for?: string;
             for_name?: string;
+            issuer?: string;
             name: string;
             post?: string;
             preparer?: string;
@@ -13147,6 +13152,8 @@ export interface components {
             secret: string;
         };
         SubscriptionView: {
+            /** @description why the last attempt at the oldest of them has failed */
+            cause?: string;
             /**
              * Format: int64
              * @description given up
@@ -13154,7 +13161,7 @@ export interface components {
             failed: number;
             /**
              * Format: int64
-             * @description of those: have failed at least twice
+             * @description of those: have failed; 0 until two attempts have failed in all
              */
             failing: number;
             /**

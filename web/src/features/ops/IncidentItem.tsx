@@ -59,6 +59,7 @@ export function IncidentItem({ of, search }: { of: Incident; search: string }) {
           {of.missing && of.state !== "resolved" && <span className="tag tag-grey">已检测不到，正在确认</span>}
           {of.times > 1 && <span className="tag tag-grey">第 {of.times} 次出现</span>}
           <Cases of={of} />
+          {of.facts?.system && <Link to="/systems">打开对接系统</Link>}
           {of.basis?.text && <span>依据：{of.basis.text}</span>}
         </p>
       </div>

@@ -1,0 +1,56 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
+const maxLeads = 20
+
+// Leads returns the chain of cases with which a case is handled (并案), each without the tasks that ended before the joining. The caller
+// may not see them, and must show nothing about their residents.
+func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
+	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
+		return nil, nil
+	}
+	since := *k.JoinedAt
+	for k.JoinedTo != "" && len(leads) < maxLeads {
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, k.JoinedTo)
+		if err != nil {
+			return nil, err
+		}
+		desk.Tasks = slices.DeleteFunc(slices.Clone(desk.Tasks), func(t record.Task) bool { return !t.Unfinished() && t.ClosedAt.Before(since) })
+		leads, k = append(leads, desk), desk.Case
+	}
+	return leads, nil
+}
+
+// Reply is an answer that is meant for the resident (答复). A hotline passes it on to its caller.
+type Reply struct {
+	At    time.Time `json:"at"`
+	Unit  string    `json:"unit" doc:"by name"`
+	Label string    `json:"label"`
+	Text  string    `json:"text"`
+}
+
+// replies returns the answers that the resident reads, also those given in the lead cases, oldest first.
+func (s *Service) replies(ctx context.Context, m Loaded) (all []Reply, err error) {
+	leads, err := s.Leads(ctx, m.Case)
+	tasks := slices.Clip(m.Tasks)
+	for _, lead := range leads {
+		tasks = append(tasks, lead.Tasks...)
+	}
+	for _, t := range tasks {
+		if o, _ := (procedure.Stage{Options: t.Options}).Option(t.Answer); o.Told && t.State == record.TaskDone && t.Added == "" && t.ClosedAt != nil {
+			all = append(all, Reply{At: *t.ClosedAt, Unit: t.Holder.UnitName, Label: o.Word(), Text: t.Opinion})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Reply) int { return a.At.Compare(b.At) })
+	return all, err
+}

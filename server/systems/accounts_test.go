@@ -88,7 +88,7 @@ func TestSettingsAreChecked(t *testing.T) {
 		servertest.RefusedWith(t, admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)), c.status, c.code)
 	}
 	require.Equal(t, 4, admin.Do(post, "/service-accounts", settings("code", "city", "unit", "HC")).Code/100, "another district")
-	succeeds(admin, post, "/service-accounts", settings("code", " city "))
+	succeeds(admin, post, "/service-accounts", settings("code", " city ", "name", "城运平台"))
 	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
 
 	w.Leaves("clerk")

@@ -54,16 +54,14 @@ func (c flowCase) send(request procedure.SystemCall) *sending {
 	ctx, stop := workflow.WithCancel(c.ctx)
 	s := &sending{stop: stop}
 	workflow.Go(ctx, func(ctx workflow.Context) {
-		if request.Persistent && workflow.Await(ctx, func() bool { return s.round != nil }) != nil {
-			return
-		}
-		c.record(ctx) // the activity reads the form from the record, and the receiver may read the case
-		if ctx.Err() != nil || c.over() {
-			return
-		}
-		err := writeActivity(ctx, callTimeout, request.Title, callActivities.CallSystem, &s.failure, request)
-		if ctx.Err() != nil || c.over() {
-			return
+		var err error
+		for suspended := true; suspended; {
+			if workflow.Await(ctx, func() bool { return c.suspended == nil && (!request.Persistent || s.round != nil) }) != nil {
+				return
+			}
+			if suspended, err = c.attempt(ctx, request, &s.failure); ctx.Err() != nil || c.over() {
+				return
+			}
 		}
 		if c.fail(err); err != nil {
 			return
@@ -79,4 +77,21 @@ func (c flowCase) send(request procedure.SystemCall) *sending {
 		c.move(c.lane)
 	})
 	return s
+}
+
+// attempt runs the activity of a call. A suspension of the case cancels it.
+func (c flowCase) attempt(ctx workflow.Context, request procedure.SystemCall, failure *string) (suspended bool, err error) {
+	c.record(ctx) // the activity reads the form from the record, and the receiver may read the case
+	if ctx.Err() != nil || c.over() || c.suspended != nil {
+		return true, nil
+	}
+	ctx, cancel := workflow.WithCancel(ctx)
+	defer cancel()
+	workflow.Go(ctx, func(ctx workflow.Context) {
+		if workflow.Await(ctx, func() bool { return c.suspended != nil }) == nil {
+			cancel()
+		}
+	})
+	err = writeActivity(ctx, callTimeout, request.Title, callActivities.CallSystem, failure, request)
+	return ctx.Err() != nil, err
 }

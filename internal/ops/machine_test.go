@@ -158,6 +158,12 @@ func TestRepeating(t *testing.T) {
 	require.Equal(t, morning.Add(-time.Hour), found[0].Since)
 	require.Equal(t, []string{"e/7"}, w.cleared, "what has ended with its worker is forgotten")
 	require.Equal(t, 2, w.asked, "only what nobody has renewed is asked about")
+
+	w.faults, w.engine["g"] = []record.Fault{fault("g", "对方回答 401", 7, 0)}, record.Inside{Run: "r"}
+	w.faults[0].Type = callSystem
+	found, err = d.Detect(t.Context(), morning)
+	require.NoError(t, err)
+	require.Empty(t, found, "a call that was cancelled is forgotten at once")
 }
 
 func TestDeserted(t *testing.T) {

@@ -36,7 +36,7 @@ func (Repeating) Kind() Kind { return Retrying }
 
 // activities say what an activity does, as the screen names it.
 var activities = map[string]string{
-	"Record": "写入记录", "Plan": "查找办理人和期限", "NumberList": "给清单编号", "FindItems": "查找清单事项", "CallSystem": "发给外部系统",
+	"Record": "写入记录", "Plan": "查找办理人和期限", "NumberList": "给清单编号", "FindItems": "查找清单事项", callSystem: "发给外部系统",
 	"PreparePoll": "登记表决", "ReadyPoll": "核对能否办理", "RollHead": "读取清册", "DatePoll": "定下表决时间", "FreezeRoll": "冻结清册", "OpenPoll": "打开表决", "ExtendPoll": "延长表决期", "QuoratePoll": "核对参与比例",
 	"ClosePoll": "关闭表决", "CountPoll": "计票", "FinishPoll": "确认结果", "VoidPoll": "表决作废",
 }
@@ -51,18 +51,10 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		return nil, err
 	}
 	byCause := map[string][]record.Fault{}
-	asked := 0
+	if faults, err = d.pending(ctx, faults); err != nil {
+		return nil, err
+	}
 	for _, f := range faults {
-		if d.Engine().Sub(f.Last) > unheard && asked < maxAsked {
-			asked++
-			ended, err := d.ended(ctx, f)
-			if err != nil {
-				return nil, err
-			}
-			if ended {
-				continue
-			}
-		}
 		cause := f.Type + ": " + Fingerprint(f.Error)
 		byCause[cause] = append(byCause[cause], f)
 	}
@@ -95,6 +87,25 @@ const (
 	unheard  = 3 * time.Minute
 	maxAsked = 20
 )
+
+// callSystem is the activity that people can cancel between two attempts, which no worker sees.
+const callSystem = "CallSystem"
+
+// pending returns the faults without those that the engine says have ended. It asks first about those that were renewed longest ago.
+func (d Repeating) pending(ctx context.Context, faults []record.Fault) ([]record.Fault, error) {
+	doubtful := slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return d.Engine().Sub(f.Last) <= unheard && f.Type != callSystem })
+	slices.SortStableFunc(doubtful, func(a, b record.Fault) int { return a.Last.Compare(b.Last) })
+	for _, f := range doubtful[:min(len(doubtful), maxAsked)] {
+		ended, err := d.ended(ctx, f)
+		if err != nil {
+			return nil, err
+		}
+		if ended {
+			faults = slices.DeleteFunc(faults, func(o record.Fault) bool { return o == f })
+		}
+	}
+	return faults, nil
+}
 
 // ended asks the engine whether an activity has come to an end, and forgets it then.
 func (d Repeating) ended(ctx context.Context, f record.Fault) (bool, error) {

@@ -86,6 +86,9 @@ func (c *checker) callWarnings(l Line) {
 	if len(l.Call.Private) > 0 {
 		c.warn("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joined(l.Call.Private, c.d.fieldWord), l.Call.Connection)
 	}
+	if len(l.Call.Private) > 0 && c.d.correctable() {
+		c.warn("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joined(l.Call.Private, c.d.fieldWord), l.Call.Connection)
+	}
 	for _, name := range l.Call.sent() {
 		if f := c.d.Field(name); c.d.later(f.At, l.Name) {
 			c.warn("call.empty", "「%s」在后面的环节才填，发送时还是空的", f.Title)

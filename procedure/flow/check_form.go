@@ -136,7 +136,8 @@ func (c *checker) private(f Field) {
 		case taken || slices.Contains(c.d.reads(*l), f.Name):
 			c.flaw("form.private", "它是保密的，%s不能用它", c.d.called(l.Name))
 		case c.d.fills(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
-			c.flaw("form.private", "%s要填表，会看到整张表，也就看到了它。请把这个环节加到「谁能看」里", c.d.called(l.Name))
+			c.flaw("form.private", "%s要填表，会看到整张表，也就看到了它。请把这个环节加到「谁能看」里%s", c.d.called(l.Name),
+				when(l.connection() != "", "：看得到的是跟进的岗位，外部系统仍然看不到"))
 		}
 	}
 }

@@ -81,7 +81,13 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		for _, moved := range w.migrate(v.Kind) {
 			require.Empty(t, moved.Refusal)
 		}
+		operator := w.Actor(w.unitsFor(procedure.Operator)[0], procedure.Operator)
+		healed.Act(operator, Object{"action": "suspend", "opinion": "先查一查"}).Must()
 		p.locked(func() { p.fails = func(string) bool { return false } })
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		require.Len(t, p.accepted, 1, "nothing is sent for a suspended case")
+		w.loseEngine()
+		healed.Act(operator, Object{"action": procedure.ActContinue, "opinion": "查过了"}).Must()
 		w.Advance(w.Now().AddDate(0, 0, 2))
 		require.True(t, healed.At("result"), "the call has arrived by itself")
 		require.Len(t, p.accepted, 2, "nothing more is sent for the other two")

@@ -85,12 +85,7 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 // community, becomes a separate grant.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.represents}
-	var communities []string
-	for _, post := range a.Posts {
-		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
-			communities = append(communities, post.Unit)
-		}
-	}
+	communities := communitiesOf(a.Posts, units)
 	own := record.Grant{Users: []string{a.User.ID}}
 	var limited record.Scope
 	var usable []assignment
@@ -123,6 +118,15 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 	}
 	p.Scope = append(record.Scope{own}, limited...)
 	return p.using(usable).Prefer(PostID(active.ID))
+}
+
+func communitiesOf(posts []record.Post, units map[string]record.Unit) (communities []string) {
+	for _, post := range posts {
+		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
+			communities = append(communities, post.Unit)
+		}
+	}
+	return communities
 }
 
 // assign returns a post with what it sees, without the cases that are kept from some communities. The first grant has its tasks and

@@ -12,6 +12,11 @@ import (
 // ServicePrincipal returns the principal of a service account, or nil if it is disabled. It sees the cases that name it, and with
 // record.ScopeRead those of its subtree, except complaints about its own unit. It sees nothing through its role, which other systems share.
 func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Principal, error) {
+	return dir.servicePrincipal(ctx, code, "")
+}
+
+// servicePrincipal is ServicePrincipal for the token of an issuer. What is kept from him or from the responsible person is kept from it.
+func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string) (*Principal, error) {
 	a, err := dir.Reader.ServiceAccount(ctx, code)
 	if err != nil || a.Disabled {
 		return nil, err
@@ -20,12 +25,26 @@ func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Princ
 	if err != nil {
 		return nil, err
 	}
-	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}}}
+	if issuer == a.Responsible {
+		issuer = ""
+	}
+	var communities []string
+	for _, login := range []string{a.Responsible, issuer} {
+		if login == "" {
+			continue
+		}
+		person, err := dir.Account(ctx, login)
+		if err != nil && procedure.AsError(err) == nil {
+			return nil, err
+		}
+		communities = append(communities, communitiesOf(person.Posts, units)...)
+	}
+	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}, DeputyIn: communities}}
 	if a.Has(record.ScopeRead) {
-		scope = append(scope, record.Grant{Paths: []string{a.Path}, DeputyIn: []string{a.Unit}})
+		scope = append(scope, record.Grant{Paths: []string{a.Path}, DeputyIn: append([]string{a.Unit}, communities...)})
 	}
 	post := record.Post{ID: a.User(), User: a.User(), Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title()}
-	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a}
+	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, issuer: issuer}
 	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
 }
 

@@ -83,7 +83,7 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 	case !t.ValidAt(now):
 		return refuse("token.expired", "令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
 	}
-	who, err := dir.ServicePrincipal(ctx, t.Account)
+	who, err := dir.servicePrincipal(ctx, t.Account, t.Issuer)
 	if err != nil {
 		return nil, err
 	}
@@ -99,9 +99,6 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 		if err := dir.Controls.NoteTokenUse(ctx, t.ID, from, now); err != nil {
 			return nil, err
 		}
-	}
-	if t.Issuer != who.Service.Responsible {
-		who.issuer = t.Issuer
 	}
 	return who, nil
 }

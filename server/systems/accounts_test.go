@@ -146,6 +146,19 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	require.NotContains(t, everything, "gzs_")
 }
 
+func TestWhatIsKeptFromTheResponsiblePersonIsKeptFromTheAccount(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	keptFrom := func() (units []string) {
+		who, err := w.App.Access.ServicePrincipal(t.Context(), "hotline")
+		require.NoError(t, err)
+		return who.Scope[0].DeputyIn
+	}
+	require.Empty(t, keptFrom())
+	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "responsible", "director"))
+	require.Len(t, keptFrom(), 1)
+}
+
 func TestRequestsAreLimited(t *testing.T) {
 	t.Parallel()
 	w := withHotline(t, "")

@@ -31,7 +31,7 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	_, listed, _ := strings.Cut(out, "二、清单（")
 	listed, mended, _ := strings.Cut(listed, "三、处置")
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
-		if k == ops.Workplace { // the demonstration has no app
+		if k == ops.Workplace || k == ops.Systems { // the demonstration has no app and no service account
 			continue
 		}
 		require.Contains(t, listed, "【"+k.Title()+"】", "found")

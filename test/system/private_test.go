@@ -34,7 +34,8 @@ func inFolder(t *testing.T, dir, text string) (found bool) {
 func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	t.Parallel()
 	const phone, drafted, place = "13900000846", "13900000957", "西侧第九窗口"
-	dir, env := t.TempDir(), []string{"GONGZHI_PRIVATE_DAYS=30"}
+	// The SMS gateway is given the number, and the demonstration's default for it is a file in the data folder.
+	dir, env := t.TempDir(), []string{"GONGZHI_PRIVATE_DAYS=30", "GONGZHI_SMS_DIR=" + t.TempDir()}
 	p := up(t, env, dir, "--demo")
 	w := newTown(p.url, demo.Password)
 	form := map[string]any{"topic": "投诉单位或工作人员", "what": "态度差", "community": "0101", "place": place, "phone": phone}

@@ -110,7 +110,7 @@ func (c *services) assemble(list []feature) error {
 			Topics: module.Topics(c.features)}).Module(),
 		admin.New(admin.Deps{
 			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
-			Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
+			Outbox: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock, Logger: c.log}).Module(),
 		messages,

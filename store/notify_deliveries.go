@@ -105,6 +105,11 @@ const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE
 	OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
 		AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent'))`
 
+// deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
+const deleteStandby = `DELETE FROM deliveries WHERE ` + waiting + ` AND reason = ? AND attempts = 0
+	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
+		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
+
 // ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped,
 // and so is an overtaken reminder.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
@@ -121,6 +126,9 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	}
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows = nil
+		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
+			return fmt.Errorf("delete the SMS on standby: %w", err)
+		}
 		err := tx.Exec(`UPDATE deliveries SET state = 'dropped', reason = ? WHERE state IN ('queued', 'sending') AND held <= ? AND next_at <= ?
 			AND task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`,
 			"这一步已经结束，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error

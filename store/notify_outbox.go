@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -86,8 +85,8 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 		if err != nil {
 			return fmt.Errorf("message of event %d: %w", e.Seq, err)
 		}
-		if m.Task != "" && strings.HasPrefix(m.Title, procedure.EmergencyMark) {
-			if m.Emergency, err = o.public(f.c); err != nil { // elsewhere an applicant may have typed the mark
+		if m.MarksEmergency() {
+			if m.Emergency, err = o.public(f.c); err != nil {
 				return err
 			}
 		}

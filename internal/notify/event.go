@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -87,6 +88,20 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		}
 	}
 	return m, nil
+}
+
+// HandedOver returns the message to a person who has got an open task with its post. source identifies the handover.
+func HandedOver(source string, t record.Task, user, from string, at time.Time) Message {
+	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: t.CaseTitle, Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
+		Subject: t.Subject, Day: lastOf(t), From: from, To: t.Holder}
+	m.To.User = user
+	return m
+}
+
+// MarksEmergency reports whether a message is about a task in a case whose title has the mark of an emergency. The mark counts only in
+// public procedures: elsewhere an applicant may have typed it.
+func (m Message) MarksEmergency() bool {
+	return m.Task != "" && strings.HasPrefix(m.Title, procedure.EmergencyMark)
 }
 
 // lastOf is the last day of a task's period, with the time where it ends within the day: a period in hours.

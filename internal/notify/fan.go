@@ -49,13 +49,25 @@ func ID(source, user string, c Channel) string {
 // Unconfigured returns the failure reason for a channel that is not configured.
 func Unconfigured(c Channel) string { return c.Title() + "渠道未配置" }
 
-// Fan returns the deliveries of a message to one user: in-app, and one for each of his ways. An overtaken reminder has none.
+// Standby is the reason of a fallback SMS that waits for the other channels. It is deleted if one of them has delivered the message, or if
+// that was read in the console.
+const Standby = "别的渠道没有送到才发"
+
+// standbyDelay leaves time for some retries, and for 钉钉 to report a message that it has dropped.
+const standbyDelay = 3 * time.Minute
+
+// Fan returns the deliveries of a message to one user: in-app, one for each of his ways, and an SMS on standby. An overtaken reminder has none.
 func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.overtaken(t.Case) {
 		return nil
 	}
 	var list []Delivery
-	for _, ch := range append([]Channel{InApp}, c.Ways(r, t.Channels)...) {
+	ways := c.Ways(r, t.Channels)
+	standby := c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS) && !c.InDigest(m.Kind, SMS)
+	if standby {
+		ways = append(ways, SMS)
+	}
+	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
 			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
 			Held: c.Hold(m, ch, t.Case), Digest: c.InDigest(m.Kind, ch) && !m.Emergency, Letter: l, Message: m,
@@ -63,6 +75,8 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 		switch {
 		case ch == InApp:
 			d.State, d.SentAt = Sent, &t.Case
+		case ch == SMS && standby:
+			d.Held, d.Reason = d.Held.Add(standbyDelay), Standby
 		case !t.Ready(ch):
 			d.State, d.Reason = Failed, Unconfigured(ch)
 		}

@@ -11,7 +11,7 @@ type SMSRule string
 // The rules for SMS.
 const (
 	SMSNever    SMSRule = "never"
-	SMSFallback SMSRule = "fallback" // to those whom no other external channel reaches
+	SMSFallback SMSRule = "fallback" // if no other external channel delivers it
 	SMSAlways   SMSRule = "always"
 )
 
@@ -81,6 +81,11 @@ func (c Choice) Ways(r Route, ready []Channel) []Channel {
 // arrives reports whether a channel is expected to reach the person. A refused workplace account is still tried, so that it can recover.
 func (c Choice) arrives(ch Channel) bool { return ch != Workplace || !c.Unknown }
 
+// UnknownAccount says in Chinese what Unknown means.
+func (c Choice) UnknownAccount() string {
+	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
+}
+
 // Unreached returns in Chinese why a person learns of a new task only in the console, or "" if some channel tells him.
 func (c Choice) Unreached(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
@@ -90,7 +95,7 @@ func (c Choice) Unreached(p Plan, ready []Channel) string {
 	}
 	switch {
 	case c.Unknown && slices.Contains(ways, Workplace):
-		return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
+		return c.UnknownAccount()
 	case !c.Follow && len(c.Channels) == 0:
 		return "本人在通知设置里只留了站内消息"
 	case !c.Follow:

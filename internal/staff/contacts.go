@@ -35,8 +35,14 @@ func hasContact(row *table.Row) bool {
 // skipped with a note; a workplace account signs in, so any doubt about it rejects the row.
 func (r *reader) contact(row *table.Row, u record.User) {
 	old, change := r.known.Contacts[u.ID], r.Contacts[u.ID]
-	if phone := r.agreed(row, u, personPhone, r.phone(row)); phone != old.Phone {
+	phone := r.agreed(row, u, personPhone, r.phone(row))
+	if phone != old.Phone {
 		change.Phone = cmp.Or(change.Phone, phone)
+	}
+	if first, seen := r.phones[phone]; !seen {
+		r.phones[phone] = u
+	} else if phone != "" && first.ID != u.ID {
+		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对", u.Name, first.Name)
 	}
 	if mail := r.agreed(row, u, personMail, r.mail(row)); mail != old.Mail {
 		change.Mail = cmp.Or(change.Mail, mail)

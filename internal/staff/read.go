@@ -32,7 +32,8 @@ type reader struct {
 	meanings map[string]string        // the answers about unknown titles, by title
 
 	mentions   map[cellOf]mention
-	workplaces map[string]string // logins, by workplace account in lower case
+	phones     map[string]record.User // the first to whom the table gives each
+	workplaces map[string]string      // logins, by workplace account in lower case
 	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is no mistake in it.
 	onlyContacts bool
 	Report
@@ -52,7 +53,8 @@ func Read(name string, content []byte, answers map[string]string, known Known) (
 		return Report{}, err
 	}
 	known.Units, known.Users, known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
-	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[cellOf]mention{}, workplaces: map[string]string{}}
+	r := &reader{known: known, table: t, byName: map[string][]record.Unit{}, mentions: map[cellOf]mention{}, phones: map[string]record.User{},
+		workplaces: map[string]string{}}
 	for login, c := range known.Contacts {
 		r.workplaces[strings.ToLower(c.Workplace)] = login
 	}

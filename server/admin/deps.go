@@ -28,10 +28,16 @@ type Deps struct {
 	Audit     AuditLog
 	Proposals Proposals
 	Rules     Rules
+	Outbox    Outbox
 	Channels  []notify.Channel // the external notification channels that are configured; may be empty
 	PublicURL string           // may be empty
 	Clock     clock.Clock
 	Logger    *slog.Logger
+}
+
+// Outbox queues messages. It is idempotent by source and holder.
+type Outbox interface {
+	Tell(ctx context.Context, list []notify.Message) error
 }
 
 // Service holds the handlers.

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -111,6 +112,9 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
 	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.TitleInUnit()}
+	if err := s.tellSuccessor(ctx, w.Tasks, to.ID); err != nil {
+		return nil, err
+	}
 	for i, t := range w.Tasks {
 		if !t.Named {
 			continue
@@ -139,4 +143,23 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	}
 	return rest.Answer(w), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: in.ID,
 		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
+}
+
+// tellSuccessor announces the tasks that have come with the posts. No event does: they stay with their post.
+func (s *Service) tellSuccessor(ctx context.Context, tasks []cases.HandedTask, successor string) error {
+	var messages []notify.Message
+	for _, handed := range tasks {
+		if handed.Named {
+			continue
+		}
+		t, err := s.Cases.Reader.Task(ctx, access.Everything, handed.Task)
+		if err != nil {
+			return err
+		}
+		m := notify.HandedOver("handover."+rest.CallOf(ctx).Key, t, successor, access.From(ctx).User.Title(), s.Clock.Now())
+		p, _ := s.Cases.Procedure(t.Kind)
+		m.Emergency = p.Public && m.MarksEmergency()
+		messages = append(messages, m)
+	}
+	return s.Outbox.Tell(ctx, messages)
 }

@@ -42,11 +42,15 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 	if err != nil {
 		return item, err
 	}
+	var mistyped []Unreached // another channel reaches them
 	for _, u := range users {
-		if c, serving := choices[u.ID]; serving {
-			if why := c.Unreached(plans.At(district.Path), s.Channels); why != "" {
-				item.Unreached = append(item.Unreached, Unreached{u.ID, u.Name, units[u.ID], why})
-			}
+		c, serving := choices[u.ID]
+		switch why := c.Unreached(plans.At(district.Path), s.Channels); {
+		case !serving:
+		case why != "":
+			item.Unreached = append(item.Unreached, Unreached{u.ID, u.Name, units[u.ID], why})
+		case c.Unknown && slices.Contains(s.Channels, notify.Workplace):
+			mistyped = append(mistyped, Unreached{u.ID, u.Name, units[u.ID], c.UnknownAccount() + "；提醒走别的渠道"})
 		}
 	}
 	item.Text, item.Link, item.Steps = "站内消息以外，还可以发"+notify.Titles(s.Channels)+"。", SetupLink{"通知渠道", "/admin/channels"}, nil
@@ -54,6 +58,10 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 		item.Text += fmt.Sprintf("在任的 %d 人里，有 %d 人不登录就不知道有新待办。", len(logins), n)
 	} else {
 		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人都有收提醒的地址。", len(logins))
+	}
+	if len(mistyped) > 0 {
+		item.State, item.Unreached = setupAdvised, append(item.Unreached, mistyped...)
+		item.Text += fmt.Sprintf("另有 %d 人的企业微信或钉钉账号要核对。", len(mistyped))
 	}
 	return item, nil
 }

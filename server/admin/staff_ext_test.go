@@ -58,8 +58,10 @@ func TestHandover(t *testing.T) {
 		w.OnSend = nil
 		return procedure.Receipt{}, rest.Conflict("case.suspended", "办件已挂起。")
 	}
+	told := w.Rows("outbox")
 	done := servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))
 	require.Len(t, done.Tasks, 3, "not the one in another district")
+	require.Equal(t, told+1, w.Rows("outbox"), "the successor is told of the task that comes with the post")
 	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
 	require.Len(t, w.Sent, 2)
 	require.Equal(t, []string{"admin", "director", "witness"}, []string{w.Sent[1].Actor.User, w.Sent[1].Leaver, w.Sent[1].Target.User})

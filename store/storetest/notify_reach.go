@@ -70,6 +70,24 @@ func testDistrictChannels(t *testing.T, b Bundle) {
 	require.Zero(t, backlog.Failed)
 }
 
+// testStandby: a fallback SMS goes out after a while, unless another channel has delivered its message.
+func testStandby(t *testing.T, b Bundle) {
+	staff(t, b)
+	ctx := t.Context()
+	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{
+		"li": {Phone: "13800000001", Workplace: "Li"}, "wang": {Phone: "13800000002", Workplace: "Wang"},
+	}}))
+	require.NoError(t, b.Tell(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: Now, To: Office}}))
+	cards := claimedAt(t, b, Now, notify.Workplace, notify.SMS)
+	require.Len(t, cards, 2)
+	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], nil, Now, Now),
+		notify.Settle(cards[1], &notify.PermanentError{Reason: "用量用完", Channel: true}, Now, Now)}))
+	require.Empty(t, claimedAt(t, b, Now.Add(2*time.Minute), notify.Workplace, notify.SMS))
+	texts := claimedAt(t, b, Now.Add(3*time.Minute), notify.Workplace, notify.SMS)
+	require.Len(t, texts, 1)
+	require.Equal(t, "sms 13800000002", string(texts[0].Channel)+" "+texts[0].Choice.Phone)
+}
+
 // testResidentTexts: the number and the result go to the mobile in the form, by day, and not without limit.
 func testResidentTexts(t *testing.T, b Bundle) {
 	staff(t, b)

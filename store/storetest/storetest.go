@@ -195,6 +195,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"NextDue":                   testNextDue,
 		"Notify/Outbox":             testOutbox,
 		"Notify/District":           testDistrictChannels,
+		"Notify/Standby":            testStandby,
 		"Notify/Residents":          testResidentTexts,
 		"Notify/Rebuild":            testOutboxRebuild,
 		"Notify/FanOut":             testFanOut,

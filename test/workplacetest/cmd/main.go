@@ -57,8 +57,9 @@ func members(n int) (list []workplacetest.Member) {
 	add("WuZhi", "无职", "梧桐里街道/槐荫社区", "")
 	add("HouQin", "后勤", "机关食堂", "厨师")
 	add("LiKai", "离开", "区统计局", "科员")
+	communities := []string{"梧桐里街道/槐荫社区", "梧桐里街道/石榴巷社区", "梧桐里街道/听雨社区", "望潮街道/潮声社区", "望潮街道/灯塔社区"}
 	for i := range n {
-		add(fmt.Sprintf("m%04d", i), fmt.Sprintf("网格%c%c", '一'+rune(i/50), '一'+rune(i%50)), fmt.Sprintf("梧桐里街道/槐荫社区/第%d网格", i/15+1), "网格员")
+		add(fmt.Sprintf("m%04d", i), fmt.Sprintf("网格%c%c", '木'+rune(i/50), '木'+rune(i%50)), fmt.Sprintf("%s/第%d网格", communities[i%5], i/75+1), "网格员")
 	}
 	return list
 }

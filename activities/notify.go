@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"go.temporal.io/sdk/activity"
+
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 )
@@ -79,6 +81,8 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	if err != nil {
 		return Posted{}, err
 	}
+	ctx, cancel := untilWorkerStops(ctx)
+	defer cancel()
 	var (
 		total Posted
 		stuck bool
@@ -116,6 +120,24 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	// When a station fails, what is left waits for the next run: it may be for the same station.
 	total.More = len(list) == deliveryBatch && !stuck
 	return total, errors.Join(errs...)
+}
+
+// untilWorkerStops returns a context that ends as soon as the worker begins to stop. That leaves the rest of its grace period for recording
+// what has been sent, which would otherwise be sent again.
+func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc) {
+	var stopping <-chan struct{}
+	if activity.IsActivity(ctx) {
+		stopping = activity.GetWorkerStopChannel(ctx)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		select {
+		case <-stopping:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
 }
 
 // load is what goes to one destination. The parcel of a digest covers several deliveries.

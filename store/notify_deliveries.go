@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/store/db"
 )
@@ -105,6 +106,12 @@ const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE
 	OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
 		AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent'))`
 
+// dropDeparted drops the messages about tasks to people who have no post any more on a day.
+const dropDeparted = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND task <> '' AND kind NOT IN ('received', 'progress')
+	AND NOT EXISTS (SELECT 1 FROM posts JOIN users ON users.id = posts.user_id
+		WHERE posts.user_id = deliveries.user_id AND NOT users.disabled AND (posts.to_day = '' OR posts.to_day >= ?))
+	AND NOT EXISTS (SELECT 1 FROM delegations WHERE to_user = deliveries.user_id AND revoked = 9223372036854775807 AND end_day >= ?)`
+
 // deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
 const deleteStandby = `DELETE FROM deliveries WHERE ` + waiting + ` AND reason = ? AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
@@ -134,6 +141,10 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 			"这一步已经结束，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error
 		if err != nil {
 			return fmt.Errorf("drop deliveries: %w", err)
+		}
+		day := calendar.DateOf(t.Case).String()
+		if err := tx.Exec(dropDeparted, "本人已经离任，不再发送", db.Micros(t.Case), db.Micros(t.Engine), day, day).Error; err != nil {
+			return fmt.Errorf("drop the deliveries to people who have left: %w", err)
 		}
 		if err := tx.Exec(dropOvertaken, "已有更新的提醒，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error; err != nil {
 			return fmt.Errorf("drop overtaken reminders: %w", err)

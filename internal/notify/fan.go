@@ -56,14 +56,15 @@ const Standby = "别的渠道没有送到才发"
 // standbyDelay leaves time for some retries, and for 钉钉 to report a message that it has dropped.
 const standbyDelay = 3 * time.Minute
 
-// Fan returns the deliveries of a message to one user: in-app, one for each of his ways, and an SMS on standby. An overtaken reminder has none.
+// Fan returns the deliveries of a message to one user: in-app, one for each of his ways, and for a case an SMS on standby.
+// An overtaken reminder has none.
 func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.overtaken(t.Case) {
 		return nil
 	}
 	var list []Delivery
 	ways := c.Ways(r, t.Channels)
-	standby := c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS) && !c.InDigest(m.Kind, SMS)
+	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS) && !c.InDigest(m.Kind, SMS)
 	if standby {
 		ways = append(ways, SMS)
 	}

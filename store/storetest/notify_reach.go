@@ -77,7 +77,7 @@ func testStandby(t *testing.T, b Bundle) {
 	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{
 		"li": {Phone: "13800000001", Workplace: "Li"}, "wang": {Phone: "13800000002", Workplace: "Wang"},
 	}}))
-	require.NoError(t, b.Tell(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: Now, To: Office}}))
+	require.NoError(t, b.Tell(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: Now, To: Office, Case: "XW-ZR-2026-001"}}))
 	cards := claimedAt(t, b, Now, notify.Workplace, notify.SMS)
 	require.Len(t, cards, 2)
 	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], nil, Now, Now),
@@ -86,6 +86,27 @@ func testStandby(t *testing.T, b Bundle) {
 	texts := claimedAt(t, b, Now.Add(3*time.Minute), notify.Workplace, notify.SMS)
 	require.Len(t, texts, 1)
 	require.Equal(t, "sms 13800000002", string(texts[0].Channel)+" "+texts[0].Choice.Phone)
+}
+
+// testDeparted: a message that has waited for the morning does not go to somebody who has left since.
+func testDeparted(t *testing.T, b Bundle) {
+	staff(t, b)
+	ctx, night := t.Context(), calendar.DateOf(Now).Start().Add(23*time.Hour)
+	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}}}))
+	s := NewScript("XW-ZR-2026-001")
+	s.Task(Office, 3)
+	AppendAll(t, b, s)
+	require.Empty(t, claimedAt(t, b, night, notify.Workplace))
+	posts, err := b.PostsOf(ctx, "li", calendar.DateOf(Now).String())
+	require.NoError(t, err)
+	ends := map[string]string{}
+	for _, p := range posts {
+		ends[p.ID] = calendar.DateOf(Now).String()
+	}
+	require.NoError(t, b.Staff(ctx, record.Staffing{Ends: ends}))
+	sent := claimedAt(t, b, night.Add(9*time.Hour), notify.Workplace)
+	require.Len(t, sent, 1)
+	require.Equal(t, "wang", sent[0].Person.User)
 }
 
 // testResidentTexts: the number and the result go to the mobile in the form, by day, and not without limit.

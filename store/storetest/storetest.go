@@ -196,6 +196,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Notify/Outbox":             testOutbox,
 		"Notify/District":           testDistrictChannels,
 		"Notify/Standby":            testStandby,
+		"Notify/Departed":           testDeparted,
 		"Notify/Residents":          testResidentTexts,
 		"Notify/Rebuild":            testOutboxRebuild,
 		"Notify/FanOut":             testFanOut,

@@ -1,6 +1,9 @@
 package procedure
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // CallFailedSuffix is the suffix of the stage that is open while a call to another system keeps failing.
 const CallFailedSuffix = "-call-failed"
@@ -33,6 +36,16 @@ type Awaited struct {
 	Title   string         `json:"title"`
 	Answers []AwaitedValue `json:"answers"`
 	Fields  []AwaitedValue `json:"fields,omitempty"`
+}
+
+// Accepts reports whether a stage has every answer and field of another description.
+func (a Awaited) Accepts(other Awaited) bool {
+	lacks := func(in []AwaitedValue) func(AwaitedValue) bool {
+		return func(v AwaitedValue) bool {
+			return !slices.ContainsFunc(in, func(o AwaitedValue) bool { return o.Name == v.Name && o.Type == v.Type })
+		}
+	}
+	return !slices.ContainsFunc(other.Answers, lacks(a.Answers)) && !slices.ContainsFunc(other.Fields, lacks(a.Fields))
 }
 
 // AwaitedValue is an answer or a field of such a stage.

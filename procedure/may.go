@@ -120,14 +120,15 @@ func (d Snapshot) onCase(c Command) *Error {
 	return nil
 }
 
-// mayWithdraw: the person who filed the case, whoever acts for him, and the post in which he did. The server decides which residents may.
+// mayWithdraw: the person who filed the case, whoever acts for him, and the post in which he did. For a service account, that is any
+// post of its unit that could have filed it. The server decides which residents may.
 func (d Snapshot) mayWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.System() && i.Name == SystemSchedule.Name {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
-	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || i.Role == "" && d.Of.Starts(by.Role))
+	post := by.Unit == i.Unit && by.Role != Service && (by.Role == i.Role || (i.Role == "" || i.Role == Service) && d.Of.Starts(by.Role))
 	switch {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")

@@ -35,7 +35,7 @@ func (c flowCase) call(line flow.Line) {
 	for !c.over() && !c.moot() {
 		request.Persistent = false
 		first := c.send(request)
-		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "「" + request.Connection + "」收到发去的内容", Court: procedure.Time, Outside: true},
+		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
 			func() bool { return first.ended || c.moot() })
 		if first.stop(); first.delivered() || c.over() || c.moot() {
 			return

@@ -158,6 +158,9 @@ func (c Case) ownAlarm(t *task) {
 // signer, or got the task after the deadline, gets no red card. The superior is told who had it then.
 func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
 	p = procedure.Reminded{Task: t.id, Rung: rung}
+	if t.holder.Role == procedure.Service { // the post that follows it up is reminded and reported; the red card marks its own delay
+		return p, rung == procedure.RungRed
+	}
 	if rung == procedure.RungEscalate {
 		p.To = t.round.superior
 	}

@@ -53,7 +53,7 @@ func (m Loaded) initiator() (who procedure.Actor, known bool) {
 		return m.who.Actor(), true
 	}
 	roles := []procedure.Role{m.Case.InitiatorRole}
-	if m.Case.InitiatorRole == "" {
+	if m.Case.InitiatorRole == "" || m.Case.InitiatorRole == procedure.Service {
 		roles = append([]procedure.Role{m.proc.Initiator}, m.proc.Also...)
 	}
 	for _, r := range roles {

@@ -117,6 +117,16 @@ func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure
 	if why := r.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
+	if token := m.who.Actor(); m.who.Service != nil {
+		if r.Applicant != nil { // a system may answer in a case that it has filed itself
+			r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
+		}
+		for _, login := range []string{token.Responsible, token.Issuer} {
+			if why := r.Reason(procedure.Person{User: login}, postUnit); login != "" && why != "" {
+				return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
+			}
+		}
+	}
 	for _, d := range m.who.Represents {
 		if why := r.Reason(personIn(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
 			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)

@@ -8,16 +8,16 @@ import (
 	"gongzhi/server/rest"
 )
 
-// blockDisconnected blocks the answers of a service account whose connection was disabled, or given to another account, after its task opened.
+// blockDisconnected blocks the answers of a service account whose connection was disabled after its task opened.
 func (s *Service) blockDisconnected(ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker) error {
 	stage, _ := p.Stage(t.Stage)
 	if stage.System == "" || t.Holder.Role != procedure.Service {
 		return nil
 	}
 	all, err := s.Definitions.Connections(ctx, p.District)
-	if c, _ := record.FindConnection(all, stage.System); c.Disabled || procedure.ServiceUser(c.Account) != t.Holder.User {
+	if c, _ := record.FindConnection(all, stage.System); c.Disabled {
 		for _, o := range t.Options {
-			blockers[o.Answer] = Blocker{Why: rest.Conflict("connection.disabled", "「%s」已经停用，或者换了答复用的账号。这一步请由跟进的岗位办理。", stage.System)}
+			blockers[o.Answer] = Blocker{Why: rest.Conflict("connection.disabled", "「%s」已经停用。这一步请由跟进的岗位办理。", stage.System)}
 		}
 	}
 	return err

@@ -25,6 +25,11 @@ type retrace struct {
 func (m *migrator) list(from, to []Line, t *Track, known Values) (*Track, Values) {
 	r := &retrace{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
 	out := &Track{ID: t.ID, Own: t.Own}
+	for _, l := range from {
+		if l.connection() != "" && t.done(l.Name) != nil {
+			m.checkSystem(l)
+		}
+	}
 	var current *Line
 	target := -1
 	if t.ID != 0 {

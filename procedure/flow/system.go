@@ -22,6 +22,22 @@ func (d *Definition) awaited(l Line) procedure.Awaited {
 	return a
 }
 
+// checkSystem refuses to migrate a case that has reached a line of another system, if the next version names a different system there, or
+// would not understand the answers that this one has been told to give.
+func (m *migrator) checkSystem(reached Line) {
+	system := reached.connection()
+	for _, old := range m.old.Lines() {
+		next := m.next.Line(old.Name)
+		switch {
+		case old.connection() != system || next == nil || old.Call != nil && old.Name != reached.Name:
+		case next.connection() != system && next.connection() != "":
+			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connection())
+		case old.Ask != nil && next.Ask != nil && next.connection() == system && !m.next.awaited(*next).Accepts(m.old.awaited(*old)):
+			m.refuse("本件已经交给「%s」，新版改了它答复「%s」要用的代号", system, old.Ask.Title)
+		}
+	}
+}
+
 // systemStage refuses what only people may do at a stage.
 func (c *checker) systemStage(l Line, in place) {
 	s := l.Ask

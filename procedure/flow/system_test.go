@@ -106,3 +106,17 @@ func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
 	d.Stage(first(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At).System = "平台"
 	require.Equal(t, []string{"fixed"}, flawCodes(Unlawful(d)))
 }
+
+func TestACaseThatASystemHasStaysWithItsTerms(t *testing.T) {
+	t.Parallel()
+	d := systemOrder(t, "{name: result, ask: {$SYSTEM, answers: [{answer: done, label: 已办好}]}}", "{name: over, end: {state: completed, text: 已办结}}")
+	at := standing(d, Values{{Name: "matter", Is: "路灯不亮"}})
+	for want, change := range map[string]func(*Stage){
+		"": func(s *Stage) { s.Answers[0].Label = "已修复" },
+		"本件已经交给「平台」，新版换成了「省平台」":       func(s *Stage) { s.System = "省平台" },
+		"本件已经交给「平台」，新版改了它答复「结果」要用的代号": func(s *Stage) { s.Answers[0].Answer = "fixed" },
+	} {
+		next := changed(t, d, func(d *Definition) { change(d.Order[0].Ask) })
+		require.Equal(t, want, Migrate(d, next, at, Refit{Facts: at.Facts}).Refusal)
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/server/definitions"
+	"gongzhi/server/systems"
 )
 
 const workOrder = `format: 3
@@ -63,6 +64,17 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.True(t, director.Post("/tasks/"+own.ID+"/actions", Object{"action": "urge"}).Says("urge.system"))
 		require.False(t, answer(p.account, beside.ID, Object{"order_no": "A1"}).OK())
 		require.True(t, answer(p.account, own.ID, Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
+		var accounts systems.ServiceAccounts
+		w.Admin.Get("/service-accounts").Into(&accounts)
+		account := accounts.Items[0].ServiceAccount
+		entrust := func(login string) {
+			w.Admin.Do(http.MethodPut, "/service-accounts/platform", Object{"revision": account.Revision, "disabled": false, "name": account.Name,
+				"unit": account.Unit, "responsible": login, "scopes": account.Scopes}).Must()
+			account.Revision++
+		}
+		entrust(director.User)
+		require.Contains(t, string(answer(p.account, own.ID, Object{"order_no": "A1"}).Body), "掌握这个令牌的人")
+		entrust(account.Responsible)
 		w.loseEngine()
 		answer(p.account, own.ID, Object{"order_no": "A1"}).Must()
 		require.Equal(t, "已办好：A1", c.Case.Result)

@@ -97,28 +97,33 @@ func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
 	return n > 0, nil
 }
 
-// dropOvertaken drops the reminders that still wait when a more urgent one of the same task has followed, and the texts to a resident who
-// has got a later one.
-const dropOvertaken = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND (kind IN ('early', 'yellow', 'due')
-	AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number AND later.task = deliveries.task
-		AND later.user_id = deliveries.user_id AND later.at >= deliveries.at AND (later.kind = 'red'
-			OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))
-	OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
-		AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent'))`
+// The conditions under which a waiting delivery is not sent any more.
+const (
+	taskEnded = `task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`
+	// departed: it is about a task, and its recipient has no post and represents nobody on a day, which is given twice.
+	departed = `task <> '' AND kind NOT IN ('received', 'progress')
+		AND NOT EXISTS (SELECT 1 FROM posts JOIN users ON users.id = posts.user_id
+			WHERE posts.user_id = deliveries.user_id AND NOT users.disabled AND (posts.to_day = '' OR posts.to_day >= ?))
+		AND NOT EXISTS (SELECT 1 FROM delegations WHERE to_user = deliveries.user_id AND revoked = 9223372036854775807 AND end_day >= ?)`
+	// overtaken: a more urgent reminder of the same task has followed, or the resident has got a later text.
+	overtaken = `kind IN ('early', 'yellow', 'due')
+		AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number AND later.task = deliveries.task
+			AND later.user_id = deliveries.user_id AND later.at >= deliveries.at AND (later.kind = 'red'
+				OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))
+		OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
+			AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent')`
 
-// dropDeparted drops the messages about tasks to people who have no post any more on a day.
-const dropDeparted = `UPDATE deliveries SET state = 'dropped', reason = ? WHERE ` + waiting + ` AND task <> '' AND kind NOT IN ('received', 'progress')
-	AND NOT EXISTS (SELECT 1 FROM posts JOIN users ON users.id = posts.user_id
-		WHERE posts.user_id = deliveries.user_id AND NOT users.disabled AND (posts.to_day = '' OR posts.to_day >= ?))
-	AND NOT EXISTS (SELECT 1 FROM delegations WHERE to_user = deliveries.user_id AND revoked = 9223372036854775807 AND end_day >= ?)`
+	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded + ` THEN '这一步已经结束，不再发送'
+		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已经离任，不再发送' END
+		WHERE ` + waiting + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
+)
 
 // deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
 const deleteStandby = `DELETE FROM deliveries WHERE ` + waiting + ` AND reason = ? AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
-// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. A delivery whose task was done meanwhile is dropped,
-// and so is an overtaken reminder.
+// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. It drops those that are outdated.
 func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
@@ -136,18 +141,10 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
 			return fmt.Errorf("delete the SMS on standby: %w", err)
 		}
-		err := tx.Exec(`UPDATE deliveries SET state = 'dropped', reason = ? WHERE state IN ('queued', 'sending') AND held <= ? AND next_at <= ?
-			AND task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`,
-			"这一步已经结束，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error
-		if err != nil {
-			return fmt.Errorf("drop deliveries: %w", err)
-		}
 		day := calendar.DateOf(t.Case).String()
-		if err := tx.Exec(dropDeparted, "本人已经离任，不再发送", db.Micros(t.Case), db.Micros(t.Engine), day, day).Error; err != nil {
-			return fmt.Errorf("drop the deliveries to people who have left: %w", err)
-		}
-		if err := tx.Exec(dropOvertaken, "已有更新的提醒，不再发送", db.Micros(t.Case), db.Micros(t.Engine)).Error; err != nil {
-			return fmt.Errorf("drop overtaken reminders: %w", err)
+		err := tx.Exec(dropOutdated, db.Micros(t.Case), db.Micros(t.Engine), day, day).Error
+		if err != nil {
+			return fmt.Errorf("drop outdated deliveries: %w", err)
 		}
 		err = db.Each(tx, func(r *sql.Rows) error {
 			var row deliveryRow

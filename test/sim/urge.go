@@ -46,7 +46,8 @@ func (c *Case) urgeStage(by *Actor) {
 	first, all := c.task(Pick(w, offers).Task), w.Chance(80)
 	want := []string{first.ID}
 	for _, t := range page.Tasks {
-		if all && t.ID != first.ID && t.Stage == first.Stage && t.State == record.TaskOpen && !t.Unmanned && !t.My && c.mayUrge(t.ID, w.Now(), len(c.Events)) {
+		if all && t.ID != first.ID && t.Stage == first.Stage && t.State == record.TaskOpen && !t.Unmanned && !t.My && t.Holder.Role != procedure.Service &&
+			c.mayUrge(t.ID, w.Now(), len(c.Events)) {
 			want = append(want, t.ID)
 		}
 	}

@@ -7,14 +7,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
 	"time"
-
-	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"gongzhi/internal/netfault"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/record"
+	"gongzhi/internal/webhook"
 )
 
 const (
@@ -71,22 +69,10 @@ func (p poster) request(ctx context.Context, to record.Endpoint, id string, m Me
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", id, err)
 	}
-	signer, err := standardwebhooks.NewWebhook(to.Secret)
+	r, err := webhook.NewRequest(ctx, to.URL, id, string(body), m.Timestamp, to.Secret)
 	if err != nil {
-		return nil, fmt.Errorf("read the secret for %s: %w", id, err)
+		return nil, &record.CallFailure{Reason: "接收地址或者签名密钥无效"}
 	}
-	signature, err := signer.Sign(id, m.Timestamp, body)
-	if err != nil {
-		return nil, fmt.Errorf("sign %s: %w", id, err)
-	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, to.URL, bytes.NewReader(body))
-	if err != nil {
-		return nil, &record.CallFailure{Reason: "接收地址无效"}
-	}
-	r.Header.Set("Content-Type", "application/json")
-	r.Header.Set(standardwebhooks.HeaderWebhookID, id)
-	r.Header.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(m.Timestamp.Unix(), 10))
-	r.Header.Set(standardwebhooks.HeaderWebhookSignature, signature)
 	if to.Token != "" {
 		r.Header.Set("Authorization", "Bearer "+to.Token)
 	}
@@ -121,20 +107,9 @@ func (p poster) accepted(r *http.Response) error {
 	case code == http.StatusNotFound || code == http.StatusMethodNotAllowed || code == http.StatusGone:
 		f.Reason += "，这个地址不接收"
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
-		f.Reason, f.Transient, f.RetryAfter = f.Reason+"，暂时不能处理", true, retryAfter(r.Header.Get("Retry-After"), p.now())
+		f.Reason, f.Transient, f.RetryAfter = f.Reason+"，暂时不能处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
 	default:
 		f.Reason += "，不接受发去的内容"
 	}
 	return f
-}
-
-// retryAfter reads the header's seconds or date. It returns 0 for anything else.
-func retryAfter(header string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(header, 10, 31); err == nil {
-		return time.Duration(seconds) * time.Second
-	}
-	if at, err := http.ParseTime(header); err == nil {
-		return max(at.Sub(now), 0)
-	}
-	return 0
 }

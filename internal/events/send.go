@@ -3,20 +3,15 @@ package events
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
-	"strings"
 	"time"
-
-	webhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"gongzhi/internal/netfault"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/record"
+	"gongzhi/internal/webhook"
 )
 
 const (
@@ -24,8 +19,6 @@ const (
 	Timeout = 15 * time.Second
 	// Overlap is how long the former secret of a subscription signs too.
 	Overlap = 24 * time.Hour
-	// maxPause bounds what a receiver's Retry-After can ask for.
-	maxPause = 24 * time.Hour
 	// maxDrained is how much of a response is read, so that its connection can be used again. Nothing of it is kept.
 	maxDrained = 16 << 10
 )
@@ -33,13 +26,6 @@ const (
 // pauses lie between the ten attempts, as the Standard Webhooks specification suggests: about 76 hours in all.
 var pauses = []time.Duration{5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour,
 	20 * time.Hour, 24 * time.Hour}
-
-// NewSecret returns a signing secret.
-func NewSecret() string {
-	key := make([]byte, 32)
-	_, _ = rand.Read(key) // never fails
-	return "whsec_" + base64.StdEncoding.EncodeToString(key)
-}
 
 // response is what a receiver has answered, or why it has not. failure never quotes the URL, which may hold a secret.
 type response struct {
@@ -73,26 +59,7 @@ func signed(ctx context.Context, sub record.Subscription, p record.Push, now tim
 	if sub.Former != "" && now.Before(sub.FormerUntil) {
 		secrets = append(secrets, sub.Former)
 	}
-	signatures := make([]string, len(secrets))
-	for i, secret := range secrets {
-		signer, err := webhooks.NewWebhook(secret)
-		if err != nil {
-			return nil, err
-		}
-		if signatures[i], err = signer.Sign(p.ID, now, []byte(p.Body)); err != nil {
-			return nil, err
-		}
-	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, sub.URL, strings.NewReader(p.Body))
-	if err != nil {
-		return nil, err
-	}
-	r.Header.Set("Content-Type", "application/json")
-	r.Header.Set("User-Agent", "gongzhi")
-	r.Header.Set(webhooks.HeaderWebhookID, p.ID)
-	r.Header.Set(webhooks.HeaderWebhookTimestamp, strconv.FormatInt(now.Unix(), 10))
-	r.Header.Set(webhooks.HeaderWebhookSignature, strings.Join(signatures, " "))
-	return r, nil
+	return webhook.NewRequest(ctx, sub.URL, p.ID, p.Body, now, secrets...)
 }
 
 func failureOf(err error) string {
@@ -117,7 +84,7 @@ func judge(p record.Push, r response, now time.Time) record.PushOutcome {
 	default:
 		o.Attempt.Error = fmt.Sprintf("对方回答 %d", r.status)
 	}
-	if pause := retryAfter(r.retryAfter, now); pause > 0 {
+	if pause := webhook.RetryAfter(r.retryAfter, now); pause > 0 {
 		o.NotBefore = now.Add(pause)
 	}
 	if p.Type == Ping || p.Failures >= len(pauses) {
@@ -130,15 +97,4 @@ func judge(p record.Push, r response, now time.Time) record.PushOutcome {
 		o.Due = o.NotBefore
 	}
 	return o
-}
-
-// retryAfter reads a Retry-After header, in seconds or as a date. It returns 0 for anything else, and at most maxPause.
-func retryAfter(header string, now time.Time) time.Duration {
-	if seconds, err := strconv.ParseUint(header, 10, 64); err == nil {
-		return time.Duration(min(seconds, uint64(maxPause/time.Second))) * time.Second
-	}
-	if at, err := http.ParseTime(header); err == nil {
-		return max(0, min(at.Sub(now), maxPause))
-	}
-	return 0
 }

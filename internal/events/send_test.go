@@ -11,16 +11,6 @@ import (
 
 var noon = time.Date(2026, 9, 21, 12, 0, 0, 0, time.UTC)
 
-func TestRetryAfter(t *testing.T) {
-	t.Parallel()
-	for header, want := range map[string]time.Duration{
-		"": 0, "soon": 0, "-5": 0, "120": 2 * time.Minute, "9999999999999": maxPause,
-		"Mon, 21 Sep 2026 13:00:00 GMT": time.Hour, "Mon, 21 Sep 2026 11:00:00 GMT": 0, "Tue, 21 Sep 2027 12:00:00 GMT": maxPause,
-	} {
-		require.Equal(t, want, retryAfter(header, noon), header)
-	}
-}
-
 // Whatever a receiver answers, only 2xx delivers, and nothing waits longer than a day.
 func FuzzJudge(f *testing.F) {
 	f.Add(200, "", uint8(0))
@@ -29,7 +19,7 @@ func FuzzJudge(f *testing.F) {
 	f.Fuzz(func(t *testing.T, status int, header string, failures uint8) {
 		o := judge(record.Push{Failures: int(failures)}, response{status: status, retryAfter: header}, noon)
 		require.Equal(t, status >= 200 && status < 300, o.State == record.PushDelivered)
-		require.False(t, o.Due.After(noon.Add(maxPause)) || o.NotBefore.After(noon.Add(maxPause)))
+		require.False(t, o.Due.After(noon.Add(24*time.Hour)) || o.NotBefore.After(noon.Add(24*time.Hour)))
 		require.False(t, o.State == record.PushPending && o.Due.Before(noon))
 	})
 }

@@ -2,12 +2,11 @@ package connections
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/base64"
 	"net/url"
 	"strings"
 
 	"gongzhi/internal/record"
+	"gongzhi/internal/webhook"
 	"gongzhi/server/rest"
 )
 
@@ -37,9 +36,7 @@ func (s *Service) changed(ctx context.Context, old record.Connection, change Con
 	case c.Token != "" && change.Token == nil && origin(c.URL) != origin(old.URL):
 		return c, rest.Invalid("connection.token", "换了主机，原来的令牌不会发给它。请重新填写令牌，或者不再使用令牌。")
 	case c.Secret == "" || change.NewSecret:
-		key := make([]byte, 32)
-		_, _ = rand.Read(key) // it never fails
-		c.Secret = "whsec_" + base64.StdEncoding.EncodeToString(key)
+		c.Secret = webhook.NewSecret()
 	}
 	return c, nil
 }

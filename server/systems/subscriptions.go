@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/events"
 	"gongzhi/internal/record"
+	"gongzhi/internal/webhook"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -76,7 +77,7 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 		return nil, err
 	}
 	sub := record.Subscription{ID: rest.NewID(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
-		Secret: events.NewSecret()}
+		Secret: webhook.NewSecret()}
 	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types), s.Auth.RequireProof(ctx)); err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 	if err != nil {
 		return nil, err
 	}
-	secret := events.NewSecret()
+	secret := webhook.NewSecret()
 	return rest.Answer(SubscriptionSecret{in.ID, secret}), s.Store.ChangeSubscription(ctx, a.Code, in.ID, "更换签名密钥", func(sub *record.Subscription) {
 		sub.Secret, sub.Former, sub.FormerUntil = secret, sub.Secret, s.Clock.Engine().Add(events.Overlap)
 	})

@@ -113,8 +113,9 @@ var Table = []Rule{
 	{Folder: "verify", Never: join(frameworks, effects)},
 	// Choosing messages, recipients and times is pure; only the channels below do I/O.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
+	{Folder: "internal/webhook", Never: frameworks},
 	// Calls of definitions leave through the same allow-list as webhooks.
-	{Folder: "internal/calls", Ours: join(pure, []string{"internal/netfault", "internal/notify/channel"}), Never: frameworks},
+	{Folder: "internal/calls", Ours: join(pure, []string{"internal/netfault", "internal/notify/channel", "internal/webhook"}), Never: frameworks},
 	{Folder: "internal/netfault", Never: frameworks},
 	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/netfault", "internal/notify"}), Never: frameworks},
 	// Single sign-on establishes identity, and knows nothing of accounts and posts.
@@ -132,7 +133,7 @@ var Table = []Rule{
 	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.
-	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/netfault", "internal/notify/channel"}), Never: frameworks},
+	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/netfault", "internal/notify/channel", "internal/webhook"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
@@ -140,14 +141,14 @@ var Table = []Rule{
 	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso", "internal/workplace"}), Never: []string{temporal, gorm}},
 	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
-	{Folder: "server/connections", Ours: services, Never: frameworks},
+	{Folder: "server/connections", Ours: join(services, []string{"internal/webhook"}), Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
 	{Folder: "server/feedback", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},
 	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
-	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops"}), Never: frameworks},
+	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/webhook"}), Never: frameworks},
 	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
 

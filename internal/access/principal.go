@@ -20,7 +20,9 @@ type Principal struct {
 	First       string       // what the person has to do before anything else: FirstPassword, FirstFactor
 	Disabled    bool         // the unit of the active post is out of use: nothing new is started there
 
-	Service *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
+	// TokenHolders are a service account's responsible person and the issuer of its token.
+	TokenHolders []Account
+	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
 	issuer string       // of a service account's token, unless he is still its responsible person
 	usable []assignment // see Usable

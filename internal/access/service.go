@@ -29,6 +29,7 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 		issuer = ""
 	}
 	var communities []string
+	var holders []Account
 	for _, login := range []string{a.Responsible, issuer} {
 		if login == "" {
 			continue
@@ -37,14 +38,15 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 		if err != nil && procedure.AsError(err) == nil {
 			return nil, err
 		}
-		communities = append(communities, communitiesOf(person.Posts, units)...)
+		person.User.ID = login // also of an account that cannot be read any more
+		holders, communities = append(holders, person), append(communities, communitiesOf(person.Posts, units)...)
 	}
 	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}, DeputyIn: communities}}
 	if a.Has(record.ScopeRead) {
 		scope = append(scope, record.Grant{Paths: []string{a.Path}, DeputyIn: append([]string{a.Unit}, communities...)})
 	}
 	post := record.Post{ID: a.User(), User: a.User(), Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title()}
-	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, issuer: issuer}
+	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, TokenHolders: holders, issuer: issuer}
 	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
 }
 

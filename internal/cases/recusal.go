@@ -117,14 +117,12 @@ func (m Loaded) recusedAs(by procedure.Actor, stage, postUnit string) *procedure
 	if why := r.Reason(personIn(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
-	if token := m.who.Actor(); m.who.Service != nil {
-		if r.Applicant != nil { // a system may answer in a case that it has filed itself
-			r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
-		}
-		for _, login := range []string{token.Responsible, token.Issuer} {
-			if why := r.Reason(procedure.Person{User: login}, postUnit); login != "" && why != "" {
-				return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
-			}
+	if m.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
+		r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
+	}
+	for _, h := range m.who.TokenHolders {
+		if why := r.Reason(personIn(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
+			return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
 		}
 	}
 	for _, d := range m.who.Represents {

@@ -192,6 +192,26 @@ func TestABacklogOfFirstFailuresIsListed(t *testing.T) {
 	require.Regexp(t, "2 个事件推送不到.*对方回答 502", incidents(s.World))
 }
 
+func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
+	t.Parallel()
+	w := withHotline(t, "")
+	issue(w, 90)
+	told := func() int64 {
+		require.NoError(t, servertest.FeatureOf[*systems.Service](w).Chores(t.Context()))
+		return int64(w.Rows("outbox"))
+	}
+	script := storetest.NewScript("XW-ZR-2026-101")
+	task := script.Task(procedure.Holder{Unit: "XW-TJ", Role: procedure.Service, User: procedure.ServiceUser("hotline")}, 3)
+	appendAll(w, script)
+	require.Equal(t, int64(w.Rows("outbox")), told(), "it is not late yet")
+	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
+	appendAll(w, script)
+	before := int64(w.Rows("outbox"))
+	require.Equal(t, []int64{before + 1, before + 1}, []int64{told(), told()})
+	w.After(day)
+	require.Equal(t, before+2, told())
+}
+
 func TestReceiversThatRedirectHangOrAskForAPause(t *testing.T) {
 	t.Parallel()
 	s := subscribe(t, loopback)

@@ -220,20 +220,20 @@ func groupsOf(parts []string) []string {
 	}
 	for _, part := range parts {
 		var previous rune
-		word := ""
-		for _, r := range part {
+		start := 0 // of the run of other letters
+		for i, r := range part {
 			if !unicode.Is(unicode.Han, r) {
-				word, previous = word+string(r), 0
+				previous = 0
 				continue
 			}
-			add(word)
-			word = ""
+			add(part[start:i])
+			start = i + utf8.RuneLen(r)
 			if previous != 0 {
 				add(string([]rune{previous, r}))
 			}
 			previous = r
 		}
-		add(word)
+		add(part[start:])
 	}
 	return out
 }

@@ -1,13 +1,10 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
 	"errors"
 	"fmt"
-	"strings"
-	"unicode/utf8"
 
 	"gorm.io/gorm"
 
@@ -20,7 +17,7 @@ import (
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
 	var unit unitRow
-	c := seenNamed(s, casesTable, "number")
+	c := seen(s, casesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.sql,
 		append([]any{number}, c.args...)...).Row().Scan(&body, &unit.Name, &unit.Former)
 	if errors.Is(err, sql.ErrNoRows) {
@@ -44,7 +41,7 @@ func noCase(number string) error {
 // one moment; CodeCase as Case.
 func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
-	c := seenNamed(s, casesTable, "number")
+	c := seen(s, casesTable, "number")
 	found := false
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
@@ -89,92 +86,6 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 		return record.Desk{}, fmt.Errorf("read the case with its tasks: %w", err)
 	}
 	return desk, nil
-}
-
-// caseOrders are the ways of sorting cases.
-var caseOrders = map[string]db.Order[int64]{
-	"due":     db.Ascending("cases.due", "next_due", "number"),
-	"started": db.Descending("cases.started", "started_at", "number"),
-	"changed": db.Descending("cases.changed", "changed_at", "number"),
-}
-
-// Cases lists the cases that the scope sees and the filter chooses, a page at a time.
-func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error) {
-	var page record.Page[record.Case]
-	o, ok := caseOrders[cmp.Or(f.Sort, "due")]
-	if !ok {
-		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
-	}
-	focus, ok := inFocus(f.Focus, f.Now)
-	if !ok {
-		return page, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
-	}
-	c := seen(s, casesTable, "number").and(concerning(f.Area)).and(focus)
-	q, limit, err := o.Page(r.filterCases(r.db.Read(ctx).Where(c.sql, c.args...), s, f), f.After, f.Limit)
-	if err != nil {
-		return page, err
-	}
-	var rows []caseRow
-	if err := q.Find(&rows).Error; err != nil {
-		return page, fmt.Errorf("read cases: %w", err)
-	}
-	rows, page.Next = db.Cut(o, rows, limit, func(c caseRow) (int64, string) {
-		switch f.Sort {
-		case "started":
-			return c.StartedAt, c.Number
-		case "changed":
-			return c.ChangedAt, c.Number
-		}
-		return c.NextDue, c.Number
-	})
-	page.Items, err = r.caseList(ctx, rows)
-	return page, err
-}
-
-func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
-	if f.Kind != "" {
-		q = q.Where("kind = ?", string(f.Kind))
-	}
-	if len(f.Kinds) > 0 {
-		q = q.Where("kind IN ?", f.Kinds)
-	}
-	if f.Segment != "" {
-		q = q.Where("? = ?", r.segment(), f.Segment)
-	}
-	if f.State != "" {
-		q = q.Where("state = ?", string(f.State))
-	}
-	if f.Open != nil {
-		q = q.Where("open = ?", *f.Open)
-	}
-	if f.Card != "" {
-		q = q.Where("card = ?", f.Card)
-	}
-	if f.Mine {
-		q = byPeople(q, s, casesTable, "number", "initiator IN ?")
-	}
-	if f.Unit != "" {
-		q = q.Where("unit IN (?)", below(q, f.Unit))
-	}
-	if f.Phrase != "" {
-		q = q.Where(containingPhrase(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
-	}
-	return searchCases(q, f.Text)
-}
-
-// below chooses the codes of a unit and of all units below it.
-func below(q *gorm.DB, unit string) *gorm.DB {
-	root := fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
-	return fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(maxRune))
-}
-
-// unitsNamed chooses the codes of the units whose present or former names contain a text.
-func unitsNamed(q *gorm.DB, text string) *gorm.DB {
-	names := "lower(name)"
-	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
-		names = "name || ' ' || former"
-	}
-	return containing(fresh(q).Table("units").Select("code"), names, text)
 }
 
 // caseList decodes rows and names their procedures and units.

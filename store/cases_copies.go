@@ -38,7 +38,7 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
 			return err
 		}
-		if err := markRead(tx, stored); err != nil {
+		if err := markRead(out, stored); err != nil {
 			return err
 		}
 		chain := chainRow{CaseNumber: c.Case}
@@ -57,7 +57,8 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 	return stored, fresh, err
 }
 
-func markRead(tx *gorm.DB, c record.Command) error {
+func markRead(out *db.Script, c record.Command) error {
+	tx := out.TX
 	var kase caseRow
 	err := tx.Where("number = ?", c.Case).Take(&kase).Error
 	switch {
@@ -77,22 +78,27 @@ func markRead(tx *gorm.DB, c record.Command) error {
 		return fmt.Errorf("read the copy: %w", err)
 	}
 	mark := copyReadRow{CaseNumber: c.Case, Copy: c.Task, Command: c.ID, Reader: c.Actor.Title(), At: db.Micros(c.At)}
-	if copied.Unread {
-		result := db.Once(tx, "case_number", "copy").Create(&mark)
-		if result.Error != nil {
-			return fmt.Errorf("mark the copy: %w", result.Error)
-		}
-		if result.RowsAffected == 1 {
-			return nil
-		}
+	result := db.Once(tx, "case_number", "copy").Create(&mark)
+	if result.Error != nil {
+		return fmt.Errorf("mark the copy: %w", result.Error)
 	}
-	return db.Conflict(CodeCopyRead, "这份抄送已经阅过")
+	if !copied.Unread || result.RowsAffected == 0 {
+		return db.Conflict(CodeCopyRead, "这份抄送已经阅过")
+	}
+	if err := applyLaterReads(tx, where("case_number = ?", c.Case)); err != nil {
+		return err
+	}
+	holder := countKey{holderUnit: copied.HolderUnit, holderRole: copied.HolderRole, holderUser: copied.HolderUser, kind: procedure.Kind(kase.Kind)}
+	return countDeltas{holder: -1}.write(out)
 }
 
-// unreadOf limits a query to the copies of a scope that nobody has read.
-func unreadOf(q *gorm.DB, s record.Scope) *gorm.DB {
-	return heldBy(q, s, copiesTable, "unread").Where("NOT EXISTS (?)", fresh(q).Table(copyReadsTable).Select("1").
-		Where("copy_reads.case_number = copies.case_number AND copy_reads.copy = copies.id"))
+// applyLaterReads clears the unread flag of the copies that were read after their cases had closed. The condition is on copy_reads.
+func applyLaterReads(tx *gorm.DB, of condition) error {
+	err := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.sql+")", of.args...).Error
+	if err != nil {
+		return fmt.Errorf("mark copies as read: %w", err)
+	}
+	return nil
 }
 
 // readLater adds to copies that they were read after their case had been closed.

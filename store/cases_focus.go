@@ -64,7 +64,7 @@ func concerning(unit string) condition {
 	if unit == "" {
 		return where("1 = 1")
 	}
-	return where("EXISTS (SELECT 1 FROM case_areas WHERE path = (SELECT path FROM units WHERE code = ?) AND case_number = cases.number)", unit)
+	return exists(where("case_areas WHERE path = (SELECT path FROM units WHERE code = ?) AND case_number = cases.number", unit))
 }
 
 // HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.

@@ -35,18 +35,31 @@ func (c condition) and(d condition) condition {
 	return condition{c.sql + " AND " + d.sql, append(slices.Clip(c.args), d.args...)}
 }
 
+// joined puts pieces of SQL together with a separator.
+func joined(separator string, list []condition) (all condition) {
+	for i, c := range list {
+		if i > 0 {
+			all.sql += separator
+		}
+		all.sql += c.sql
+		all.args = append(all.args, c.args...)
+	}
+	return all
+}
+
 // either joins conditions by OR; none of them is false.
 func either(list []condition) condition {
 	if len(list) == 0 {
 		return where("1 = 0")
 	}
-	all := condition{"(" + list[0].sql, slices.Clip(list[0].args)}
-	for _, c := range list[1:] {
-		all.sql += " OR " + c.sql
-		all.args = append(all.args, c.args...)
-	}
-	all.sql += ")"
-	return all
+	all := joined(" OR ", list)
+	return condition{"(" + all.sql + ")", all.args}
+}
+
+// exists is a subquery that is run for each row; c starts with its table. OFFSET keeps PostgreSQL from hashing the table instead, which
+// takes longer with every closed case.
+func exists(c condition) condition {
+	return condition{"EXISTS (SELECT 1 FROM " + c.sql + " LIMIT 1 OFFSET 0)", c.args}
 }
 
 // within limits a query to the cases a scope sees. The column of the table holds the case number.
@@ -55,50 +68,58 @@ func within(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 	return q.Where(c.sql, c.args...)
 }
 
-// seen are the cases a scope sees.
+// seen is the condition that a scope sees the case of a row. It is checked row by row, so something else must keep the rows few.
 func seen(s record.Scope, table, column string) condition {
-	return seenAmong(s, table, column, column+" IN (SELECT case_number FROM "+holdersTable+" WHERE ")
-}
-
-// seenNamed is seen for a query that names its cases. It looks at their holders, where a list gathers all cases that the scope has held.
-func seenNamed(s record.Scope, table, column string) condition {
-	return seenAmong(s, table, column, "EXISTS (SELECT 1 FROM "+holdersTable+" WHERE case_number = "+table+"."+column+" AND ")
-}
-
-// seenAmong: holders begins the subquery that a condition on the holders ends.
-func seenAmong(s record.Scope, table, column, holders string) condition {
 	var list []condition
 	for _, g := range s {
-		list = append(list, ofKinds(sees(g, table, column, holders), g, table, column))
+		list = append(list, ofKinds(sees(g, table, column), g, table, column))
 	}
 	return either(list)
 }
 
 // sees are the cases of a grant, whatever their procedure: a unit of its subtrees, one of its posts or one of its people is
 // the initiator, or ever held a task or a copy.
-func sees(g record.Grant, table, column, holders string) condition {
+func sees(g record.Grant, table, column string) condition {
 	if g.Everything {
 		return where("1 = 1")
 	}
 	var list []condition
 	if len(g.Paths) > 0 {
-		// Asked for each case in the order of the page, which ends early, rather than sorting all cases of a city.
-		list = append(list, where("EXISTS (SELECT 1 FROM "+areasTable+" WHERE path IN ? AND case_number = "+table+"."+column+")", g.Paths))
+		list = append(list, exists(where(areasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Paths)))
 	}
-	var held []condition
+	if held := holdersIn(g); len(held) > 0 {
+		list = append(list, exists(where(holdersTable+" WHERE case_number = "+table+"."+column).and(either(held))))
+	}
+	return either(list)
+}
+
+// holdersIn are the conditions for a grant's rows in case_holders, without the posts of units whose subtrees it sees anyway.
+func holdersIn(g record.Grant) (held []condition) {
 	for _, h := range g.Holders {
-		if h.Unit != "" {
+		within := func(path string) bool { return strings.HasSuffix(path, "/"+h.Unit+"/") }
+		if h.Unit != "" && !slices.ContainsFunc(g.Paths, within) {
 			held = append(held, where("unit = ? AND role = ? AND user_id = ?", h.Unit, string(h.Role), ""))
 		}
 	}
 	if users := named(g); len(users) > 0 {
 		held = append(held, where("user_id IN ?", users))
 	}
-	if len(held) > 0 {
-		c := either(held)
-		list = append(list, condition{holders + c.sql + ")", c.args})
+	return held
+}
+
+// seenCases is a set that contains the cases that a scope sees, some of them more than once. A scope that sees everything has none.
+func seenCases(s record.Scope) (set condition, limited bool) {
+	var sets []condition
+	for _, g := range s {
+		if g.Everything {
+			return set, false
+		}
+		sets = append(sets, where("SELECT case_number FROM "+areasTable+" WHERE path IN ?", g.Paths))
+		for _, c := range holdersIn(g) {
+			sets = append(sets, condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args})
+		}
 	}
-	return either(list)
+	return unionAll(sets...), len(sets) > 0
 }
 
 // keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
@@ -114,7 +135,7 @@ func ofKinds(c condition, g record.Grant, table, column string) condition {
 	switch {
 	case len(g.Kinds) == 0:
 		return c
-	case table == casesTable:
+	case table == casesTable || table == countsTable:
 		return c.and(where("kind IN ?", g.Kinds))
 	}
 	return c.and(where("EXISTS (SELECT 1 FROM "+casesTable+" WHERE "+casesTable+".number = "+table+"."+column+" AND "+
@@ -129,7 +150,8 @@ func named(g record.Grant) []string {
 			users = append(users, h.User)
 		}
 	}
-	return users
+	slices.Sort(users)
+	return slices.Compact(users)
 }
 
 // people are the person, or those represented.
@@ -137,43 +159,81 @@ func people(g record.Grant) []string {
 	return slices.DeleteFunc(slices.Clone(g.Users), func(user string) bool { return user == "" })
 }
 
-// byPeople limits a query to the rows that name one of the people of a grant: naming has a question mark wherever they may
-// stand. The column of the table holds the case number.
-func byPeople(q *gorm.DB, s record.Scope, table, column, naming string) *gorm.DB {
-	var list []condition
+// everybody lists the people of all grants.
+func everybody(s record.Scope) (users []string) {
 	for _, g := range s {
-		users := people(g)
-		if len(users) == 0 {
-			continue
-		}
-		by := condition{"(" + naming + ")", slices.Repeat([]any{users}, strings.Count(naming, "?"))}
-		list = append(list, ofKinds(by, g, table, column))
+		users = append(users, people(g)...)
 	}
-	c := either(list)
-	return q.Where(c.sql, c.args...)
+	return users
 }
 
-// heldBy limits a query to tasks or copies in the court of a scope: of its posts, or handed to one of its people by name.
-// flag is the column that makes them open or unread; it stands beside each holder so that one index answers both.
-func heldBy(q *gorm.DB, s record.Scope, table, flag string) *gorm.DB {
-	var list []condition
+// owner is one post or person of a grant, as a condition on the columns that name it. An index finds its rows in the order of a list.
+type owner struct {
+	is    condition
+	grant record.Grant
+}
+
+// peopleIn returns the people of a scope as one column names them.
+func peopleIn(s record.Scope, column string) (owners []owner) {
 	for _, g := range s {
-		var held []condition
-		for _, h := range g.Holders {
-			if h.User == "" && h.Unit != "" {
-				held = append(held, where("holder_unit = ? AND holder_role = ? AND holder_user = ? AND "+flag+" = ?",
-					h.Unit, string(h.Role), "", true))
-			}
-		}
-		if users := named(g); len(users) > 0 {
-			held = append(held, where("holder_user IN ? AND "+flag+" = ?", users, true))
-		}
-		for _, one := range held { // each for itself, so that each is found by its index
-			list = append(list, ofKinds(one, g, table, "case_number"))
+		for _, user := range people(g) {
+			owners = append(owners, owner{where(column+" = ?", user), g})
 		}
 	}
-	c := either(list)
-	return q.Where(c.sql, c.args...)
+	return owners
+}
+
+// actorsOf returns the people of a scope as those who answered a task, or for whom it was answered.
+func actorsOf(s record.Scope) []owner {
+	return append(peopleIn(s, "actor_user"), peopleIn(s, "actor_for")...)
+}
+
+// holdersOf returns the holders of a scope's tasks and copies: its posts, and its people by name.
+func holdersOf(s record.Scope) (owners []owner) {
+	for _, g := range s {
+		for _, h := range g.Holders {
+			if h.User == "" && h.Unit != "" {
+				owners = append(owners, owner{where("holder_unit = ? AND holder_role = ? AND holder_user = ''", h.Unit, string(h.Role)), g})
+			}
+		}
+		for _, user := range named(g) {
+			owners = append(owners, owner{where("holder_user = ?", user), g})
+		}
+	}
+	return owners
+}
+
+// eachOf returns for each owner the condition for its rows of a table. Further conditions stand beside each owner, so that one index
+// answers both.
+func eachOf(owners []owner, table string, also ...condition) (list []condition) {
+	column := "case_number"
+	if table == casesTable {
+		column = "number"
+	}
+	for _, o := range owners {
+		list = append(list, ofKinds(joined(" AND ", append([]condition{o.is}, also...)), o.grant, table, column))
+	}
+	return list
+}
+
+// anyOf is the condition for the rows of all owners.
+func anyOf(owners []owner, table string, also ...condition) condition {
+	return either(eachOf(owners, table, also...))
+}
+
+// firstOfEach returns a query for the first rows of a sorted and limited query under any of some conditions. An index returns the rows of
+// each condition in order; joined by OR, all their rows would be read and sorted.
+func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
+	if len(list) == 0 {
+		return page.Where("1 = 0")
+	}
+	page = page.Session(&gorm.Session{})
+	parts := make([]condition, len(list))
+	for i, c := range list {
+		parts[i] = where("SELECT * FROM (?) AS part", page.Where(c.sql, c.args...))
+	}
+	all := joined(" UNION ", parts)
+	return fresh(page).Table("("+all.sql+") AS parts", all.args...)
 }
 
 // containing limits a query to rows whose search column contains every word of a text.
@@ -196,7 +256,7 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 		return nil, nil
 	}
 	var found []string
-	c := seenNamed(s, casesTable, "number")
+	c := seen(s, casesTable, "number")
 	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.sql, c.args...).Pluck("number", &found).Error; err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}

@@ -16,7 +16,7 @@ import (
 // Task finds a task of a case that the scope sees; CodeTask for a foreign one as for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	var row taskRow
-	c := seenNamed(s, tasksTable, "case_number")
+	c := seen(s, tasksTable, "case_number")
 	err := r.db.Read(ctx).Where("id = ?", id).Where(c.sql, c.args...).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return record.Task{}, db.NotFound(CodeTask, "没有这项待办，或您无权查看")
@@ -80,11 +80,20 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err != nil {
 		return page, err
 	}
-	q, err := filterTasks(box(r.db.Read(ctx), s, f.Box), f)
+	q, err := filterTasks(r.db.Read(ctx).Model(&taskRow{}), f)
 	if err != nil {
 		return page, err
 	}
 	q, limit, err := o.Page(q, f.After, f.Limit)
+	if err != nil {
+		return page, err
+	}
+	if f.Box == record.BoxDone {
+		q, err = r.answered(q, s, f, o, limit)
+	} else {
+		c := box(s, f.Box)
+		q = q.Where(c.sql, c.args...)
+	}
 	if err != nil {
 		return page, err
 	}
@@ -131,17 +140,43 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 	return nil
 }
 
-func box(q *gorm.DB, s record.Scope, b record.TaskBox) *gorm.DB {
+// box is the condition of any box but 已办.
+func box(s record.Scope, b record.TaskBox) condition {
 	switch b {
 	case record.BoxTodo:
-		return heldBy(q, s, tasksTable, "open")
-	case record.BoxDone:
-		q = q.Where("state = ?", string(record.TaskDone))
-		return byPeople(q, s, tasksTable, "case_number", "actor_user IN ? OR actor_for IN ?")
+		return anyOf(holdersOf(s), tasksTable, where("open = TRUE"))
 	case record.BoxOverdue:
-		return within(q.Where("open = ? AND card = ?", true, red), s, tasksTable, "case_number")
+		return overdue(s)
 	}
-	return within(q, s, tasksTable, "case_number")
+	return seen(s, tasksTable, "case_number")
+}
+
+func overdue(s record.Scope) condition {
+	return where("open = TRUE AND card = 'red'").and(seen(s, tasksTable, "case_number"))
+}
+
+// maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of the scope's people.
+const maxTaskCases = 2500
+
+// answered limits a page of tasks to those that the people of a scope have answered.
+func (r *Reader) answered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
+	var sets []condition
+	if f.Case != "" {
+		sets = append(sets, casesWhere(where("number = ?", f.Case)))
+	}
+	if words := searchWords(f.Text); len(words) > 0 {
+		sets = append(sets, r.mayContain(words...))
+	}
+	if f.Kind != "" {
+		sets = append(sets, casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
+	}
+	set, few, err := intersectSmall(page, sets, maxTaskCases)
+	mine := eachOf(actorsOf(s), tasksTable, where("state = 'done'"))
+	if few { // CASE keeps the indexes of actors out of the plan
+		c := either(mine)
+		return r.lookUp(page, condition{"SELECT case_number AS candidate FROM (" + set.sql + ") AS candidates", set.args}, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.sql+" THEN TRUE END", c.args...), nil
+	}
+	return o.Sorted(firstOfEach(page, mine)).Limit(limit + 1), err
 }
 
 func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
@@ -152,7 +187,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 		q = containing(q, "search", f.Text)
 	}
 	if f.Kind != "" {
-		q = q.Where("case_number IN (SELECT number FROM cases WHERE kind = ?)", string(f.Kind))
+		q = q.Where("EXISTS (SELECT 1 FROM cases WHERE number = case_number AND kind = ?)", string(f.Kind))
 	}
 	switch f.Due {
 	case "":
@@ -169,58 +204,22 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	return q, nil
 }
 
-// Counts returns the numbers of the 工作台. Today is the civil day in case time.
-func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
-	var c record.Counts
-	tx := r.db.Read(ctx)
-	var todo struct{ Todo, Today, Yellow, Red int }
-	err := box(tx.Table(tasksTable), s, record.BoxTodo).Select(`count(*) AS todo,
-		coalesce(sum(CASE WHEN day = ? THEN 1 ELSE 0 END), 0) AS today,
-		coalesce(sum(CASE WHEN card = ? THEN 1 ELSE 0 END), 0) AS yellow,
-		coalesce(sum(CASE WHEN card = ? THEN 1 ELSE 0 END), 0) AS red`, today, yellow, red).Scan(&todo).Error
-	if err != nil {
-		return c, fmt.Errorf("count tasks: %w", err)
-	}
-	c.Todo = todo.Todo
-	c.Today = todo.Today
-	c.Yellow = todo.Yellow
-	c.Red = todo.Red
-	started := byPeople(tx.Table(casesTable).Where("open = ?", true), s, casesTable, "number", "initiator IN ?")
-	copied := unreadOf(tx.Table(copiesTable), s)
-	for _, n := range []struct {
-		q  *gorm.DB
-		to *int
-	}{
-		{box(tx.Table(tasksTable), s, record.BoxDone), &c.Done},
-		{box(tx.Table(tasksTable), s, record.BoxOverdue), &c.Overdue},
-		{within(started, s, casesTable, "number"), &c.Started},
-		{copied, &c.Copied},
-	} {
-		var count int64
-		if err := n.q.Count(&count).Error; err != nil {
-			return c, fmt.Errorf("count: %w", err)
-		}
-		*n.to = int(count)
-	}
-	return c, nil
-}
-
 // Copies lists copies (抄送) to the posts and people of a scope, newest first.
 func (r *Reader) Copies(
 	ctx context.Context, s record.Scope, unreadOnly bool, after string, limit int,
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	q := heldBy(r.db.Read(ctx), s, copiesTable, "true") // read or not
-	if unreadOnly {
-		q = unreadOf(r.db.Read(ctx), s)
+	mine := eachOf(holdersOf(s), copiesTable, where("unread = TRUE"))
+	if !unreadOnly {
+		mine = append(mine, eachOf(holdersOf(s), copiesTable, where("unread = FALSE"))...)
 	}
-	q, limit, err := o.Page(q, after, limit)
+	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {
 		return page, err
 	}
 	var rows []copyRow
-	if err := q.Find(&rows).Error; err != nil {
+	if err := o.Sorted(firstOfEach(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read copies: %w", err)
 	}
 	rows, page.Next = db.Cut(o, rows, limit, func(c copyRow) (int64, string) { return c.At, c.ID })

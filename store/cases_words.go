@@ -67,51 +67,45 @@ func newForm(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	return searchForm{of: c}, list[0].Seq == 1
 }
 
-// IndexForms makes the forms of the cases that an earlier release recorded searchable. It is safe to repeat, and to run from several
-// processes at once.
+// IndexForms makes the cases searchable that an earlier release recorded, or that were moved from another database. It is safe to
+// repeat, and to run from several processes at once.
 func (s *Store) IndexForms(ctx context.Context) error {
-	numbers, err := unindexed(s.db.Read(ctx))
-	if err != nil {
-		return err
-	}
-	for part := range slices.Chunk(numbers, indexBatch) {
-		err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			locks := make([]*addition, len(part))
-			for i, number := range part {
+	return s.indexMissing(s.db.Read(ctx), func(numbers []string, index func(*gorm.DB, []string) error) error {
+		return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+			locks := make([]*addition, len(numbers))
+			for i, number := range numbers {
 				locks[i] = &addition{number: number}
 			}
 			if _, err := s.lockChains(tx, locks); err != nil { // or a correction could be overwritten by the form before it
 				return err
 			}
-			return s.indexStored(tx, part)
+			return index(tx, numbers)
 		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	})
 }
 
-// indexBatch is how many stored cases are indexed with one statement.
-const indexBatch = 200
+// indexBatch is how many stored cases are indexed in one transaction.
+const indexBatch = 256
 
-func unindexed(tx *gorm.DB) (numbers []string, err error) {
-	err = tx.Raw("SELECT number FROM cases WHERE NOT EXISTS (SELECT 1 FROM case_words WHERE case_number = number) ORDER BY number").Scan(&numbers).Error
-	if err != nil {
-		return nil, fmt.Errorf("look for cases that are not indexed: %w", err)
-	}
-	return numbers, nil
-}
-
-// indexMissing is IndexForms within a transaction that has stopped all appends.
-func (r *Reader) indexMissing(tx *gorm.DB) error {
-	numbers, err := unindexed(tx)
-	for part := range slices.Chunk(numbers, indexBatch) {
-		if err := r.indexStored(tx, part); err != nil {
-			return err
+// indexMissing finds the cases whose forms are not indexed, and then the closed ones that the full-text index lacks. It hands them to
+// write in batches, with the function that indexes them.
+func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index func(*gorm.DB, []string) error) error) error {
+	pass := func(missing string, index func(*gorm.DB, []string) error) error {
+		var numbers []string
+		if err := fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error; err != nil {
+			return fmt.Errorf("look for cases that are not indexed: %w", err)
 		}
+		for part := range slices.Chunk(numbers, indexBatch) {
+			if err := write(part, index); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
-	return err
+	if err := pass("NOT EXISTS (SELECT 1 FROM case_words WHERE case_number = number)", r.indexStored); err != nil {
+		return err
+	}
+	return pass("open = FALSE AND NOT EXISTS (SELECT 1 FROM fts_cases WHERE case_number = number)", r.indexClosed)
 }
 
 // indexStored indexes the current forms of cases whose rows are stored.
@@ -138,7 +132,10 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	if err != nil {
 		return err
 	}
-	return r.index(tx, forms)
+	if err := r.index(tx, forms); err != nil {
+		return err
+	}
+	return r.indexClosed(tx, numbers)
 }
 
 // index writes the rows of case_words and case_form_units. A case of an unknown procedure gets none, because its private fields are unknown too.

@@ -54,7 +54,7 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 		q = q.Where("unit IN (?)", below(q, unit))
 	}
 	if text != "" {
-		q = q.Where("number IN (?)", searchCases(fresh(q).Table(casesTable).Select("number"), text))
+		q = q.Where("EXISTS (?)", searchCases(fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
 	}
 	return q
 }

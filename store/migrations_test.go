@@ -118,14 +118,14 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	require.Empty(t, breaks)
 }
 
-// TestProgramsWithoutPrivateKeysAreRefused checks that a program that cannot decrypt private fields does not start in a cluster.
-func TestProgramsWithoutPrivateKeysAreRefused(t *testing.T) {
+// TestOlderProgramsAreRefused checks that a program that would not keep the counts of the desk does not start in a cluster.
+func TestOlderProgramsAreRefused(t *testing.T) {
 	t.Parallel()
 	url := pgtest.Schema(t)
 	storetest.OpenURL(t, url)
-	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0048")})
+	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0069")})
 	refusal(t, err, db.CodeNewer)
-	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0049"), AllowUnsafe: true})
+	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0070"), AllowUnsafe: true})
 	require.NoError(t, err)
 	require.NoError(t, served.Close())
 }

@@ -59,6 +59,9 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			if err := f.write(c); err != nil {
 				return err
 			}
+			if err := s.markObsolete(c, casesOf(messages)); err != nil { // a case may have closed before its messages were fanned out
+				return err
+			}
 		}
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
@@ -74,6 +77,14 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	}
 	out.Due, err = s.due(ctx, t)
 	return out, err
+}
+
+func casesOf(messages []notify.Message) (numbers []string) {
+	for _, m := range messages {
+		numbers = append(numbers, m.Case)
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
 }
 
 // lockOutbox keeps every other fan-out waiting until this transaction ends, and returns the number of the newest delivery.

@@ -27,10 +27,25 @@ var (
 )
 
 // unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
-// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded.
-const unread = `state = 'sent' AND (task = '' OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open)
+// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded. For OFFSET see exists.
+const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
+	OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open LIMIT 1 OFFSET 0)
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
 		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
+
+// markObsolete marks the unread messages about the tasks of those of some cases that are closed, so that counting need not look at
+// them again. The mark changes no result: a row that another transaction holds is skipped.
+func (s *Store) markObsolete(c *db.Script, numbers []string) error {
+	rows := `SELECT deliveries.id FROM cases CROSS JOIN deliveries CROSS JOIN tasks WHERE number IN ? AND NOT cases.open
+		AND deliveries.case_number = number AND channel = 'inapp' AND deliveries.state = 'sent' AND NOT obsolete AND tasks.id = task AND NOT tasks.open`
+	if s.db.Postgres() {
+		rows += " FOR UPDATE OF deliveries SKIP LOCKED"
+	}
+	if err := c.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)); err != nil {
+		return fmt.Errorf("mark obsolete messages: %w", err)
+	}
+	return nil
+}
 
 // Messages lists a user's in-app messages, newest first. One that asks for nothing any more counts as read.
 func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {

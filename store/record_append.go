@@ -257,6 +257,8 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	var w rowset
 	told := s.newOutbox(c.TX)
 	var forms []searchForm
+	var closed []string
+	counts := countDeltas{}
 	for _, p := range parts {
 		f, err := newFold(from, p.chain.CaseNumber)
 		if err != nil {
@@ -269,6 +271,10 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 		if form, changed := newForm(f.c, p.list); changed {
 			forms = append(forms, form)
 		}
+		if !f.c.State.Open() {
+			closed = append(closed, f.number)
+		}
+		counts.addFold(f)
 		if err := f.rows(&w); err != nil {
 			return err
 		}
@@ -279,6 +285,12 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	if err := s.index(c.TX, forms); err != nil {
 		return err
 	}
+	if err := s.afterClosing(c, closed); err != nil {
+		return err
+	}
+	if err := counts.write(c); err != nil {
+		return err
+	}
 	if err := told.write(c); err != nil {
 		return err
 	}
@@ -286,6 +298,20 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 		return fmt.Errorf("advance the records: %w", err)
 	}
 	return announce(c, all) // last: it lines all commits up
+}
+
+// afterClosing indexes cases that have closed, and marks the messages about their tasks as obsolete.
+func (s *Store) afterClosing(c *db.Script, numbers []string) error {
+	if len(numbers) == 0 {
+		return nil
+	}
+	if err := s.markObsolete(c, numbers); err != nil {
+		return err
+	}
+	if err := c.Run(); err != nil {
+		return err
+	}
+	return s.indexClosed(c.TX, numbers)
 }
 
 // cause is what one command caused.

@@ -52,7 +52,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		numbers = append(numbers, o.Number)
 	}
 	var rows []caseRow
-	mine := seenNamed(s, casesTable, "number")
+	mine := seen(s, casesTable, "number")
 	if err := r.db.Read(ctx).Where(mine.sql, mine.args...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}

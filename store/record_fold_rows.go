@@ -21,6 +21,8 @@ type item[V any] struct {
 	seq   int64 // event that made it
 	value V
 	dirty bool
+	// stored is a shallow copy of the value before its first put or change; the zero value if the row is new.
+	stored *V
 }
 
 // newShelf decodes its rows when they are needed.
@@ -86,10 +88,14 @@ func (s *shelf[V]) all() (map[string]*item[V], error) {
 
 func (s *shelf[V]) put(key string, seq int64, value V) error {
 	items, err := s.all()
-	if err == nil {
-		items[key] = &item[V]{seq: seq, value: value, dirty: true}
+	if err != nil {
+		return err
 	}
-	return err
+	if items[key] == nil {
+		items[key] = &item[V]{}
+	}
+	*items[key].touch(), items[key].seq = value, seq
+	return nil
 }
 
 // change hands out a value to be changed; nil when there is none.
@@ -98,8 +104,23 @@ func (s *shelf[V]) change(key string) (*V, error) {
 	if err != nil || items[key] == nil {
 		return nil, err
 	}
-	items[key].dirty = true
-	return &items[key].value, nil
+	return items[key].touch(), nil
+}
+
+func (it *item[V]) touch() *V {
+	if it.dirty = true; it.stored == nil {
+		it.stored = new(it.value)
+	}
+	return &it.value
+}
+
+// changes yields each value that was put or changed, as it was stored and as it is now.
+func (s *shelf[V]) changes(yield func(before, after V) bool) {
+	for _, it := range s.items {
+		if it.stored != nil && !yield(*it.stored, it.value) {
+			return
+		}
+	}
 }
 
 func (s *shelf[V]) dirty() bool {

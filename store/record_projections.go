@@ -158,6 +158,7 @@ const (
 	noticesTable   = "notices"
 	listsTable     = "list_versions"
 	entriesTable   = "register_entries"
+	countsTable    = "desk_counts"
 	wordsTable     = "case_words"
 	formUnitsTable = "case_form_units"
 )

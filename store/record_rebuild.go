@@ -20,7 +20,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := s.stopAppends(tx); err != nil {
 			return err
 		}
-		if err := dropProjections(tx); err != nil {
+		if err := s.dropProjections(tx); err != nil {
 			return err
 		}
 		var chains []chainRow
@@ -44,13 +44,20 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := c.Run(); err != nil {
 			return err
 		}
-		return s.indexMissing(tx)
+		if err := applyLaterReads(tx, where("TRUE")); err != nil {
+			return err
+		}
+		if err := recount(tx); err != nil {
+			return err
+		}
+		return s.indexMissing(tx, func(numbers []string, index func(*gorm.DB, []string) error) error { return index(tx, numbers) })
 	})
 	report.Took = s.now().Sub(began)
 	return report, err
 }
 
-// Refold recomputes the projections of one case; CodeCase if it has no events.
+// Refold recomputes the projections of one case; CodeCase if it has no events. It leaves desk_counts alone, which has counted the
+// events and not the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
 		var known []chainRow
@@ -87,6 +94,9 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if err := c.Run(); err != nil {
 			return err
 		}
+		if err := applyLaterReads(c.TX, where("case_number = ?", number)); err != nil {
+			return err
+		}
 		return s.indexStored(c.TX, []string{number})
 	})
 }
@@ -102,10 +112,10 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 	return nil
 }
 
-func dropProjections(tx *gorm.DB) error {
+func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
 		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable,
-		wordsTable, formUnitsTable,
+		wordsTable, formUnitsTable, countsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)
@@ -120,7 +130,7 @@ func dropProjections(tx *gorm.DB) error {
 			return fmt.Errorf("drop what was published: %w", err)
 		}
 	}
-	return nil
+	return s.dropFullText(tx)
 }
 
 func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {

@@ -22,7 +22,7 @@ import (
 func readableEntries(r record.RegisterReader, table string) condition {
 	list := []condition{where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
-		c := seenNamed(r.Scope, casesTable, "number")
+		c := seen(r.Scope, casesTable, "number")
 		list = append(list, condition{"EXISTS (SELECT 1 FROM cases WHERE cases.number = " + table + ".case_number AND " + c.sql + ")", c.args})
 		list = append(list, readableImports(r.Scope, table))
 	}

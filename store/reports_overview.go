@@ -18,7 +18,7 @@ import (
 // Overview counts the cases that a scope sees, with the conditions by which Cases lists them.
 func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.OverviewFilter) (record.Overview, error) {
 	o := record.Overview{Parts: map[string]record.CaseCount{}, Ended: map[procedure.Kind]int{}}
-	visible := seenNamed(s, casesTable, "number")
+	visible := seen(s, casesTable, "number")
 	chosen := visible.and(concerning(f.Area))
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
 		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
@@ -68,9 +68,8 @@ func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 	if len(f.Parts) == 0 {
 		return nil
 	}
-	// SQLite keeps the order of a cross join: it starts from the open cases, which are few.
-	q := fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part CROSS JOIN case_areas AS area").
-		Where("part.code IN ? AND area.path = part.path AND area.case_number = cases.number", f.Parts).Where(c.sql, c.args...)
+	c = where("part.code IN ?", f.Parts).and(exists(where("case_areas WHERE path = part.path AND case_number = cases.number"))).and(c)
+	q := fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part").Where(c.sql, c.args...)
 	return countOpen(q, where("part.code, part.name"), []record.Focus{record.FocusLate, record.FocusStuck, record.FocusSoon}, f.Now,
 		func(code, _ string, n record.CaseCount) { o.Parts[code] = n })
 }

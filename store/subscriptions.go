@@ -195,7 +195,7 @@ func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
 // VisibleChanges returns, oldest first, the changes of some types that a scope sees, with ids in (after, upTo]. number may name one case.
 func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
 ) ([]record.Change, error) {
-	visible := seenNamed(scope, "changes", "case_number")
+	visible := seen(scope, "changes", "case_number")
 	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.sql, visible.args...)
 	if number != "" {
 		q = q.Where("case_number = ?", number)

@@ -68,10 +68,10 @@ func (t table) selectAll() string {
 	return "SELECT " + strings.Join(names, ", ") + " FROM " + quoted(t.name)
 }
 
-// tablesOf returns the tables of a SQLite database by name, without SQLite's and goose's own.
+// tablesOf returns the tables of a SQLite database by name, without SQLite's and goose's own and the full-text index.
 func tablesOf(ctx context.Context, db *sql.DB) (all []table, _ error) {
 	rows, err := db.QueryContext(ctx, `SELECT t.name, c.name, upper(c.type) FROM sqlite_master t, pragma_table_info(t.name) c
-		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND t.name <> '`+versionTable+`' ORDER BY t.name, c.cid`)
+		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND substr(t.name, 1, 4) <> 'fts_' AND t.name <> '`+versionTable+`' ORDER BY t.name, c.cid`)
 	if err != nil {
 		return nil, fmt.Errorf("list the tables: %w", err)
 	}

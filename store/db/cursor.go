@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
@@ -73,26 +74,48 @@ func Descending(list, by, id string) Order[int64] {
 // Alphabetic sorts a list by a column that holds text.
 func Alphabetic(list, by, id string) Order[string] { return Order[string]{list: list, by: by, id: id} }
 
+// PageSize checks the number of rows that is asked of a page; 0 is the default.
+func PageSize(limit int) (int, error) {
+	if limit < 0 || limit > 200 {
+		return 0, Invalid(CodeLimit, "每页条数须为 1 至 200")
+	}
+	return cmp.Or(limit, 50), nil
+}
+
 // Page adds order, cursor and limit to a query; one row more than asked for tells whether there is another page.
 func (o Order[K]) Page(q *gorm.DB, after string, limit int) (*gorm.DB, int, error) {
-	if limit == 0 {
-		limit = 50
+	limit, err := PageSize(limit)
+	if err == nil {
+		q, err = o.After(q, after)
 	}
-	if limit < 1 || limit > 200 {
-		return nil, 0, Invalid(CodeLimit, "每页条数须为 1 至 200")
+	if err != nil {
+		return nil, 0, err
 	}
-	than, direction := ">", ""
+	return q.Limit(limit + 1), limit, nil
+}
+
+// After sorts a query, and limits it to the rows after a cursor if there is one.
+func (o Order[K]) After(q *gorm.DB, after string) (*gorm.DB, error) {
+	if after == "" {
+		return o.Sorted(q), nil
+	}
+	c, err := parseCursor[K](o.list, after)
+	if err != nil {
+		return nil, err
+	}
+	than := ">"
 	if o.desc {
-		than, direction = "<", " DESC"
+		than = "<"
 	}
-	if after != "" {
-		c, err := parseCursor[K](o.list, after)
-		if err != nil {
-			return nil, 0, err
-		}
-		q = q.Where("("+o.by+", "+o.id+") "+than+" (?, ?)", c.Key, c.ID)
+	return o.Sorted(q.Where("("+o.by+", "+o.id+") "+than+" (?, ?)", c.Key, c.ID)), nil
+}
+
+// Sorted sorts a query.
+func (o Order[K]) Sorted(q *gorm.DB) *gorm.DB {
+	if o.desc {
+		return q.Order(o.by + " DESC, " + o.id + " DESC")
 	}
-	return q.Order(o.by + direction + ", " + o.id + direction).Limit(limit + 1), limit, nil
+	return q.Order(o.by + ", " + o.id)
 }
 
 // Cut takes the row too many off and makes the cursor of the next page.

@@ -227,13 +227,14 @@ func (r *Reader) Postgres() bool { return r.kind == postgresKind }
 func (r *Reader) Read(ctx context.Context) *gorm.DB { return r.readers.WithContext(ctx) }
 
 // Planned reads with a plan made for the very values. PostgreSQL would make one for all of them once it has seen the statement a
-// few times, which takes a hundred times as long where the values lie at the end of an index.
+// few times, which takes a hundred times as long where the values lie at the end of an index. Compiling a plan (JIT) would take longer
+// than running it.
 func (r *Reader) Planned(ctx context.Context, read func(*gorm.DB) error) error {
 	if !r.Postgres() {
 		return read(r.Read(ctx))
 	}
 	return r.Read(ctx).Transaction(func(tx *gorm.DB) error {
-		if err := tx.Exec("SET LOCAL plan_cache_mode = force_custom_plan").Error; err != nil {
+		if err := tx.Exec("SET LOCAL plan_cache_mode = force_custom_plan; SET LOCAL jit = off").Error; err != nil {
 			return err
 		}
 		return read(tx)

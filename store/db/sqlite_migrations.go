@@ -13,6 +13,7 @@ var sqliteWords = strings.NewReplacer(
 	"BYTEA", "BLOB",
 	"decode(code_hash, 'hex')", "unhex(code_hash)",
 	"/* PostgreSQL only */", "--", // the rest of the line
+	"-- SQLite only: ", "",
 	" WITH (fillfactor = 50)", "",
 	"/* WITHOUT ROWID */", "WITHOUT ROWID", // to PostgreSQL a comment
 )

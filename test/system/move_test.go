@@ -144,7 +144,7 @@ func TestMove(t *testing.T) {
 	out := c.move(t, data, true, "搬迁完成")
 	require.Equal(t, untouched, folderDigests(t, data))
 	db := c.open(t)
-	require.Contains(t, out, count(t, db, "pg_tables WHERE schemaname = current_schema() AND tablename <> 'gongzhi_schema'")+" 张表")
+	require.Contains(t, out, count(t, db, "pg_tables WHERE schemaname = current_schema() AND tablename NOT IN ('gongzhi_schema', 'fts_cases')")+" 张表")
 	require.Equal(t, "1", count(t, db, "deeds WHERE what = '从单机搬到集群' AND by_name LIKE '命令行%'"))
 	require.Contains(t, mustFail(t, "up", "--data", data, "--listen", "127.0.0.1:0"), "move.marked")
 	require.Contains(t, mustFail(t, "rebuild", "--data", data), "move.marked")

@@ -1,0 +1,130 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Answered tasks and unread copies pile up over the years, so their numbers are kept in desk_counts. All other numbers of the
+// desk are counted from open cases.
+
+// countKey is a row of desk_counts: the answered tasks of an actor, or the unread copies of a holder.
+type countKey struct {
+	holderUnit, holderRole, holderUser string
+	actorUser, actorFor                string
+	kind                               procedure.Kind
+}
+
+func (k countKey) columns() []string {
+	return []string{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind)}
+}
+
+// countDeltas are the changes of desk_counts in one transaction.
+type countDeltas map[countKey]int
+
+func (d countDeltas) addTask(t taskDoc, kind procedure.Kind, n int) {
+	if t.State == record.TaskDone && t.ActorUser+t.ActorFor != "" {
+		d[countKey{actorUser: t.ActorUser, actorFor: t.ActorFor, kind: kind}] += n
+	}
+}
+
+func (d countDeltas) addCopy(c record.Copy, kind procedure.Kind, n int) {
+	if c.ID != "" && c.ReadAt == nil {
+		d[countKey{holderUnit: c.To.Unit, holderRole: string(c.To.Role), holderUser: c.To.User, kind: kind}] += n
+	}
+}
+
+// addFold adds what a fold has changed.
+func (d countDeltas) addFold(f *fold) {
+	for before, after := range f.tasks.changes {
+		d.addTask(before, f.c.Kind, -1)
+		d.addTask(after, f.c.Kind, 1)
+	}
+	for before, after := range f.copies.changes {
+		d.addCopy(before, f.c.Kind, -1)
+		d.addCopy(after, f.c.Kind, 1)
+	}
+}
+
+const addCounts = `INSERT INTO desk_counts (holder_unit, holder_role, holder_user, actor_user, actor_for, kind, n) VALUES ?
+	ON CONFLICT (holder_unit, holder_role, holder_user, actor_user, actor_for, kind) DO UPDATE SET n = desk_counts.n + excluded.n`
+
+// write locks the rows in the order of their keys, so that two transactions cannot deadlock.
+func (d countDeltas) write(c *db.Script) error {
+	maps.DeleteFunc(d, func(_ countKey, n int) bool { return n == 0 })
+	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columns(), b.columns()) })
+	err := db.Insert(c, addCounts, keys, func(k countKey) []any {
+		return []any{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind), d[k]}
+	})
+	if err != nil {
+		return fmt.Errorf("update the desk's counts: %w", err)
+	}
+	return nil
+}
+
+// recount computes desk_counts from the tasks and copies.
+func recount(tx *gorm.DB) error {
+	err := tx.Exec(`INSERT INTO desk_counts
+		SELECT '', '', '', actor_user, actor_for, kind, count(*) FROM tasks JOIN cases ON number = case_number
+			WHERE tasks.state = 'done' AND (actor_user <> '' OR actor_for <> '') GROUP BY actor_user, actor_for, kind
+		UNION ALL SELECT holder_unit, holder_role, holder_user, '', '', kind, count(*) FROM copies JOIN cases ON number = case_number
+			WHERE unread GROUP BY holder_unit, holder_role, holder_user, kind`).Error
+	if err != nil {
+		return fmt.Errorf("recompute the desk's counts: %w", err)
+	}
+	return nil
+}
+
+// Counts returns the numbers of the 工作台, all as of one moment. Today is the civil day in case time.
+func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
+	var c record.Counts
+	count := func(table string, c condition) condition {
+		return condition{"(SELECT count(*) FROM " + table + " WHERE " + c.sql + ")", c.args}
+	}
+	todo := anyOf(holdersOf(s), tasksTable, where("open = TRUE"))
+	columns := joined(", ", []condition{
+		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
+		count(tasksTable, overdue(s)),
+		count(casesTable, anyOf(peopleIn(s, "initiator"), casesTable, where("open = TRUE")).and(seen(s, casesTable, "number"))),
+		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
+		storedCount(holdersOf(s), copiesTable, where("unread = TRUE")),
+	})
+	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM tasks WHERE "+todo.sql, append(columns.args, todo.args...)...).Row().
+		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
+	if err != nil {
+		return c, fmt.Errorf("count for the desk: %w", err)
+	}
+	return c, nil
+}
+
+// storedCount is the number of a table's rows that belong to one of some owners and meet a condition, read from desk_counts. That
+// table does not know which cases are kept from a deputy's unit; these are few, and are subtracted.
+func storedCount(owners []owner, table string, counted condition) condition {
+	var all []owner
+	var kept []string
+	for _, o := range owners {
+		for _, unit := range o.grant.DeputyIn {
+			kept = append(kept, keptFrom(unit))
+		}
+		all = append(all, owner{o.is, record.Grant{Kinds: o.grant.Kinds}})
+	}
+	c := anyOf(all, countsTable, where("n <> 0"))
+	sum := condition{"(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE " + c.sql + ")", c.args}
+	if len(kept) == 0 {
+		return sum
+	}
+	with, without := anyOf(all, table, counted), anyOf(owners, table, counted)
+	return joined(" - ", []condition{sum, {
+		"(SELECT count(CASE WHEN " + with.sql + " AND NOT " + without.sql + " THEN 1 END) FROM " + table +
+			" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
+		slices.Concat(with.args, without.args, []any{kept}),
+	}})
+}

@@ -1,0 +1,153 @@
+package store
+
+import (
+	"database/sql"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// The full-text index (FTS5 in SQLite, GIN in PostgreSQL) narrows a search down to few closed cases. Chinese has no spaces between
+// words, so its terms are n-grams. It only proposes candidates, whose texts are then compared: it may name too many cases, never too few.
+// Open cases change, and are always candidates.
+
+const (
+	maxTerms = 50_000 // of one case; a tsvector holds 1 MB
+	anyText  = "any0" // the only term of a case that has more; no n-gram has this length
+)
+
+// gramLength is the length of the n-gram that begins with a character: most Chinese words have two, and pairs of digits occur everywhere.
+func gramLength(first rune) int {
+	if first < utf8.RuneSelf {
+		return 3
+	}
+	return 2
+}
+
+// term encodes some characters in three letters or digits each, which no tokenizer or query syntax interprets.
+func term(gram []rune) string {
+	const base = 36 * 36 * 36
+	var text []byte
+	for _, r := range gram {
+		text = append(text, strconv.FormatInt(base+int64(r)%base, 36)[1:]...)
+	}
+	return string(text)
+}
+
+// indexTerms returns the terms of a text: one for each position, shorter at the end of a word.
+func indexTerms(text string) []string {
+	terms := map[string]bool{}
+	for word := range strings.FieldsSeq(record.Searched(text)) {
+		for letters := []rune(word); len(letters) > 0; letters = letters[1:] {
+			terms[term(letters[:min(len(letters), gramLength(letters[0]))])] = true
+		}
+	}
+	if len(terms) > maxTerms {
+		return []string{anyText}
+	}
+	return slices.Collect(maps.Keys(terms))
+}
+
+// queryTerms returns the terms that a text has if it contains all of some words. A short word is a prefix, marked with a suffix.
+func queryTerms(words []string, prefixMark string) (terms []string) {
+	for word := range strings.FieldsSeq(record.Searched(strings.Join(words, " "))) {
+		letters := []rune(word)
+		if len(letters) < gramLength(letters[0]) {
+			terms = append(terms, term(letters)+prefixMark)
+		}
+		for ; len(letters) > 0; letters = letters[1:] {
+			if n := gramLength(letters[0]); n <= len(letters) {
+				terms = append(terms, term(letters[:n]))
+			}
+		}
+	}
+	slices.Sort(terms)
+	return slices.Compact(terms)
+}
+
+// mayContain is the set of cases whose own text, form or tasks may contain all of some words, of which at least one is not blank.
+func (r *Reader) mayContain(words ...string) condition {
+	closed := where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
+		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText)
+	if r.db.Postgres() {
+		closed = where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)", strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
+	}
+	return unionAll(casesWhere(where("open = TRUE")), closed)
+}
+
+// searchCandidates returns sets of cases, each of which has all that searchCases finds for some words. Names of units change and are not in
+// the index: a word that occurs in one gets a set of its own.
+func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []condition, err error) {
+	var plain []string
+	for _, word := range words {
+		var units []string
+		if err := unitsNamed(tx, word).Limit(1).Pluck("code", &units).Error; err != nil {
+			return nil, fmt.Errorf("search the names of units: %w", err)
+		}
+		if len(units) == 0 {
+			plain = append(plain, word)
+			continue
+		}
+		sets = append(sets, unionAll(r.mayContain(word), casesWhere(where("unit IN (?)", unitsNamed(tx, word))),
+			where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word))))
+	}
+	if len(plain) > 0 {
+		sets = slices.Insert(sets, 0, r.mayContain(plain...))
+	}
+	return sets, nil
+}
+
+// indexClosed adds those of some cases that are closed to the full-text index, from their stored rows.
+func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
+	texts := map[string][]string{}
+	numbers = db.Padded(numbers)
+	err := db.Each(tx, func(rows *sql.Rows) error {
+		var number, text string
+		err := rows.Scan(&number, &text)
+		texts[number] = append(texts[number], text)
+		return err
+	}, `SELECT number, search FROM cases WHERE number IN ? AND NOT open
+		UNION ALL SELECT number, words FROM cases CROSS JOIN case_words WHERE number IN ? AND NOT open AND case_number = number
+		UNION ALL SELECT number, tasks.search FROM cases CROSS JOIN tasks WHERE number IN ? AND NOT cases.open AND case_number = number`,
+		[]any{numbers, numbers, numbers})
+	for _, number := range slices.Sorted(maps.Keys(texts)) {
+		if err == nil {
+			err = r.saveTerms(tx, number, strings.Join(indexTerms(strings.Join(texts[number], " ")), " "))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("index closed cases: %w", err)
+	}
+	return nil
+}
+
+func (r *Reader) saveTerms(tx *gorm.DB, number, terms string) error {
+	if r.db.Postgres() {
+		return tx.Exec(`INSERT INTO fts_cases (case_number, terms) VALUES (?, CAST(? AS tsvector))
+			ON CONFLICT (case_number) DO UPDATE SET terms = excluded.terms`, number, terms).Error
+	}
+	// A case that is indexed again gets a new id. The terms under its former one match nothing.
+	if err := tx.Exec("INSERT OR REPLACE INTO fts_cases (case_number) VALUES (?)", number).Error; err != nil {
+		return err
+	}
+	return tx.Exec("INSERT INTO fts_terms (rowid, terms) VALUES (last_insert_rowid(), ?)", terms).Error
+}
+
+func (r *Reader) dropFullText(tx *gorm.DB) error {
+	err := tx.Exec("DELETE FROM fts_cases").Error
+	if err == nil && !r.db.Postgres() {
+		err = tx.Exec("INSERT INTO fts_terms (fts_terms) VALUES ('delete-all')").Error
+	}
+	if err != nil {
+		return fmt.Errorf("drop the full-text index: %w", err)
+	}
+	return nil
+}

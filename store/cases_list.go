@@ -1,0 +1,231 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// caseOrder is a way of sorting cases.
+type caseOrder struct {
+	db.Order[int64]
+	column string
+	key    func(caseRow) int64
+	keys   db.Order[int64] // the same order of the columns sort_key and candidate
+}
+
+var caseOrders = map[string]caseOrder{
+	"due":     {db.Ascending("cases.due", "next_due", "number"), "next_due", func(c caseRow) int64 { return c.NextDue }, db.Ascending("", "sort_key", "candidate")},
+	"started": {db.Descending("cases.started", "started_at", "number"), "started_at", func(c caseRow) int64 { return c.StartedAt }, db.Descending("", "sort_key", "candidate")},
+	"changed": {db.Descending("cases.changed", "changed_at", "number"), "changed_at", func(c caseRow) int64 { return c.ChangedAt }, db.Descending("", "sort_key", "candidate")},
+}
+
+// Cases lists the cases that the scope sees and the filter chooses, a page at a time.
+func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter) (record.Page[record.Case], error) {
+	var page record.Page[record.Case]
+	o, ok := caseOrders[cmp.Or(f.Sort, "due")]
+	if !ok {
+		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
+	}
+	focus, ok := inFocus(f.Focus, f.Now)
+	if !ok {
+		return page, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
+	}
+	limit, err := db.PageSize(f.Limit)
+	if err != nil {
+		return page, err
+	}
+	c := seen(s, casesTable, "number").and(concerning(f.Area)).and(focus)
+	var rows []caseRow
+	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
+		keys, err := o.After(fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
+		if err != nil {
+			return err
+		}
+		matching := o.keys.Sorted(r.filterCases(fresh(tx).Where(c.sql, c.args...), s, f))
+		rows, err = r.firstCases(matching, keys, limit+1, func() ([]condition, error) { return r.candidates(tx, s, f) })
+		return err
+	})
+	if err != nil {
+		return page, err
+	}
+	rows, page.Next = db.Cut(o.Order, rows, limit, func(c caseRow) (int64, string) { return o.key(c), c.Number })
+	page.Items, err = r.caseList(ctx, rows)
+	return page, err
+}
+
+// firstCases returns the first n matching cases in the order of their keys. Walking all cases in order is fast if many of them match, and
+// sorting the cases that one condition selects is fast if these are few. The databases cannot tell which holds for a scope, a text or
+// several filters together. So this walks growing windows of the cases, until the page is full or some sets of candidates are smaller
+// than the next window. Each set has all matching cases in its column case_number.
+func (r *Reader) firstCases(matching, keys *gorm.DB, n int, candidates func() ([]condition, error)) ([]caseRow, error) {
+	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
+	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
+		if err = r.lookUp(matching, where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows).Error; err != nil {
+			err = fmt.Errorf("read cases: %w", err)
+		}
+		return rows, err
+	}
+	var sets []condition
+	for window := 4 * n; ; {
+		rows, err := walk(keys, window)
+		if err != nil || len(rows) == n {
+			return rows, err
+		}
+		if sets == nil {
+			if sets, err = candidates(); err != nil {
+				return nil, err
+			}
+		}
+		window *= 6
+		set, found, err := intersectSmall(matching, sets, 2*window) // which is sure to fill the page
+		if err == nil && found {
+			return walk(r.lookUp(keys, set, "case_number", casesTable, "number"), math.MaxInt32)
+		}
+		if err == nil {
+			_, found, err = intersectSmall(matching, []condition{where("?", keys)}, window)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			return walk(keys, math.MaxInt32)
+		}
+	}
+}
+
+// intersectSmall returns the intersection of those sets of cases that have at most so many rows, if there are any.
+func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found bool, err error) {
+	var small []condition
+	for _, set := range sets {
+		var n int
+		err := fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.sql+") AS candidates LIMIT ?) AS some_of_them",
+			append(slices.Clip(set.args), most+1)...).Row().Scan(&n)
+		if err != nil {
+			return condition{}, false, fmt.Errorf("count the candidates of a list: %w", err)
+		}
+		if n <= most {
+			small = append(small, condition{"SELECT DISTINCT case_number FROM (" + set.sql + ") AS candidates", set.args})
+		}
+	}
+	return joined(" INTERSECT ", small), len(small) > 0, nil
+}
+
+// lookUp makes a query of a table start from the rows of a subquery, in their order, and find its own rows by an indexed column.
+func (r *Reader) lookUp(q *gorm.DB, from condition, key, table, column string) *gorm.DB {
+	if r.db.Postgres() { // OFFSET keeps it from joining in another way
+		return q.Table("("+from.sql+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.args...)
+	}
+	// SQLite keeps the order of a cross join.
+	return q.Table("("+from.sql+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.args...)
+}
+
+// candidates returns, for the scope and for each filter that an index serves, a set of cases that contains all that match.
+func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
+	var sets []condition
+	add := func(c condition) { sets = append(sets, casesWhere(c)) }
+	if f.Open != nil && *f.Open || f.Card != "" || f.Focus != "" && f.Focus != record.FocusEnded { // only open cases have a card
+		add(where("open = TRUE"))
+	}
+	if set, limited := seenCases(s); limited {
+		sets = append(sets, set)
+	}
+	if f.Area != "" {
+		sets = append(sets, where("SELECT case_number FROM case_areas WHERE path = (SELECT path FROM units WHERE code = ?)", f.Area))
+	}
+	if kinds := f.Kinds; f.Kind != "" || len(kinds) > 0 {
+		if f.Kind != "" {
+			kinds = []procedure.Kind{f.Kind}
+		}
+		closed := where("open = FALSE")
+		if f.Focus == record.FocusEnded {
+			closed, _ = inFocus(f.Focus, f.Now)
+		}
+		sets = append(sets, casesOfKinds(kinds, closed))
+	}
+	if f.State != "" {
+		add(where("state = ?", string(f.State)))
+	}
+	if f.Mine {
+		add(where("initiator IN ?", everybody(s)))
+	}
+	if f.Unit != "" {
+		add(where("unit IN (?)", below(tx, f.Unit)))
+	}
+	texts := searchWords(f.Text)
+	if strings.TrimSpace(f.Phrase) != "" {
+		texts = append(texts, f.Phrase)
+	}
+	found, err := r.searchCandidates(tx, texts)
+	return append(sets, found...), err
+}
+
+func casesWhere(c condition) condition {
+	return condition{"SELECT number AS case_number FROM cases WHERE " + c.sql, c.args}
+}
+
+// casesOfKinds is the set of the open cases of some procedures, and of their closed ones that meet a condition.
+func casesOfKinds(kinds []procedure.Kind, closed condition) condition {
+	of := where("kind IN ?", kinds)
+	return unionAll(casesWhere(of.and(where("open = TRUE"))), casesWhere(of.and(closed)))
+}
+
+func unionAll(sets ...condition) condition { return joined(" UNION ALL ", sets) }
+
+func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
+	if f.Kind != "" {
+		q = q.Where("kind = ?", string(f.Kind))
+	}
+	if len(f.Kinds) > 0 {
+		q = q.Where("kind IN ?", f.Kinds)
+	}
+	if f.Segment != "" {
+		q = q.Where("? = ?", r.segment(), f.Segment)
+	}
+	if f.State != "" {
+		q = q.Where("state = ?", string(f.State))
+	}
+	if f.Open != nil {
+		q = q.Where("open = ?", *f.Open)
+	}
+	if f.Card != "" {
+		q = q.Where("card = ?", f.Card)
+	}
+	if f.Mine {
+		mine := anyOf(peopleIn(s, "initiator"), casesTable)
+		q = q.Where(mine.sql, mine.args...)
+	}
+	if f.Unit != "" {
+		q = q.Where("unit IN (?)", below(q, f.Unit))
+	}
+	if f.Phrase != "" {
+		q = q.Where(containingPhrase(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
+	}
+	return searchCases(q, f.Text)
+}
+
+// below chooses the codes of a unit and of all units below it.
+func below(q *gorm.DB, unit string) *gorm.DB {
+	root := fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
+	return fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(maxRune))
+}
+
+// unitsNamed chooses the codes of the units whose present or former names contain a text.
+func unitsNamed(q *gorm.DB, text string) *gorm.DB {
+	names := "lower(name)"
+	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
+		names = "name || ' ' || former"
+	}
+	return containing(fresh(q).Table("units").Select("code"), names, text)
+}

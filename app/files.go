@@ -127,8 +127,13 @@ func (b blobs) Delete(ctx context.Context, key string) error {
 
 // Open returns a file's content, and refuses one that does not match its hash.
 func (b blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
-	content, err := b.bucket.ReadAll(ctx, key)
+	r, err := b.bucket.NewReader(ctx, key, nil)
 	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	content := make([]byte, r.Size()) // io.ReadAll would allocate twice as much
+	if _, err := io.ReadFull(r, content); err != nil {
 		return nil, err
 	}
 	if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != key {

@@ -31,8 +31,7 @@ const (
 	proofFile = "证明.json"
 )
 
-// MaxBytes limits the total size of the files, because an archive is verified in memory. A text costs three hashes
-// per character.
+// MaxBytes limits the total size of the files. Texts are held in memory, and cost three hashes per character.
 const (
 	MaxBytes = 256 << 20
 	maxText  = 32 << 20
@@ -43,9 +42,35 @@ var ErrTooLarge = fmt.Errorf("档案至多 %d MB，其中的文字每份至多 %
 
 // Archive is an archive with a valid signature.
 type Archive struct {
-	About string            // which case, and when it was made: signed, and never blacked out
-	Files map[string][]byte // those that are still there
-	proof proof
+	About       string                // which case, and when it was made: signed, and never blacked out
+	Texts       map[string][]byte     // by name
+	Attachments map[string]Attachment // those that are still there, by names that begin with Papers
+	proof       proof
+}
+
+// Attachment opens an attachment for reading. It may be called several times, and must return the same content.
+type Attachment func() (io.ReadCloser, error)
+
+func (open Attachment) copyTo(w io.Writer) (int64, error) {
+	r, err := open()
+	if err != nil {
+		return 0, err
+	}
+	n, err := io.Copy(w, r)
+	return n, errors.Join(err, r.Close())
+}
+
+// hash returns the salted hash and the size of an attachment.
+func (open Attachment) hash(seed []byte) ([]byte, int64, error) {
+	h := sha256.New()
+	h.Write(append([]byte{ofAttachment}, seed...))
+	size, err := open.copyTo(h)
+	return h.Sum(nil), size, err
+}
+
+// names returns the names of the files that are there, in order.
+func (a *Archive) names() []string {
+	return slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(a.Texts)), maps.Keys(a.Attachments))))
 }
 
 type proof struct {
@@ -59,25 +84,26 @@ func (a *Archive) Key() string { return a.proof.Key }
 
 // TakenOut returns the names of the removed attachments.
 func (a *Archive) TakenOut() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { _, there := a.Files[name]; return there })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { return !IsAttachment(name) || a.Attachments[name] != nil })
 }
 
-func isAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
+// IsAttachment tells the name of an attachment from that of a text.
+func IsAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
 
 // Sign creates a signed archive. key is the signer's public key.
-func Sign(about string, files map[string][]byte, signer note.Signer, key string) (*Archive, error) {
-	a := &Archive{About: about, Files: files, proof: proof{Key: key, Files: map[string]node{}}}
-	text, size := Format+"\n"+about+"\n", 0
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if size += len(files[name]); size > MaxBytes {
-			return nil, ErrTooLarge
-		}
+func Sign(about string, texts map[string][]byte, attachments map[string]Attachment, signer note.Signer, key string) (*Archive, error) {
+	a := &Archive{About: about, Texts: texts, Attachments: attachments, proof: proof{Key: key, Files: map[string]node{}}}
+	text, total := Format+"\n"+about+"\n", int64(0)
+	for _, name := range a.names() {
 		seed := make([]byte, sha256.Size)
 		_, _ = rand.Read(seed) // never fails
 		a.proof.Files[name] = node{Seed: seed}
-		line, err := a.line(name)
+		line, size, err := a.line(name)
 		if err != nil {
 			return nil, err
+		}
+		if total += size; total > MaxBytes {
+			return nil, ErrTooLarge
 		}
 		text += line + "\n"
 	}
@@ -86,60 +112,65 @@ func Sign(about string, files map[string][]byte, signer note.Signer, key string)
 	return a, err
 }
 
-// line is what is signed of a file: its hash, how many letters it has if it is a text, and its name.
-func (a *Archive) line(name string) (_ string, err error) {
-	n := a.proof.Files[name]
-	content, there := a.Files[name]
+// line returns what is signed of a file: its hash, how many letters it has if it is a text, and its name. It also returns its size.
+func (a *Archive) line(name string) (_ string, size int64, err error) {
+	n, attachment := a.proof.Files[name], a.Attachments[name]
+	content, there := a.Texts[name]
 	var root []byte
 	var text []rune
 	switch {
-	case isAttachment(name) && there && n.open():
-		root = sum(ofAttachment, n.Seed, content)
-	case isAttachment(name) && !there && n.black():
+	case IsAttachment(name) && attachment != nil && n.open():
+		root, size, err = attachment.hash(n.Seed)
+	case IsAttachment(name) && attachment == nil && n.black():
 		root = n.Hash
-	case isAttachment(name) || !there || !utf8.Valid(content):
+	case IsAttachment(name) || !there || !utf8.Valid(content):
 		err = errProof
 	case len(content) > 3*maxText || utf8.RuneCount(content) > maxText: // a black letter has three bytes
 		err = ErrTooLarge
 	default:
-		text = bytes.Runes(content)
+		text, size = bytes.Runes(content), int64(len(content))
 		root, err = n.root(text)
 	}
-	return fmt.Sprintf("%x %d %s", root, len(text), name), err
+	return fmt.Sprintf("%x %d %s", root, len(text), name), size, err
 }
 
-// Zip encodes the archive as a zip file.
-func (a *Archive) Zip() ([]byte, error) {
-	files, out := maps.Clone(a.Files), &bytes.Buffer{}
-	var err error
-	if files[proofFile], err = json.Marshal(a.proof); err != nil {
-		return nil, err
+// WriteZip writes the archive as a zip file, an attachment at a time.
+func (a *Archive) WriteZip(out io.Writer) error {
+	proof, err := json.Marshal(a.proof)
+	if err != nil {
+		return err
 	}
 	z := zip.NewWriter(out)
-	for _, name := range slices.Sorted(maps.Keys(files)) {
+	for _, name := range append(a.names(), proofFile) {
 		w, err := z.Create(name)
-		if err == nil {
-			_, err = w.Write(files[name])
+		switch {
+		case err != nil:
+		case name == proofFile:
+			_, err = w.Write(proof)
+		case IsAttachment(name):
+			_, err = a.Attachments[name].copyTo(w)
+		default:
+			_, err = w.Write(a.Texts[name])
 		}
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
-	err = z.Close()
-	return out.Bytes(), err
+	return z.Close()
 }
 
-// Open reads and verifies an archive. With an empty key it uses the archive's own, which does not prove who made it.
-func Open(file []byte, key string) (*Archive, error) {
-	files, err := unzip(file)
+// Open reads and verifies an archive. With an empty key it uses the archive's own, which does not prove who made it. The attachments
+// stay in the file.
+func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
+	texts, attachments, err := unzip(file, size)
 	if err != nil {
 		return nil, fmt.Errorf("不是完整的档案：%w", err)
 	}
-	return check(files, key)
+	return check(texts, attachments, key)
 }
 
-func check(files map[string][]byte, key string) (*Archive, error) {
-	a := &Archive{Files: files}
+func check(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
+	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
 		return nil, errors.New("不是完整的档案：读不出 " + proofFile)
 	}
@@ -159,11 +190,11 @@ func check(files map[string][]byte, key string) (*Archive, error) {
 	a.About = lines[1]
 	var wrong []error
 	for i, name := range slices.Sorted(maps.Keys(a.proof.Files)) {
-		if line, err := a.line(name); err != nil || line != lines[2+i] {
+		if line, _, err := a.line(name); err != nil || line != lines[2+i] {
 			wrong = append(wrong, fmt.Errorf("%q 缺少或者被改动过", name))
 		}
 	}
-	for name := range files {
+	for _, name := range a.names() {
 		if _, known := a.proof.Files[name]; !known {
 			wrong = append(wrong, fmt.Errorf("%q 是后来加进去的", name))
 		}
@@ -174,29 +205,31 @@ func check(files map[string][]byte, key string) (*Archive, error) {
 	return a, nil
 }
 
-func unzip(file []byte) (map[string][]byte, error) {
-	z, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments map[string]Attachment, err error) {
+	z, err := zip.NewReader(file, size)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	files, left := map[string][]byte{}, uint64(2*MaxBytes) // blacking out makes texts and proof longer
+	texts, attachments = map[string][]byte{}, map[string]Attachment{}
+	left := uint64(2 * MaxBytes) // blacking out makes texts and proof longer
 	for _, f := range z.File {
-		if _, twice := files[f.Name]; twice {
-			return nil, fmt.Errorf("%q 有两份", f.Name)
+		if _, twice := texts[f.Name]; twice || attachments[f.Name] != nil {
+			return nil, nil, fmt.Errorf("%q 有两份", f.Name)
 		}
 		if f.UncompressedSize64 > left { // the reader gives no more than is declared
-			return nil, ErrTooLarge
+			return nil, nil, ErrTooLarge
 		}
-		if left -= f.UncompressedSize64; strings.HasSuffix(f.Name, "/") {
-			continue
-		}
-		r, err := f.Open()
-		if err != nil {
-			return nil, err
-		}
-		if files[f.Name], err = io.ReadAll(r); err != nil {
-			return nil, err
+		switch left -= f.UncompressedSize64; {
+		case strings.HasSuffix(f.Name, "/"):
+		case IsAttachment(f.Name):
+			attachments[f.Name] = f.Open
+		default:
+			var text bytes.Buffer
+			if _, err := Attachment(f.Open).copyTo(&text); err != nil {
+				return nil, nil, err
+			}
+			texts[f.Name] = text.Bytes()
 		}
 	}
-	return files, nil
+	return texts, attachments, nil
 }

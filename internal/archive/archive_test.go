@@ -2,6 +2,7 @@ package archive
 
 import (
 	"bytes"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -21,15 +22,34 @@ func madeOf(t require.TestingT, files map[string][]byte) *Archive {
 	require.NoError(t, err)
 	signer, err := note.NewSigner(private)
 	require.NoError(t, err)
-	a, err := Sign("XW-ZR-2026-014", files, signer, public)
+	attachments := map[string]Attachment{}
+	for name, content := range files {
+		if IsAttachment(name) {
+			attachments[name] = attached(content)
+			delete(files, name)
+		}
+	}
+	a, err := Sign("XW-ZR-2026-014", files, attachments, signer, public)
 	require.NoError(t, err)
 	return a
 }
 
+func attached(content []byte) Attachment {
+	return func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
+}
+
+func zipped(t require.TestingT, a *Archive) []byte {
+	var file bytes.Buffer
+	require.NoError(t, a.WriteZip(&file))
+	return file.Bytes()
+}
+
+func opened(file []byte, key string) (*Archive, error) {
+	return Open(bytes.NewReader(file), int64(len(file)), key)
+}
+
 func sent(t require.TestingT, a *Archive) (*Archive, error) {
-	file, err := a.Zip()
-	require.NoError(t, err)
-	return Open(file, a.Key())
+	return opened(zipped(t, a), a.Key())
 }
 
 func TestBlackOut(t *testing.T) {
@@ -40,7 +60,7 @@ func TestBlackOut(t *testing.T) {
 	require.NoError(t, a.BlackOut([]string{" A&B"}, []string{Papers + "2"}))
 	a, err := sent(t, a)
 	require.NoError(t, err)
-	require.Equal(t, `和说， 不同意：\n， `, strings.ReplaceAll(string(a.Files["a"]), string(Black), ""))
+	require.Equal(t, `和说， 不同意：\n， `, strings.ReplaceAll(string(a.Texts["a"]), string(Black), ""))
 	require.Equal(t, []string{Papers + "1"}, a.TakenOut())
 }
 
@@ -52,12 +72,12 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 		a := made(t, rapid.StringOfN(letter, 1, 70, -1).Draw(t, "text"))
 		for _, word := range rapid.SliceOfN(rapid.StringOfN(letter, 1, 2, -1), 0, 3).Draw(t, "words") {
 			_ = a.BlackOut([]string{word}, nil) // it may stand nowhere
-			require.NotContains(t, string(a.Files["a"]), word)
+			require.NotContains(t, string(a.Texts["a"]), word)
 			var err error
 			a, err = sent(t, a)
 			require.NoError(t, err)
 		}
-		text := bytes.Runes(a.Files["a"])
+		text := bytes.Runes(a.Texts["a"])
 		var walk func(n node, text []rune)
 		walk = func(n node, text []rune) {
 			require.False(t, n.Seed != nil && slices.Contains(text, Black))
@@ -69,7 +89,7 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 		walk(a.proof.Files["a"], text)
 		at := rapid.IntRange(0, len(text)-1).Draw(t, "at")
 		other := rapid.SliceOfN(rapid.OneOf(letter, rapid.Just(Black)), 0, 2).Filter(func(r []rune) bool { return !slices.Equal(r, text[at:at+1]) }).Draw(t, "other")
-		a.Files["a"] = []byte(string(slices.Replace(text, at, at+1, other...)))
+		a.Texts["a"] = []byte(string(slices.Replace(text, at, at+1, other...)))
 		_, err := sent(t, a)
 		require.ErrorContains(t, err, "被改动过")
 	})
@@ -78,36 +98,36 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 func TestTampering(t *testing.T) {
 	t.Parallel()
 	for says, change := range map[string]func(*Archive){
-		`1" 缺少`: func(a *Archive) { delete(a.Files, Papers+"1") },
-		`2" 缺少`: func(a *Archive) { _ = a.BlackOut(nil, nil); a.Files[Papers+"2"] = []byte("另一份") },
-		"被改动过":  func(a *Archive) { a.Files[Papers+"1"][0]++ },
-		"证明不全":  func(a *Archive) { delete(a.Files, "a"); delete(a.proof.Files, "a") },
-		"后来加":   func(a *Archive) { a.Files["b"] = nil },
-		"签名不对":  func(a *Archive) { a.proof.Note = strings.Replace(a.proof.Note, "-014", "-015", 1) },
+		`1" 缺少`:   func(a *Archive) { delete(a.Attachments, Papers+"1") },
+		`2" 缺少`:   func(a *Archive) { _ = a.BlackOut(nil, nil); a.Attachments[Papers+"2"] = attached([]byte("另一份")) },
+		"被改动过":    func(a *Archive) { a.Attachments[Papers+"1"] = attached([]byte{0}) },
+		"证明不全":    func(a *Archive) { delete(a.Texts, "a"); delete(a.proof.Files, "a") },
+		"后来加":     func(a *Archive) { a.Texts["b"] = nil },
+		`3" 是后来加`: func(a *Archive) { a.Attachments[Papers+"3"] = attached(nil) },
+		"签名不对":    func(a *Archive) { a.proof.Note = strings.Replace(a.proof.Note, "-014", "-015", 1) },
 	} {
 		a := made(t, "同意")
 		change(a)
 		_, err := sent(t, a)
 		require.ErrorContains(t, err, says)
 	}
-	file, err := made(t, "").Zip()
-	require.NoError(t, err)
-	_, err = Open(file, "another")
+	file := zipped(t, made(t, ""))
+	_, err := opened(file, "another")
 	require.ErrorContains(t, err, "公钥")
-	_, err = Open(bytes.ReplaceAll(file, []byte(Papers+"2"), []byte(Papers+"1")), "")
+	_, err = opened(bytes.ReplaceAll(file, []byte(Papers+"2"), []byte(Papers+"1")), "")
 	require.ErrorContains(t, err, "两份")
 }
 
 func FuzzProof(f *testing.F) {
 	a := made(f, "孙一不同意")
 	require.NoError(f, a.BlackOut(nil, nil))
-	file, _ := a.Zip()
-	files, _ := unzip(file)
+	file := zipped(f, a)
+	files, _, _ := unzip(bytes.NewReader(file), int64(len(file)))
 	f.Add(files[proofFile], files["a"])
 	f.Fuzz(func(t *testing.T, proof, text []byte) {
 		files := maps.Clone(files)
 		files[proofFile], files["a"] = proof, text
-		if got, err := check(files, a.Key()); err == nil {
+		if got, err := check(files, nil, a.Key()); err == nil {
 			require.Equal(t, "██不同意", string(text))
 			require.NoError(t, got.BlackOut([]string{"同"}, nil))
 		}

@@ -18,12 +18,12 @@ var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 // and the intended name would remain.
 func (a *Archive) BlackOut(words, keep []string) error {
 	for _, name := range keep {
-		if _, there := a.Files[name]; !there {
+		if !slices.Contains(a.names(), name) {
 			return fmt.Errorf("档案里没有 %s", name)
 		}
 	}
 	patterns := []*regexp.Regexp{hashes}
-	people := strings.Split(string(a.Files[People]), "\n")
+	people := strings.Split(string(a.Texts[People]), "\n")
 	for _, person := range people {
 		if name, _, qualified := strings.Cut(person, "（"); qualified { // a namesake: others mention the name alone
 			people = append(people, name)
@@ -39,7 +39,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		patterns = append(patterns, p)
 	}
-	private := strings.Fields(string(a.Files[Private]))
+	private := strings.Fields(string(a.Texts[Private]))
 	for _, text := range a.privateTexts(private) { // an opinion or another field may repeat them
 		p, err := wordPattern(strings.TrimSpace(text))
 		if err != nil {
@@ -47,15 +47,20 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		patterns = append(patterns, p)
 	}
-	for name, content := range a.Files {
-		switch n := a.proof.Files[name]; {
-		case !isAttachment(name):
-			after := blacken(content, patterns, private)
-			a.Files[name], a.proof.Files[name] = []byte(string(after)), n.blacked(bytes.Runes(content), after)
-		case !slices.Contains(keep, name):
-			a.proof.Files[name] = node{Hash: sum(ofAttachment, n.Seed, content)}
-			delete(a.Files, name)
+	for name, content := range a.Texts {
+		after := blacken(content, patterns, private)
+		a.Texts[name], a.proof.Files[name] = []byte(string(after)), a.proof.Files[name].blacked(bytes.Runes(content), after)
+	}
+	for name, attachment := range a.Attachments {
+		if slices.Contains(keep, name) {
+			continue
 		}
+		hash, _, err := attachment.hash(a.proof.Files[name].Seed)
+		if err != nil {
+			return err
+		}
+		a.proof.Files[name] = node{Hash: hash}
+		delete(a.Attachments, name)
 	}
 	return nil
 }
@@ -67,8 +72,8 @@ func wordPattern(word string) (*regexp.Regexp, error) {
 }
 
 func (a *Archive) has(p *regexp.Regexp) bool {
-	for name, content := range a.Files {
-		if !isAttachment(name) && p.Match(content) {
+	for _, content := range a.Texts {
+		if p.Match(content) {
 			return true
 		}
 	}
@@ -102,10 +107,8 @@ func blacken(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 
 // BlackLetters counts the redacted characters.
 func (a *Archive) BlackLetters() (n int) {
-	for name, content := range a.Files {
-		if !isAttachment(name) {
-			n += bytes.Count(content, []byte(string(Black)))
-		}
+	for _, content := range a.Texts {
+		n += bytes.Count(content, []byte(string(Black)))
 	}
 	return n
 }

@@ -15,7 +15,7 @@ func visible(t require.TestingT, text string) string {
 	require.NoError(t, a.BlackOut(nil, nil))
 	a, err := sent(t, a)
 	require.NoError(t, err)
-	return strings.ReplaceAll(string(a.Files["a"]), string(Black), "")
+	return strings.ReplaceAll(string(a.Texts["a"]), string(Black), "")
 }
 
 func TestNumbersAreFoundHoweverTheyAreWritten(t *testing.T) {

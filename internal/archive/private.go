@@ -40,10 +40,7 @@ var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
 
 // privateTexts returns the Chinese texts that the named fields have in any form of the archive, each once.
 func (a *Archive) privateTexts(fields []string) (texts []string) {
-	for name, content := range a.Files {
-		if isAttachment(name) {
-			continue
-		}
+	for _, content := range a.Texts {
 		for _, at := range privateValues(content, fields) {
 			var text string
 			if json.Unmarshal([]byte(`"`+string(content[at[0]:at[1]])+`"`), &text) == nil && chineseWord.MatchString(text) {

@@ -20,7 +20,7 @@ func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
 			require.NoError(t, a.BlackOut(nil, nil))
 			got, err := sent(t, a)
 			require.NoError(t, err)
-			require.Equal(t, want, regexp.MustCompile("█+").ReplaceAllString(string(got.Files["a"]), "█"))
+			require.Equal(t, want, regexp.MustCompile("█+").ReplaceAllString(string(got.Texts["a"]), "█"))
 		}
 	}
 }
@@ -36,6 +36,6 @@ func TestRepeatsOfPrivateFieldsAreBlackedOut(t *testing.T) {
 		require.NoError(t, a.BlackOut(nil, nil))
 		got, err := sent(t, a)
 		require.NoError(t, err)
-		require.Equal(t, "███申请临时救助，无异议", string(got.Files["trail"]))
+		require.Equal(t, "███申请临时救助，无异议", string(got.Texts["trail"]))
 	}
 }

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -140,7 +141,9 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 						return nil, err
 					}
 					defer r.Close()
-					return io.ReadAll(r)
+					content := bytes.NewBuffer(make([]byte, 0, f.Size))
+					_, err = io.Copy(content, r)
+					return content.Bytes(), err
 				}})
 		}
 	}

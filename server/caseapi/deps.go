@@ -42,7 +42,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	exporting sync.Mutex // an archive is made in memory: one at a time
+	exporting sync.Mutex // exports take much memory: one is prepared at a time
 }
 
 // New returns the service.

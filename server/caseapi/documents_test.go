@@ -1,8 +1,10 @@
 package caseapi_test
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -184,15 +186,19 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 	export := func(body string) *archive.Archive {
 		r := w.As("auditor").Do(http.MethodPost, "/cases/"+servertest.PollNumber+"/archive.zip", body)
 		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-		a, err := archive.Open(r.Body.Bytes(), "")
+		a, err := archive.Open(bytes.NewReader(r.Body.Bytes()), int64(r.Body.Len()), "")
 		require.NoError(t, err)
 		return a
 	}
 	const name = archive.Papers + "001.docx"
 	whole := export(`{}`)
-	require.Contains(t, documenttest.TextOf(t, whole.Files[name]), "示例-郑八")
-	require.Contains(t, string(whole.Files["目录.txt"]), "审批表.docx")
-	require.NotContains(t, string(whole.Files["目录.txt"]), "便条")
+	attachment, err := whole.Attachments[name]()
+	require.NoError(t, err)
+	word, err := io.ReadAll(attachment)
+	require.NoError(t, err)
+	require.Contains(t, documenttest.TextOf(t, word), "示例-郑八")
+	require.Contains(t, string(whole.Texts["目录.txt"]), "审批表.docx")
+	require.NotContains(t, string(whole.Texts["目录.txt"]), "便条")
 	require.Equal(t, []string{name}, export(`{"black_out":true}`).TakenOut(), "a Word file cannot be redacted")
 }
 

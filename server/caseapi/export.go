@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"path"
 	"regexp"
 	"slices"
@@ -49,14 +50,23 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 }
 
 // exportCase gives a case as one signed archive, without what the session may not read.
-func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream, error) {
+func (s *Service) exportCase(ctx context.Context, in *exportInput) (_ *rest.Stream, err error) {
 	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
-	a, err := s.signedArchive(ctx, export)
+	attachments, err := newSpool()
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if err != nil {
+			_ = attachments.Close()
+		}
+	}()
+	a, err := s.signedArchive(ctx, export, attachments)
 	if errors.Is(err, archive.ErrTooLarge) {
 		err = rest.Invalid("archive.size", "%v。请逐份下载材料。", err)
 	}
@@ -69,15 +79,14 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (*rest.Stream
 			return nil, rest.Invalid("archive.word", "%v。", err)
 		}
 	}
-	file, err := a.Zip()
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(in.Number+" "+what+".zip", "application/zip", file),
-		s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
+	file := rest.Written(s.Logger, in.Number+" "+what+".zip", "application/zip", func(w io.Writer) error {
+		defer attachments.Close()
+		return a.WriteZip(w)
+	})
+	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
 }
 
-func (s *Service) signedArchive(ctx context.Context, export cases.Export) (*archive.Archive, error) {
+func (s *Service) signedArchive(ctx context.Context, export cases.Export, attachments *spool) (*archive.Archive, error) {
 	number := export.Case.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)
 	if err != nil {
@@ -93,7 +102,7 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export) (*arch
 	if len(export.Private) > 0 {
 		files[archive.Private] = []byte(strings.Join(export.Private, "\n") + "\n")
 	}
-	if err := s.attachmentFiles(ctx, export, checked, files); err != nil {
+	if err := s.attachmentFiles(ctx, export, checked, files, attachments); err != nil {
 		return nil, err
 	}
 	secret, err := s.ArchiveKeys(ctx, number)
@@ -105,7 +114,7 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export) (*arch
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
-	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, archiveTime(s.Clock.Now())), files, signer, key)
+	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, archiveTime(s.Clock.Now())), files, attachments.attachments, signer, key)
 }
 
 func archiveTime(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
@@ -162,7 +171,7 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // attachmentFiles adds the papers and their index. They are numbered: the name of a file could not be blacked out.
-func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte) error {
+func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {
 		head = "\n导出的人不能看「" + strings.Join(export.Omitted, "」「") + "」，档案里没有这些栏目和各条记录的摘要。"
@@ -202,11 +211,17 @@ func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, chec
 			} else if p.Label != "" {
 				name = fmt.Sprintf("%s%03d.txt", archive.Papers, n)
 			}
-			if files[name], err = p.Content(ctx); err != nil {
+			content, err := p.Content(ctx)
+			if err != nil {
 				return err
 			}
-			if size += len(files[name]); size > archive.MaxBytes {
+			if size += len(content); size > archive.MaxBytes {
 				return archive.ErrTooLarge
+			}
+			if !archive.IsAttachment(name) {
+				files[name] = content
+			} else if err := attachments.add(name, content); err != nil {
+				return err
 			}
 			index = fmt.Appendf(index, "　　→ %s\n", name)
 		}

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/picture"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -207,7 +208,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the
 // pictures are unreachable.
-func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures [][]byte, papers []sentPaper,
+func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentPaper,
 	code string, notice int,
 ) (*record.Command, error) {
 	if p.Retired {

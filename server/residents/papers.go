@@ -1,17 +1,16 @@
 package residents
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"image"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/internal/picture"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
@@ -34,6 +33,7 @@ type sentPaper struct {
 	at      int
 	pdf     bool
 	content []byte
+	picture picture.Picture // unless it is a PDF
 }
 
 var errUnmatched = rest.Invalid("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
@@ -98,11 +98,10 @@ func (p *sentPaper) read(f huma.FormFile) (err error) {
 		p.pdf = true
 		return nil
 	}
-	size, format, err := image.DecodeConfig(bytes.NewReader(p.content))
-	switch {
-	case err != nil || format != "jpeg" && format != "png":
+	switch p.picture, err = picture.Read(p.content); {
+	case err != nil:
 		return p.unreadable()
-	case len(p.content) > maxPictureBytes || int64(size.Width)*int64(size.Height) > maxPixels:
+	case len(p.content) > maxPictureBytes || p.picture.Pixels() > maxPixels:
 		return large
 	}
 	return nil
@@ -117,24 +116,20 @@ func (s *Service) storePapers(ctx context.Context, d *flow.Definition, form []by
 	if len(papers) == 0 {
 		return form, nil
 	}
+	files := make([]picture.Clean, len(papers))
 	for i, p := range papers { // all of them first: one that is refused leaves no other behind
 		if p.pdf {
-			continue
-		}
-		if papers[i].content, err = s.reencode(ctx, p.content); rest.Refusal(err) != "" {
+			files[i] = picture.Clean{Content: p.content, Extension: "pdf", MediaType: rest.PDF}
+		} else if files[i], err = s.clean(ctx, p.picture); rest.Refusal(err) != "" {
 			return nil, p.unreadable()
 		} else if err != nil {
 			return nil, err
 		}
 	}
 	fields, lists := paperLists(d, form)
-	for _, p := range papers {
-		extension, kind := "jpg", "image/jpeg"
-		if p.pdf {
-			extension, kind = "pdf", rest.PDF
-		}
+	for i, p := range papers {
 		title := strings.NewReplacer("/", "／", `\`, "＼").Replace(p.field.Title)
-		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, extension), kind, p.content)
+		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, files[i].Extension), files[i].MediaType, files[i].Content)
 		if err != nil {
 			return nil, err
 		}

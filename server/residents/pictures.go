@@ -1,15 +1,12 @@
 package residents
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"image"
-	"image/jpeg"
-	_ "image/png"
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/internal/picture"
 	"gongzhi/server/rest"
 )
 
@@ -21,7 +18,7 @@ const (
 
 	// An ordinary picture is one such as the page sends.
 	ordinaryBytes  = 2 << 20
-	ordinaryPixels = 4 << 20
+	ordinaryMemory = 16 << 20
 )
 
 var (
@@ -30,7 +27,7 @@ var (
 )
 
 // readPictures reads uploaded pictures and checks their format and size without decoding the pixels.
-func readPictures(files []huma.FormFile) (all [][]byte, err error) {
+func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 	for _, f := range files {
 		defer f.Close()
 	}
@@ -45,25 +42,26 @@ func readPictures(files []huma.FormFile) (all [][]byte, err error) {
 		if err != nil {
 			return nil, err
 		}
-		size, format, err := image.DecodeConfig(bytes.NewReader(content))
+		p, err := picture.Read(content)
 		switch {
-		case err != nil || format != "jpeg" && format != "png":
+		case err != nil:
 			return nil, errPicture
-		case int64(size.Width)*int64(size.Height) > maxPixels:
+		case p.Pixels() > maxPixels:
 			return nil, errPictureLarge
 		}
-		all = append(all, content)
+		all = append(all, p)
 	}
 	return all, nil
 }
 
-// storePictures re-encodes and stores pictures. Re-encoding removes metadata, such as the camera's owner and location.
-func (s *Service) storePictures(ctx context.Context, pictures [][]byte) (ids []string, err error) {
-	for i, content := range pictures {
-		if content, err = s.reencode(ctx, content); err != nil {
+// storePictures stores pictures without their metadata.
+func (s *Service) storePictures(ctx context.Context, pictures []picture.Picture) (ids []string, err error) {
+	for i, p := range pictures {
+		c, err := s.clean(ctx, p)
+		if err != nil {
 			return nil, err
 		}
-		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("照片%d.jpg", i+1), "image/jpeg", content)
+		a, err := s.Cases.KeepFile(ctx, fmt.Sprintf("照片%d.%s", i+1, c.Extension), c.MediaType, c.Content)
 		if err != nil {
 			return nil, err
 		}
@@ -72,32 +70,21 @@ func (s *Service) storePictures(ctx context.Context, pictures [][]byte) (ids []s
 	return ids, nil
 }
 
-func (s *Service) reencode(ctx context.Context, content []byte) ([]byte, error) {
-	size, format, err := image.DecodeConfig(bytes.NewReader(content))
-	if err != nil {
-		return nil, errPicture
-	}
-	pixels := int64(size.Width) * int64(size.Height)
-	if format == "png" { // up to eight bytes a pixel, and several times slower
-		pixels *= 4
-	}
+// clean works on one ordinary and one large picture at a time.
+func (s *Service) clean(ctx context.Context, p picture.Picture) (picture.Clean, error) {
 	slot := s.decoding
-	if len(content) > ordinaryBytes || pixels > ordinaryPixels {
+	if p.Size() > ordinaryBytes || p.Memory() > ordinaryMemory {
 		slot = s.decodingLarge
 	}
 	select {
 	case slot <- struct{}{}:
 		defer func() { <-slot }()
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return picture.Clean{}, ctx.Err()
 	}
-	picture, _, err := image.Decode(bytes.NewReader(content))
+	c, err := p.Clean()
 	if err != nil {
-		return nil, errPicture
+		return c, errPicture
 	}
-	var out bytes.Buffer
-	if jpeg.Encode(&out, picture, &jpeg.Options{Quality: 85}) != nil { // it is wider than JPEG allows
-		return nil, errPicture
-	}
-	return out.Bytes(), nil
+	return c, nil
 }

@@ -65,6 +65,20 @@ func File(name, kind string, content []byte) *Stream {
 	}}
 }
 
+// Written returns a download that is written while it is sent. If writing fails the connection is aborted, so that the client cannot
+// take a part for the whole.
+func Written(log *slog.Logger, name, kind string, write func(io.Writer) error) *Stream {
+	return &Stream{Body: func(hc huma.Context) {
+		hc.SetHeader("Content-Type", kind)
+		hc.SetHeader("Content-Disposition", Disposition(name))
+		hc.SetStatus(http.StatusOK)
+		if err := write(hc.BodyWriter()); err != nil {
+			log.InfoContext(hc.Context(), "download broke off", "error", err)
+			panic(http.ErrAbortHandler)
+		}
+	}}
+}
+
 // StoredFile returns the download of a file that somebody uploaded, and closes content once it is sent. A browser that opens the file
 // sandboxes it, so that it runs nothing and reaches nothing.
 func StoredFile(log *slog.Logger, name, kind string, size int64, content io.ReadCloser) *Stream {

@@ -127,9 +127,10 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 func TestSelection_TheCommitteeExportsAnArchiveWithoutTheReasons(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		exported := func(by *Actor) string {
-			a, err := archive.Open(by.Post("/cases/"+e.Number+"/archive.zip", Object{}).Must().Body, "")
+			file := by.Post("/cases/"+e.Number+"/archive.zip", Object{}).Must().Body
+			a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
 			require.NoError(t, err)
-			return string(bytes.Join(slices.Collect(maps.Values(a.Files)), nil))
+			return string(bytes.Join(slices.Collect(maps.Values(a.Texts)), nil))
 		}
 		const omitted = "导出的人不能看「审查的情形和理由」"
 		e.untilVetting(scriptedNames...)

@@ -56,9 +56,9 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 
 	exported := func(name string, black bool) string {
 		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip", map[string]any{"black_out": black}, nil).body
-		a, err := archive.Open(file, "")
+		a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
 		require.NoError(t, err)
-		return string(a.Files[name])
+		return string(a.Texts[name])
 	}
 	require.Contains(t, exported("申请表.json", false), phone)
 	require.Contains(t, exported(archive.Private, true), "phone\n")

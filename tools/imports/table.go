@@ -98,6 +98,8 @@ var Table = []Rule{
 	{Folder: "internal/indicators", Ours: pure, Never: join(frameworks, effects)},
 	// The recipient of an archive can verify it: the package knows files, and no case.
 	{Folder: "internal/archive", Never: join(frameworks, effects)},
+	// Checks pictures from the public, and removes their metadata.
+	{Folder: "internal/picture", Never: join(frameworks, effects)},
 	// One implementation of encryption at rest, whatever is encrypted.
 	{Folder: "internal/seal", Never: join(frameworks, effects)},
 	// Offers are encrypted and opened in one place; its storage is injected.
@@ -147,7 +149,7 @@ var Table = []Rule{
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},
-	{Folder: "server/residents", Ours: join(services, []string{"internal/personal"}), Never: frameworks},
+	{Folder: "server/residents", Ours: join(services, []string{"internal/personal", "internal/picture"}), Never: frameworks},
 	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/webhook"}), Never: frameworks},
 	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},

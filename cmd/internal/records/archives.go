@@ -1,6 +1,7 @@
 package records
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -18,10 +19,11 @@ func archiveCommand() *cobra.Command {
 	var key string
 	c := &cobra.Command{Use: "archive FILE.zip", Short: "核验一件办件的档案", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			a, err := openArchive(args[0], strings.TrimSpace(key))
+			a, file, err := openArchive(args[0], strings.TrimSpace(key))
 			if err != nil {
 				return err
 			}
+			defer file.Close()
 			describe(c.OutOrStdout(), a)
 			if strings.TrimSpace(key) == "" {
 				fmt.Fprintf(c.OutOrStdout(), "还不知道是谁签的：请向出具档案的单位核对公钥 %q，或者加上 --key\n", a.Key())
@@ -36,22 +38,19 @@ func blackOutCommand() *cobra.Command {
 	var keep []string
 	c := &cobra.Command{Use: "black-out FILE.zip NEW.zip [WORD…]", Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效", Args: cobra.MinimumNArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
-			a, err := openArchive(args[0], "")
-			if err == nil {
-				err = a.BlackOut(args[2:], keep)
-			}
+			a, file, err := openArchive(args[0], "")
 			if err != nil {
 				return err
 			}
-			content, err := a.Zip()
-			if err != nil {
+			defer file.Close()
+			if err := a.BlackOut(args[2:], keep); err != nil {
 				return err
 			}
 			f, err := os.OpenFile(args[1], os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 			if err != nil {
 				return fmt.Errorf("新文件写不了，或者已经存在：%w", err)
 			}
-			if _, err = f.Write(content); err == nil {
+			if err = a.WriteZip(f); err == nil {
 				describe(c.OutOrStdout(), a)
 			}
 			return errors.Join(err, f.Close())
@@ -60,14 +59,29 @@ func blackOutCommand() *cobra.Command {
 	return c
 }
 
-func openArchive(name, key string) (*archive.Archive, error) {
-	content, err := os.ReadFile(name)
+// openArchive verifies an archive. Its attachments can be read until the file is closed.
+func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
+	file, err := os.Open(name)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return archive.Open(content, key)
+	var content io.ReaderAt = file
+	size, err := file.Seek(0, io.SeekEnd)
+	if err != nil { // a pipe
+		var all []byte
+		all, err = io.ReadAll(file)
+		content, size = bytes.NewReader(all), int64(len(all))
+	}
+	var a *archive.Archive
+	if err == nil {
+		a, err = archive.Open(content, size, key)
+	}
+	if err != nil {
+		return nil, nil, errors.Join(err, file.Close())
+	}
+	return a, file, nil
 }
 
 func describe(out io.Writer, a *archive.Archive) {
-	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Files), a.BlackLetters(), len(a.TakenOut()))
+	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.TakenOut()))
 }

@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"mime"
 	"net/http"
+	"net/url"
 	"path"
 	"strconv"
 	"strings"
@@ -23,6 +24,7 @@ var dist embed.FS
 
 const (
 	index       = "index.html"
+	taskPage    = "task.html"
 	placeholder = "placeholder.html"
 	packed      = ".gz"     // suffix of the gzipped copy that the build writes beside a file
 	hashed      = "assets/" // Vite puts a content hash into the name of every file in this folder
@@ -54,6 +56,9 @@ func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 		if (name == "v" || name == "bs") && serve(name+".html") {
 			return
 		}
+		if opensTask(name, r.URL.Query()) && serve(taskPage) {
+			return
+		}
 		if isPage(name) && (serve(index) || serve(placeholder)) {
 			return
 		}
@@ -69,6 +74,13 @@ func isPage(name string) bool {
 		return false
 	}
 	return path.Ext(name) == "" || strings.Contains(name, "/")
+}
+
+// opensTask reports whether an address is a message's link to a task, or where 企业微信 returns on the way to one. These get a light page,
+// which asks again with "console" if the screen is wide or the task needs more than it has.
+func opensTask(name string, query url.Values) bool {
+	task := path.Dir(name) == "cases" && query.Has("act")
+	return (task || name == "login/workplace") && !query.Has("console")
 }
 
 // serveFile writes one file; it returns false when there is none.

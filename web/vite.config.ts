@@ -1,10 +1,10 @@
 /// <reference types="vitest/config" />
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import react from "@vitejs/plugin-react";
-import { defineConfig, type Plugin } from "vite";
+import { defineConfig, type Plugin, type UserConfig } from "vite";
 import { onlyUsedStyles, stylesAreMade } from "./scripts/antdStyles.ts";
 
 const dist = fileURLToPath(new URL("./dist", import.meta.url));
@@ -25,14 +25,14 @@ function emptyAllButPlaceholder(): Plugin {
 }
 
 // Beside every file of text lies its compressed twin, which embed.go sends to browsers that take it.
-function compressAll(): Plugin {
+export function compressAll(): Plugin {
   return {
     name: "compress-all",
     apply: "build",
     closeBundle() {
       for (const entry of readdirSync(dist, { recursive: true, withFileTypes: true })) {
-        if (/\.(css|html|js|json|svg)$/.test(entry.name) && entry.name !== "placeholder.html") {
-          const file = join(entry.parentPath, entry.name);
+        const file = join(entry.parentPath, entry.name);
+        if (/\.(css|html|js|json|svg)$/.test(entry.name) && entry.name !== "placeholder.html" && !existsSync(`${file}.gz`)) {
           writeFileSync(`${file}.gz`, gzipSync(readFileSync(file), { level: 9 }));
         }
       }
@@ -50,10 +50,23 @@ function paintBeforeStyles(): Plugin {
   };
 }
 
-export default defineConfig({
-  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), compressAll()],
+/** What the task page's build shares (vite.task.config.ts). */
+export const common = {
   // One build serves any base path: scripts and styles find each other relatively, and the server adds the base to the entry pages.
   experimental: { renderBuiltUrl: (file, { hostType }) => (hostType === "html" ? `/${file}` : { relative: true }) },
+  build: {
+    outDir: "dist",
+    emptyOutDir: false,
+    // The residents' pages must work in Chromium 78; the console is built with them.
+    target: "chrome78",
+    // Inlined assets would need data: in the content security policy.
+    assetsInlineLimit: 0,
+  },
+} satisfies UserConfig;
+
+export default defineConfig({
+  plugins: [react(), emptyAllButPlaceholder(), stylesAreMade(), paintBeforeStyles(), compressAll()],
+  experimental: common.experimental,
   css: { postcss: { plugins: [onlyUsedStyles] } },
   resolve: {
     alias: {
@@ -61,10 +74,7 @@ export default defineConfig({
     },
   },
   build: {
-    outDir: "dist",
-    emptyOutDir: false,
-    // The residents' pages must work in Chromium 78; the console is built with them.
-    target: "chrome78",
+    ...common.build,
     rolldownOptions: {
       input: ["index.html", "v.html", "bs.html"],
       output: {
@@ -84,8 +94,6 @@ export default defineConfig({
       },
     },
     manifest: "manifest.json",
-    // Inlined assets would need data: in the content security policy.
-    assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1200,
   },
   server: {

@@ -2,6 +2,7 @@ package notify
 
 import (
 	"context"
+	"net/url"
 	"time"
 )
 
@@ -18,6 +19,20 @@ type Parcel struct {
 	Result string    // of a message to a resident: 已办结
 	Choice Choice    // with the recipient's addresses
 }
+
+// ForHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior, and a digest covers many tasks.
+func (p Parcel) ForHolder() bool { return p.Task != "" && p.Kind != Escalated && p.Kind != Digest }
+
+// DirectLink is the link for a person to follow: to the task if it is the recipient's, otherwise Link.
+func (p Parcel) DirectLink() string {
+	if p.Link == "" || !p.ForHolder() {
+		return p.Link
+	}
+	return TaskLink(p.Link, p.Task)
+}
+
+// TaskLink returns the address that opens a task of a case. A phone gets a page with only that task.
+func TaskLink(caseLink, task string) string { return caseLink + "?act=" + url.QueryEscape(task) }
 
 // Sender sends letters through one channel.
 type Sender interface {

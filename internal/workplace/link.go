@@ -3,7 +3,6 @@ package workplace
 import (
 	"context"
 	"log/slog"
-	"net/url"
 	"time"
 )
 
@@ -75,6 +74,3 @@ func (l *Link) Identify(ctx context.Context, code string) (string, error) {
 	}
 	return account, err
 }
-
-// taskLink returns the address that opens a task on the page of its case.
-func taskLink(caseLink, task string) string { return caseLink + "?act=" + url.QueryEscape(task) }

@@ -1,6 +1,7 @@
 package workplace
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -84,26 +85,15 @@ func (l *Link) send(ctx context.Context, p notify.Parcel) error {
 // card returns the card of a parcel. Both vendors drop a message that repeats an earlier one, so the footer makes each delivery differ from
 // all others, and from its own attempts that are known to have failed. After a lost answer the card is the same, and arrives once.
 func (l *Link) card(p notify.Parcel, answered int) Card {
-	c := Card{Title: p.Subject, Text: p.Text, Link: p.Link, Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
+	c := Card{Title: p.Subject, Text: p.Text, Link: cmp.Or(p.DirectLink(), l.PublicURL+"/desk"), Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
 	if answered > 0 {
 		c.Footer += fmt.Sprintf("-%d", answered)
-	}
-	switch {
-	case c.Link == "":
-		c.Link = l.PublicURL + "/desk"
-	case forHolder(p):
-		c.Link = taskLink(c.Link, p.Task)
 	}
 	return c
 }
 
-// forHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior, and a digest covers many tasks.
-func forHolder(p notify.Parcel) bool {
-	return p.Task != "" && p.Kind != notify.Escalated && p.Kind != notify.Digest
-}
-
 func (l *Link) wantTodo(ctx context.Context, p notify.Parcel) error {
-	if _, has := l.App.(TodoList); !has || !forHolder(p) {
+	if _, has := l.App.(TodoList); !has || !p.ForHolder() {
 		return nil
 	}
 	if l.Store.WantTodo(ctx, Todo{Source: p.ID, Task: p.Task, User: p.Person.User, Account: p.Choice.Workplace}) != nil {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/url"
 	"time"
+
+	"gongzhi/internal/notify"
 )
 
 // TodoList is the part of an App that keeps a list of to-dos (待办) for each person.
@@ -77,7 +79,7 @@ func (l *Link) followTodos(ctx context.Context, vendor TodoList, day string) err
 
 // followTodo makes the calls that one to-do needs.
 func (l *Link) followTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
-	t.Link = taskLink(l.PublicURL+"/cases/"+url.PathEscape(t.Case), t.Task)
+	t.Link = notify.TaskLink(l.PublicURL+"/cases/"+url.PathEscape(t.Case), t.Task)
 	if !t.TaskDeadline.IsZero() {
 		t.Due = t.TaskDeadline.Add(-time.Second) // a period that ends at midnight is due on the day before
 	}

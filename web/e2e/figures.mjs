@@ -1,8 +1,8 @@
-// Prints the figures of the console: the first load on a slow line, the three commonest ways, and a desk of 500 tasks. It asserts nothing.
+// Prints the figures of the console: a message and the first load on a slow line, the three commonest ways, and a desk of 500 tasks. It asserts nothing.
 // It starts a demonstration of bin/gongzhi; BASE_URL names a fresh one of another version.
 import { launch, sizes, target } from "./browser.mjs";
 import { Play, sample } from "./play.mjs";
-import { cookieOf } from "./sessions.mjs";
+import { cookieOf, demoPassword } from "./sessions.mjs";
 
 const server = await target();
 const browser = await launch();
@@ -20,8 +20,8 @@ async function open(login) {
   return page;
 }
 
-async function firstLoad(path, most) {
-  const page = await open();
+/** Puts a page on a line of 50 kB/s and 400 ms, and returns a function that tells how many bytes it has received. */
+async function throttle(page) {
   const line = await page.context().newCDPSession(page);
   let bytes = 0;
   line.on("Network.loadingFinished", (e) => {
@@ -34,14 +34,57 @@ async function firstLoad(path, most) {
     downloadThroughput: 50_000,
     uploadThroughput: 50_000,
   });
+  return () => bytes;
+}
+
+async function firstLoad(path, most) {
+  const page = await open();
+  const bytes = await throttle(page);
   await page.goto(path);
   await page.locator("input").first().waitFor();
   const usable = await page.evaluate(() => performance.now());
   await page.waitForLoadState("networkidle");
   const read = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
   console.log(
-    `${path}: ${Math.round(bytes / 1000)} kB (${most} allowed), something to read after ${Math.round(read)} ms (2000 allowed), usable after ${Math.round(usable)} ms`,
+    `${path}: ${Math.round(bytes() / 1000)} kB (${most} allowed), something to read after ${Math.round(read)} ms (2000 allowed), usable after ${Math.round(usable)} ms`,
   );
+  await page.close();
+}
+
+/** Opens the link of a message on a phone, until an answer can be chosen: with an empty cache, and again. Typing a password takes no time. */
+async function message(signedIn) {
+  const page = await browser.newPage({ locale: "zh-CN", viewport: sizes.phone, baseURL: server.url });
+  const bytes = await throttle(page);
+  for (const [cache, most] of [["empty", 4000], ["warm", 1500]]) {
+    const number = await play.file();
+    const { tasks } = await play.ask("office.qian", "GET", `/cases/${number}`);
+    if (signedIn) {
+      const [name, value] = (await cookieOf(server.url, "office.qian")).split("=");
+      await page.context().addCookies([{ name, value, url: server.url }]);
+    }
+    const before = bytes();
+    await page.goto(`/cases/${number}?act=${tasks[0].id}`, { waitUntil: "commit" });
+    const ready = await page.evaluate(async (password) => {
+      const shown = (selector) =>
+        new Promise(function look(resolve) {
+          const found = document.querySelector(selector);
+          return found ? resolve(found) : requestAnimationFrame(() => look(resolve));
+        });
+      const { form } = await shown(".answer input:enabled, #password");
+      if (form.password) {
+        form.login.value = "office.qian";
+        form.password.value = password;
+        form.requestSubmit();
+        await shown(".answer input:enabled");
+      }
+      return performance.now();
+    }, demoPassword);
+    const who = signedIn || cache === "warm" ? "signed in" : "signing in";
+    console.log(
+      `a message on a phone, ${who}, ${cache} cache: ${Math.round((bytes() - before) / 1000)} kB, can be answered after ${Math.round(ready)} ms (${most} allowed)`,
+    );
+    await page.goto("about:blank");
+  }
   await page.close();
 }
 
@@ -147,6 +190,8 @@ async function fullDesk(tasks) {
 
 try {
   console.log("== console: first load at 50 kB/s and 400 ms, the commonest ways, a full desk");
+  await message(true);
+  await message(false);
   await firstLoad("/login", 350);
   await firstLoad("/v", 120);
   for (let n = 0; n < 12; n++) {

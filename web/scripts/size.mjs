@@ -3,13 +3,15 @@
 import { readFileSync, statSync } from "node:fs";
 
 const dist = new URL("../dist/", import.meta.url);
-const manifest = JSON.parse(readFileSync(new URL("manifest.json", dist), "utf8"));
+const read = (name) => JSON.parse(readFileSync(new URL(name, dist), "utf8"));
+const manifest = read("manifest.json");
 const budget = 600_000;
 const residentBudget = 120_000;
+const taskBudget = 90_000; // 1.8 s at 50 kB/s, of the 4 s in which a task must be ready
 const loginBudget = 338_000; // of 350 kB: headers and the answers of the API take the rest
 
-function load(key, files) {
-  const chunk = manifest[key];
+function load(key, files, chunks = manifest) {
+  const chunk = chunks[key];
   if (key.endsWith(".html")) {
     files.add(key);
   }
@@ -17,8 +19,8 @@ function load(key, files) {
     files.add(file);
   }
   for (const next of chunk.imports ?? []) {
-    if (!files.has(manifest[next].file)) {
-      load(next, files);
+    if (!files.has(chunks[next].file)) {
+      load(next, files, chunks);
     }
   }
   return files;
@@ -53,4 +55,10 @@ for (const page of ["v.html", "bs.html"]) {
     );
     process.exit(1);
   }
+}
+const task = sum(load("task.html", new Set(), read("manifest-task.json")));
+console.log(`task.html                  ${(task / 1000).toFixed(0)} kB`);
+if (task > taskBudget) {
+  console.error(`the task page loads ${(task / 1000).toFixed(0)} kB, more than ${taskBudget / 1000} kB`);
+  process.exit(1);
 }

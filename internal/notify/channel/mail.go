@@ -219,7 +219,7 @@ func (m *Mail) message(p notify.Parcel) (*mail.Msg, error) {
 	msg.SetMessageIDWithValue(p.ID + "@" + m.domain)
 	msg.SetDateWithValue(m.now())
 	msg.SetGenHeader("Auto-Submitted", "auto-generated") // no holiday replies
-	msg.SetBodyString(mail.TypeTextPlain, p.PlainText(p.Link))
-	msg.AddAlternativeString(mail.TypeTextHTML, p.HTML(p.Link))
+	msg.SetBodyString(mail.TypeTextPlain, p.PlainText(p.DirectLink()))
+	msg.AddAlternativeString(mail.TypeTextHTML, p.HTML(p.DirectLink()))
 	return msg, nil
 }

@@ -124,9 +124,9 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 	var payload any
 	switch p.Choice.Form {
 	case notify.WeCom:
-		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"content": p.Markdown(p.Link)}}
+		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"content": p.Markdown(p.DirectLink())}}
 	case notify.DingTalk:
-		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"title": p.Subject, "text": p.Markdown(p.Link)}}
+		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"title": p.Subject, "text": p.Markdown(p.DirectLink())}}
 		if secret != "" {
 			stamp := strconv.FormatInt(now.UnixMilli(), 10)
 			q := target.Query()
@@ -135,7 +135,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 			target.RawQuery = q.Encode()
 		}
 	case notify.Feishu:
-		body := map[string]any{"msg_type": "text", "content": map[string]any{"text": p.Chat(p.Link)}}
+		body := map[string]any{"msg_type": "text", "content": map[string]any{"text": p.Chat(p.DirectLink())}}
 		if secret != "" {
 			stamp := strconv.FormatInt(now.Unix(), 10)
 			body["timestamp"] = stamp

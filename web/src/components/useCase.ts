@@ -1,15 +1,19 @@
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { queryOptions, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { api, data, dataAs } from "../api/client";
 import { keys } from "../api/keys";
 import type { CaseDetail } from "../api/types";
 
-/** Loads a case with its tasks, deadlines and actions. */
-export function useCase(number: string) {
-  return useQuery({
+/** The query of a case with its tasks, deadlines and actions. */
+export function caseQuery(number: string) {
+  return queryOptions({
     queryKey: keys.case(number),
     queryFn: () => dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
   });
+}
+
+export function useCase(number: string) {
+  return useQuery(caseQuery(number));
 }
 
 const limit = 200;

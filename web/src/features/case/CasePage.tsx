@@ -80,7 +80,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       if (offers.some((o) => o.allowed)) {
         setActing(offers);
       }
-      set({ act: undefined, amend: undefined });
+      set({ act: undefined, amend: undefined, console: undefined });
     }
   }, [wanted, detail.actions, set]);
 

@@ -1,14 +1,11 @@
 import { LeftOutlined, RightOutlined } from "@ant-design/icons";
-import { Alert, App, Button, Drawer } from "antd";
+import { App, Button, Drawer } from "antd";
 import { useState } from "react";
-import { Link } from "react-router";
-import type { CaseDetail, TaskRow } from "../../api/types";
+import type { TaskRow } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { useCase } from "../../components/useCase";
-import { ActTitle, useDrawerSize } from "../act/ActDrawer";
-import { ActTask } from "../act/ActTask";
-import { answersOf } from "../act/actions";
-import { useMarkRead } from "../act/useMarkRead";
+import { useDrawerSize } from "../act/ActDrawer";
+import { TaskPane } from "../act/TaskPane";
 import { adjacentTasks } from "./tasks";
 
 interface Props {
@@ -79,51 +76,14 @@ interface OneProps {
 
 function One({ task, onDone, onClose }: OneProps) {
   const query = useCase(task.slice(0, task.lastIndexOf(".")));
+  const onward = (
+    <Button type="primary" onClick={onDone}>
+      下一件
+    </Button>
+  );
   return (
     <Loaded query={query} rows={8}>
-      {(detail) => <Form detail={detail} task={task} onDone={onDone} onClose={onClose} />}
+      {(detail) => <TaskPane detail={detail} task={task} onDone={onDone} onClose={onClose} onward={onward} />}
     </Loaded>
-  );
-}
-
-/** A task in the pane. Its holder sees it also while no answer can be given, with the reason. */
-export function Form({ detail, task, onDone, onClose }: OneProps & { detail: CaseDetail }) {
-  useMarkRead(detail);
-  const offers = answersOf(detail.actions, task);
-  const first = offers[0];
-  const blocked = !offers.some((o) => o.allowed);
-  if (!first || (blocked && !detail.tasks.find((t) => t.id === task)?.my)) {
-    return (
-      <div className="empty">
-        <p className="empty-title">这件事现在不需要您办理</p>
-        <p className="empty-hint">{detail.sentence.text}</p>
-        <Button type="primary" onClick={onDone}>
-          下一件
-        </Button>
-      </div>
-    );
-  }
-  return (
-    <>
-      <h2 className="decide-title">
-        <ActTitle of={first} detail={detail} />
-      </h2>
-      {detail.account_notes
-        ?.filter((note) => note.warning)
-        .map((note) => (
-          <Alert key={note.text} type="warning" showIcon title={note.text} />
-        ))}
-      {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
-      {blocked && (
-        <Alert
-          type="warning"
-          showIcon
-          className="decide-blocked"
-          title={first.why_not}
-          description={<Link to={`/cases/${encodeURIComponent(detail.case.number)}`}>打开办件</Link>}
-        />
-      )}
-      <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
-    </>
   );
 }

@@ -3,7 +3,7 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { listKinds } from "../../lib/names";
 import { useDiff } from "./api";
 import { changesOf, ops } from "./changes";
-import { Admitted, Part } from "./ItemTable";
+import { Admitted, Part } from "./ItemParts";
 
 /** What changed between two versions: added, changed, removed. */
 export function DiffView({ district, from, to }: { district: string; from: string; to: string }) {

@@ -1,9 +1,8 @@
 import { Segmented, Table, type TableColumnsType } from "antd";
-import { Link } from "react-router";
 import type { ListItem } from "../../api/types";
 import { EmptyState } from "../../components/Loaded";
-import { longDay } from "../../lib/dates";
 import { listKinds } from "../../lib/names";
+import { Admitted, Part } from "./ItemParts";
 
 const kinds = ["duty", "assist", "negative"];
 
@@ -60,35 +59,3 @@ const columns: TableColumnsType<ListItem> = [
   { title: "依据", dataIndex: "basis", width: 150 },
   { title: "准入与有效期", key: "admitted", width: 170, render: (_, i) => <Admitted item={i} /> },
 ];
-
-/** What communities do; for an admitted item also on what terms, and which communities. */
-export function Part({ item }: { item: ListItem }) {
-  return (
-    <>
-      <p className="pre">{item.part}</p>
-      {item.conditions && <p className="pre">条件：{item.conditions}</p>}
-      {item.communities && <p className="muted">涉及：{item.communities.join("、")}</p>}
-    </>
-  );
-}
-
-/** Who admitted an item, and for which days. */
-export function Admitted({ item }: { item: ListItem }) {
-  if (!item.case && !item.valid_until) {
-    return <span className="muted">长期有效</span>;
-  }
-  return (
-    <span>
-      {item.case && (
-        <>
-          经 <Link to={`/cases/${encodeURIComponent(item.case)}`}>{item.case}</Link> 准入
-          <br />
-        </>
-      )}
-      <span className="muted">
-        {item.start && `自 ${longDay(item.start)}起，`}
-        {item.valid_until ? `至 ${longDay(item.valid_until)}` : "长期有效"}
-      </span>
-    </span>
-  );
-}

@@ -6,8 +6,8 @@ import { afterAll, expect, it, vi } from "vitest";
 import { keys } from "../../api/keys";
 import type { CaseDetail, Me, Task } from "../../api/types";
 import { MeContext } from "../../app/session";
-import { Form } from "./Decide";
-import { enteredBefore } from "../act/useCorrection";
+import { TaskPane } from "./TaskPane";
+import { enteredBefore } from "./useCorrection";
 
 vi.stubGlobal("sessionStorage", { getItem: () => null });
 afterAll(() => vi.unstubAllGlobals());
@@ -35,7 +35,7 @@ function pane(more: object, objections?: object) {
       <MemoryRouter>
         <App component={false}>
           <MeContext.Provider value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}>
-            <Form detail={detailOf(more)} task="t1" onDone={() => undefined} onClose={() => undefined} />
+            <TaskPane detail={detailOf(more)} task="t1" onDone={() => undefined} onClose={() => undefined} />
           </MeContext.Provider>
         </App>
       </MemoryRouter>

@@ -1,0 +1,80 @@
+// The link of a message to a task: a phone gets the light page, which has the console's forms on other libraries.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serving, shot } from "./browser.mjs";
+import { Play } from "./play.mjs";
+import { cookieOf, demoPassword } from "./sessions.mjs";
+
+let play;
+const at = serving((url) => {
+  play = new Play(url);
+});
+
+async function taskOf(login, number) {
+  const { tasks } = await play.ask(login, "GET", `/cases/${number}`);
+  return tasks.find((t) => t.my && t.state === "open").id;
+}
+
+async function follow(page, login, number) {
+  const [name, value] = (await cookieOf(at.url, login)).split("=");
+  await page.context().addCookies([{ name, value, url: at.url }]);
+  await page.goto(`/cases/${number}?act=${await taskOf(login, number)}`);
+}
+
+const visit = (size, work) => at.visit(size, work, { own: true });
+
+test("on a phone one signs in and answers without the console", () =>
+  visit("phone", async (page) => {
+    const number = await play.file();
+    const link = `/cases/${number}?act=${await taskOf("office.qian", number)}`;
+    const scripts = [];
+    page.on("request", (r) => r.resourceType() === "script" && scripts.push(r.url()));
+    await page.goto(link);
+    await page.getByRole("button", { name: "登录", exact: true }).click();
+    await page.getByText("请填写账号").waitFor();
+    await page.getByLabel("账号", { exact: true }).fill("office.qian");
+    await page.getByLabel("密码").fill(demoPassword);
+    await page.keyboard.press("Enter");
+
+    await page.locator(".answer", { hasText: "补正" }).click();
+    await page.locator(".act [type=submit]").click();
+    await page.getByText("请填写意见或理由").waitFor();
+    await page.locator(".choice", { hasText: "必要性" }).click();
+    await page.getByRole("button", { name: "请补充经费来源说明。" }).click();
+    await page.locator("input[type=file]").setInputFiles({ name: "说明.txt", mimeType: "text/plain", buffer: Buffer.from("说明") });
+    await page.getByRole("link", { name: "说明.txt" }).waitFor();
+    await shot(page, "message-form");
+    await page.locator(".act [type=submit]").click();
+    await page.getByText("已提交").waitFor();
+    const { tasks } = await play.ask("office.qian", "GET", `/cases/${number}`);
+    assert.deepEqual([tasks[0].opinion, tasks[0].disputed], ["请补充经费来源说明。", ["need"]]);
+    assert.deepEqual(scripts.filter((url) => /\/(index|components)-/.test(url)), []);
+
+    await page.goto(link);
+    await page.getByText("这件事现在不需要您办理").waitFor();
+
+    // The applicant's task is a form, which only the console has.
+    await follow(page, "tjj.sun", number);
+    await page.locator(".ant-drawer #f_need").waitFor();
+    assert.equal(new URL(page.url()).search, "");
+  }));
+
+test("on a phone a task is handed to a colleague who is searched for", () =>
+  visit("phone", async (page) => {
+    const number = await play.accepted();
+    await follow(page, "jd01.jin", number);
+    await page.getByRole("button", { name: /^转办/ }).click();
+    await page.locator("#target").fill("望潮");
+    await page.locator(".choices fieldset", { hasText: "人员" }).locator(".choice", { hasText: "魏" }).first().click();
+    await page.locator("#opinion").fill("请代为办理。");
+    await page.locator(".act [type=submit]").click();
+    await page.getByText("已提交").waitFor();
+    const { tasks } = await play.ask("jd01.jin", "GET", `/cases/${number}`);
+    assert.ok(tasks.some((t) => t.holder.user === "jd02.wei"));
+  }));
+
+test("a wide screen gets the page of the case, with the task open", () =>
+  visit("wide", async (page) => {
+    await follow(page, "office.qian", await play.file());
+    await page.locator(".ant-drawer .answer").first().waitFor();
+  }));

@@ -1,0 +1,51 @@
+import { useEffect, useRef } from "react";
+import { Starting } from "../Fallbacks";
+
+/** Whether the screen is as narrow as those for which the console has its phone layout. */
+export function isPhone(): boolean {
+  return window.matchMedia("(max-width: 767px)").matches;
+}
+
+/** The present address, marked so that the server answers it with the console. */
+function consoleUrl(): string {
+  const url = new URL(window.location.href);
+  if (url.searchParams.has("act") || url.pathname.endsWith("/login/workplace")) {
+    url.searchParams.set("console", "1");
+  }
+  url.hash = ""; // the browser would only scroll to it
+  return url.href;
+}
+
+export function openConsole(): void {
+  window.location.replace(consoleUrl());
+}
+
+/** Stands for every page that only the console has. */
+export function ToConsole() {
+  useEffect(openConsole, []);
+  return <Starting />;
+}
+
+let answering = false;
+
+/** Notes that the user has begun to answer, so that the page is no longer left without asking. */
+export function noteAnswering(): void {
+  answering = true;
+}
+
+/**
+ * Stands for every part of a page that the console loads on demand: a form, or the papers of a feature. A task that has one from the start
+ * opens in the console at once. Otherwise it is a link, and `data-pending` keeps the answer from being sent without that part.
+ */
+export default function InConsole() {
+  const link = useRef<HTMLAnchorElement>(null);
+  useEffect(() => (answering ? link.current?.scrollIntoView({ block: "center" }) : openConsole()), []);
+  return (
+    <div className="ant-alert ant-alert-info stack" role="status">
+      <p>{answering ? "这样办理还要看材料或者填表，请到完整页面里办。写好的意见会带过去。" : "这件待办要看材料或者填表，正在打开完整页面…"}</p>
+      <a ref={link} className="ant-btn ant-btn-primary" href={consoleUrl()} data-pending="请到完整页面里办理">
+        打开完整页面
+      </a>
+    </div>
+  );
+}

@@ -1,0 +1,77 @@
+import { Button } from "antd";
+import { useState } from "react";
+import { Link, useParams, useSearchParams } from "react-router";
+import type { CaseDetail } from "../../api/types";
+import { Loaded } from "../../components/Loaded";
+import { Sentence } from "../../components/Sentence";
+import { useCase } from "../../components/useCase";
+import { TaskPane } from "../../features/act/TaskPane";
+import { withBase } from "../../lib/base";
+import { useMe } from "../session";
+import { isPhone, noteAnswering, ToConsole } from "./InConsole";
+
+/** The task that a message names, to be answered without the rest of the console. */
+export function TaskPage() {
+  const { number = "" } = useParams();
+  const task = useSearchParams()[0].get("act");
+  const [here] = useState(isPhone); // turning the phone does not change the page
+  const query = useCase(number);
+  const me = useMe();
+  if (!task || !here) {
+    return <ToConsole />;
+  }
+  return (
+    <div className="task-page">
+      <header className="task-top">
+        <span className="brand-mark" aria-hidden>
+          共
+        </span>
+        <span className="muted">{me.user.name}</span>
+        <a href={withBase("/desk")}>工作台</a>
+      </header>
+      <main className="stack" onInput={noteAnswering} onClickCapture={noteAnswering}>
+        <Loaded query={query}>{(detail) => <Task key={task} detail={detail} task={task} />}</Loaded>
+      </main>
+    </div>
+  );
+}
+
+function Task({ detail, task }: { detail: CaseDetail; task: string }) {
+  const [done, setDone] = useState(false);
+  const { number, title } = detail.case;
+  const desk = withBase("/desk");
+  const finish = () => {
+    setDone(true);
+    window.scrollTo(0, 0);
+  };
+  const next = detail.tasks.find((t) => t.id !== task && t.my && t.state === "open");
+  const onward = (
+    <>
+      {next && (
+        <Link className="ant-btn ant-btn-primary" to={`?act=${encodeURIComponent(next.id)}`}>
+          接着办：{[next.title, next.subject].filter(Boolean).join(" · ")}
+        </Link>
+      )}
+      <Button type={next ? "default" : "primary"} href={desk}>
+        去工作台
+      </Button>
+    </>
+  );
+  return (
+    <>
+      <div>
+        <h1>{title}</h1>
+        <a href={withBase(`/cases/${encodeURIComponent(number)}`)}>{number} 的经过和材料</a>
+      </div>
+      {done ? (
+        <div className="stack" role="status">
+          <h2>已提交</h2>
+          <Sentence of={detail.sentence} />
+          {onward}
+        </div>
+      ) : (
+        <TaskPane detail={detail} task={task} onDone={finish} onClose={() => window.location.assign(desk)} onward={onward} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { Alert } from "antd";
+import type { ReactNode } from "react";
+import { Link } from "react-router";
+import type { CaseDetail } from "../../api/types";
+import { ActTask } from "./ActTask";
+import { ActTitle } from "./ActTitle";
+import { answersOf } from "./actions";
+import { useMarkRead } from "./useMarkRead";
+
+interface Props {
+  detail: CaseDetail;
+  task: string;
+  onDone: () => void;
+  onClose: () => void;
+  /** Where the user can go if the task is not, or no longer, theirs. */
+  onward?: ReactNode;
+}
+
+/** A task with its form, outside the page of its case. Its holder sees it also while no answer can be given, with the reason. */
+export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
+  useMarkRead(detail);
+  const offers = answersOf(detail.actions, task);
+  const first = offers[0];
+  const blocked = !offers.some((o) => o.allowed);
+  if (!first || (blocked && !detail.tasks.find((t) => t.id === task)?.my)) {
+    return (
+      <div className="empty">
+        <p className="empty-title">这件事现在不需要您办理</p>
+        <p className="empty-hint">{detail.sentence.text}</p>
+        {onward}
+      </div>
+    );
+  }
+  return (
+    <>
+      <h2 className="decide-title">
+        <ActTitle of={first} detail={detail} />
+      </h2>
+      {detail.account_notes
+        ?.filter((note) => note.warning)
+        .map((note) => (
+          <Alert key={note.text} type="warning" showIcon title={note.text} />
+        ))}
+      {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
+      {blocked && (
+        <Alert
+          type="warning"
+          showIcon
+          className="decide-blocked"
+          title={first.why_not}
+          description={<Link to={`/cases/${encodeURIComponent(detail.case.number)}`}>打开办件</Link>}
+        />
+      )}
+      <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
+    </>
+  );
+}

@@ -17,23 +17,24 @@ const SoftMemory = 768 << 20
 // MaxMemory is how far the soft limit may be raised under load.
 const MaxMemory = 3 << 30
 
-// A worker keeps the cases in memory that last moved, at some 50 KiB each: up to a third of the limit is for them. Were it all of
-// it, the program would do little but sweep. A case that is not kept is replayed when it moves, in milliseconds.
-const (
-	keptCase = 64 << 10
-	maxCases = 10_000 // what the SDK keeps by itself
-)
+// MaxCachedCases is how many cases a worker of a cluster keeps in memory: the default of the SDK. A case that is not cached is replayed
+// when it moves.
+const MaxCachedCases = 10_000
 
-// KeepMemory sets the process's soft memory limit and the share for cached cases. It raises the limit while garbage collection would dominate,
-// unless GOMEMLIMIT set it. Until ctx ends, an idle program returns free memory to the system.
-func KeepMemory(ctx context.Context) {
+// cachedCaseSize is the heap and the stacks of a cached case. Cached cases take at most a third of the memory limit.
+const cachedCaseSize = 96 << 10
+
+// KeepMemory sets the process's soft memory limit and the number of cached cases. It raises the limit while garbage collection would
+// dominate, unless GOMEMLIMIT set it. Until ctx ends, an idle program returns free memory to the system. It must be called before any
+// worker is made, those of the embedded engine too: the first fixes the size of the cache.
+func KeepMemory(ctx context.Context, cachedCases int) {
 	l := limit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
 		l.least = debug.SetMemoryLimit(-1) // only asks
 		l.most = l.least
 	}
 	debug.SetMemoryLimit(l.least)
-	sdkworker.SetStickyWorkflowCacheSize(int(min(l.most/3/keptCase, maxCases)))
+	sdkworker.SetStickyWorkflowCacheSize(min(int(l.most/3/cachedCaseSize), cachedCases))
 	go l.watch(ctx)
 }
 
@@ -42,24 +43,24 @@ type limit struct{ least, most int64 }
 
 const (
 	memoryEvery = 2 * time.Second
-	restTicks   = 8        // a program has to rest for so long
-	restAllocs  = 48 << 20 // what a program at rest asks for meanwhile, at most
-	restWorth   = 48 << 20 // what is worth the sweeping
+	restTicks   = 4        // a program is idle if for so long
+	restAllocs  = 24 << 20 // it has allocated less than this
+	restWorth   = 8 << 20  // free memory that is worth a collection
+	minHeadroom = 64 << 20 // garbage between two collections
 )
 
-// paceSweeps lets a small heap grow to four times what is in use: sweeping it whenever it has doubled was a fifth of all work.
-func paceSweeps() {
+// paceGC lets a small heap grow by minHeadroom between collections: collecting whenever it has doubled was a fifth of all work. Much more
+// headroom stays resident even after the work has ended, because what survives is spread over all its pages.
+func paceGC() {
 	if os.Getenv("GOGC") != "" {
 		return
 	}
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(live)
-	if live[0].Value.Uint64() < SoftMemory/4 {
-		debug.SetGCPercent(300)
-	} else {
-		debug.SetGCPercent(100)
-	}
+	s := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}}
+	metrics.Read(s)
+	debug.SetGCPercent(gcPercent(s[0].Value.Uint64() + s[1].Value.Uint64()))
 }
+
+func gcPercent(live uint64) int { return int(min(max(100*minHeadroom/max(live, 1), 100), 300)) }
 
 // watch loosens the limit for a program that does little but sweep, and tightens it for one that rests. The runtime would sweep
 // after two minutes of rest and give back piece by piece.
@@ -69,7 +70,7 @@ func (l limit) watch(ctx context.Context) {
 	last := heapNow()
 	before := last
 	for n := 1; ; n++ {
-		paceSweeps()
+		paceGC()
 		select {
 		case <-ctx.Done():
 			return

@@ -27,6 +27,13 @@ func TestHeap(t *testing.T) {
 	require.Equal(t, int64(SoftMemory), fixed.looser(SoftMemory), "whoever sets one has it")
 }
 
+func TestGCPercent(t *testing.T) {
+	t.Parallel()
+	for live, want := range map[uint64]int{0: 300, 8 << 20: 300, 32 << 20: 200, 64 << 20: 100, 1 << 30: 100} {
+		require.Equal(t, want, gcPercent(live), live)
+	}
+}
+
 // TestShort: a process that does little but sweep is seen as such.
 func TestShort(t *testing.T) { // alone: it takes the limit away from other tests
 	type node struct{ next [8]*node }

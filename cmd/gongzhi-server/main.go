@@ -23,7 +23,7 @@ func main() {
 		Use: "gongzhi-server", Short: "共治：接口和页面",
 		Long: "没有子命令时启动接口和页面。" + program.Settings(),
 		RunE: func(c *cobra.Command, _ []string) error {
-			app.KeepMemory(c.Context())
+			app.KeepMemory(c.Context(), app.MaxCachedCases)
 			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
 			if err != nil {
 				return err

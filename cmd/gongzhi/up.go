@@ -74,6 +74,7 @@ func (u *up) run(c *cobra.Command) error {
 		logTo = file
 	}
 	log := slog.New(slog.NewTextHandler(logTo, &slog.HandlerOptions{Level: slog.LevelInfo}))
+	app.KeepMemory(ctx, cachedCases)
 	eng, stopEngine, err := startEngine(ctx, u.data, log)
 	if err != nil {
 		return cmp.Or(checkEngineFile(ctx, u.data), err)
@@ -82,7 +83,6 @@ func (u *up) run(c *cobra.Command) error {
 	if err != nil {
 		return errors.Join(err, stopEngine(true))
 	}
-	app.KeepMemory(ctx)
 	a, err := app.New(ctx, cfg, parts)
 	if err != nil {
 		err = errors.Join(err, stopEngine(errors.Is(err, app.ErrWrongEngine)))

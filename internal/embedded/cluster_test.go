@@ -17,7 +17,7 @@ func TestAClusterIsToldTheSame(t *testing.T) {
 	file := dynamicconfig.LoadYamlFile(text)
 	require.NoError(t, file.Err())
 	require.NotEmpty(t, file.Map)
-	own := dynamicValues()
+	own := Options{}.dynamicValues()
 	for key, values := range file.Map {
 		require.Len(t, values, 1, key)
 		require.Contains(t, own, key)

@@ -35,8 +35,8 @@ func storeConfig(path, instance string) *config.SQL {
 		ConnectAttributes: map[string]string{
 			"mode":               "rw", // never make an empty file: prepare has made a whole one
 			"setup":              instance,
-			"busy_timeout":       "10000",  // milliseconds
-			"cache_size":         "-16384", // KiB
+			"busy_timeout":       "10000", // milliseconds
+			"cache_size":         "-4096", // KiB; the driver's allocator takes twice as much
 			"journal_mode":       "wal",
 			"journal_size_limit": "67108864", // bytes; a burst of writes does not leave a huge log for ever
 			"synchronous":        "2",        // FULL: what the engine acknowledged survives a power cut
@@ -45,8 +45,8 @@ func storeConfig(path, instance string) *config.SQL {
 }
 
 // dynamicValues are the settings that differ from the engine's defaults.
-func dynamicValues() dynamicconfig.StaticClient {
-	return dynamicconfig.StaticClient{
+func (o Options) dynamicValues() dynamicconfig.StaticClient {
+	values := dynamicconfig.StaticClient{
 		// Operators see a failing workflow at its first failed task (26 ms), not at the fifth (30 to 54 s).
 		dynamicconfig.NumConsecutiveWorkflowTaskProblemsToTriggerSearchAttribute.Key(): 1,
 		// The console's lists share one frontend; the default of 10 a second refuses them.
@@ -92,14 +92,19 @@ func dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.MemoryTimerProcessorSchedulerWorkerCount.Key():            schedulerWorkers,
 		dynamicconfig.ReplicationProcessorSchedulerWorkerCount.Key():            1, // there is no second cluster
 		dynamicconfig.ReplicationLowPriorityProcessorSchedulerWorkerCount.Key(): 1,
+		dynamicconfig.XDCCacheMaxSizeBytes.Key():                                64 << 10, // of events to replicate
 	}
+	if o.CachedWorkflows > 0 {
+		values[dynamicconfig.HistoryCacheHostLevelMaxSize.Key()] = o.CachedWorkflows
+	}
+	return values
 }
 
 const schedulerWorkers = 32
 
 // newEngine builds the engine and binds its listeners. ports has one port for each of the engine's services, the
 // frontend's first.
-func newEngine(store *config.SQL, ports []int, secured mutualTLS, logger log.Logger) (temporal.Server, error) {
+func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger log.Logger) (temporal.Server, error) {
 	frontend := net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
 	off := config.HistoryArchival{State: "disabled"}
 	settings := &config.Config{
@@ -142,7 +147,7 @@ func newEngine(store *config.SQL, ports []int, secured mutualTLS, logger log.Log
 		temporal.WithClaimMapper(func(*config.Config) authorization.ClaimMapper {
 			return authorization.NewNoopClaimMapper()
 		}),
-		temporal.WithDynamicConfigClient(dynamicValues()),
+		temporal.WithDynamicConfigClient(dynamic),
 	)
 	if err != nil {
 		return nil, fmt.Errorf("new server: %w", err)

@@ -21,6 +21,7 @@ import (
 
 	"github.com/google/uuid"
 	"go.temporal.io/server/common/config"
+	"go.temporal.io/server/common/dynamicconfig"
 	"go.temporal.io/server/temporal"
 )
 
@@ -46,6 +47,8 @@ type Options struct {
 	Beside   map[string]time.Duration
 	HostPort string       // of the frontend, on 127.0.0.1 only; default 127.0.0.1:0, any free port
 	Logger   *slog.Logger // receives warnings and errors; default slog.Default()
+	// CachedWorkflows is how many workflows the engine keeps in memory, at about 25 KiB each; 0: its own default of 128,000.
+	CachedWorkflows int
 	// Credential is for tests whose clients outlive the engine; by default each start makes a new one. See NewCredential.
 	Credential string
 }
@@ -56,6 +59,7 @@ type Server struct {
 	namespace string
 	data      dataFile
 	store     *config.SQL
+	dynamic   dynamicconfig.StaticClient
 	engine    temporal.Server
 	tls       mutualTLS
 	logger    engineLogger
@@ -167,7 +171,7 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	if err != nil {
 		return nil, release(fail(CodeOptions, err, "引擎的凭据无效"))
 	}
-	s := &Server{
+	s := &Server{dynamic: o.dynamicValues(),
 		tls:       secured,
 		namespace: o.Namespace,
 		data:      data,
@@ -225,7 +229,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 		if err != nil {
 			return fail(CodePort, err, "端口 %d 无法使用", port)
 		}
-		engine, err := buildEngine(s.store, ports, s.tls, s.logger)
+		engine, err := buildEngine(s.store, s.dynamic, ports, s.tls, s.logger)
 		if err == nil {
 			s.engine = engine
 			s.hostPort = net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
@@ -245,7 +249,7 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 }
 
 // buildEngine turns the panic of a fatal log line into an error. The listeners are bound in this goroutine.
-func buildEngine(store *config.SQL, ports []int, secured mutualTLS, logger engineLogger) (engine temporal.Server, err error) {
+func buildEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger engineLogger) (engine temporal.Server, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			fatal, ok := r.(*fatalError)
@@ -255,7 +259,7 @@ func buildEngine(store *config.SQL, ports []int, secured mutualTLS, logger engin
 			err = fatal
 		}
 	}()
-	return newEngine(store, ports, secured, logger)
+	return newEngine(store, dynamic, ports, secured, logger)
 }
 
 func (s *Server) shutdown() error {

@@ -66,6 +66,8 @@ type Reader interface {
 	Ping(ctx context.Context) error
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
+	// Audience returns who may see one of the cases.
+	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
 	// LastChange returns the id of the newest change, or 0.
 	LastChange(ctx context.Context) (int64, error)
 }

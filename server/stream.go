@@ -71,6 +71,14 @@ func byCase(changes []record.Change) []StreamChange {
 	return out
 }
 
+func casesOf(changes []StreamChange) []string {
+	numbers := make([]string, len(changes))
+	for i, c := range changes {
+		numbers[i] = c.Case
+	}
+	return numbers
+}
+
 func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, error) {
 	from := int64(-1)
 	if in.LastEventID != "" {
@@ -120,7 +128,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				return err
 			}
 		}
-		if err := l.pass(ctx, missed); err != nil {
+		if err := l.pass(ctx, missed, nil); err != nil {
 			return err
 		}
 	}
@@ -146,7 +154,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				}
 				continue
 			}
-			if err := l.pass(ctx, n.changes); err != nil {
+			if err := l.pass(ctx, n.changes, n.audience); err != nil {
 				return err
 			}
 		case <-beat.C:
@@ -165,7 +173,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 }
 
 // pass sends the changes that the session may see, followed by updated counters.
-func (l *live) pass(ctx context.Context, changes []record.Change) error {
+func (l *live) pass(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
 		l.last = max(l.last, incidents)
@@ -173,12 +181,11 @@ func (l *live) pass(ctx context.Context, changes []record.Change) error {
 			return err
 		}
 	}
-	joined := byCase(changes)
-	numbers := make([]string, 0, len(joined))
-	for _, c := range joined {
-		numbers = append(numbers, c.Case)
+	if !audience.MayInclude(l.who.Scope) {
+		return nil
 	}
-	visible, err := l.s.Reader.Visible(ctx, l.who.Scope, numbers)
+	joined := byCase(changes)
+	visible, err := l.s.Reader.Visible(ctx, l.who.Scope, casesOf(joined))
 	if err != nil {
 		return err
 	}
@@ -214,11 +221,12 @@ func splitIncidents(changes []record.Change) (rest []record.Change, incidents in
 	for _, c := range changes {
 		if c.Type == ops.ChangeType {
 			incidents = max(incidents, c.ID)
-			continue
 		}
-		rest = append(rest, c)
 	}
-	return rest, incidents
+	if incidents == 0 { // every stream asks, and mostly there are none
+		return changes, 0
+	}
+	return slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Type == ops.ChangeType }), incidents
 }
 
 // sink writes server-sent events, each within a time limit.

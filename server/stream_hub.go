@@ -20,9 +20,10 @@ const (
 
 // news is what the hub passes on: what was recorded, or a jump of the clock.
 type news struct {
-	changes []record.Change
-	clock   *StreamClock
-	told    map[string]bool // users who got messages
+	changes  []record.Change
+	audience *record.Audience // of the changes; nil: unknown
+	clock    *StreamClock
+	told     map[string]bool // users who got messages
 }
 
 // hub polls the feed of changes once for the whole process and passes it on to every stream.
@@ -120,7 +121,11 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 			h.failed(err)
 		}
 		if len(fresh) > 0 {
-			h.send(news{changes: fresh})
+			audience, err := h.reader.Audience(ctx, casesOf(byCase(fresh)))
+			if err != nil && ctx.Err() == nil { // then each stream asks for itself
+				h.failed(err)
+			}
+			h.send(news{changes: fresh, audience: audience})
 		}
 		told, err := f.told(ctx)
 		switch {

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"math"
 
 	"gorm.io/gorm"
 
@@ -182,10 +183,16 @@ func bodies[V any](tx *gorm.DB, table, number string) ([]V, error) {
 // Events returns the events of a case after a sequence number, in order; limit 0 returns all.
 func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error) {
 	if limit <= 0 {
-		limit = -1
+		limit = math.MaxInt32
 	}
 	var rows []eventRow
-	err := r.db.Read(ctx).Where("case_number = ? AND seq > ?", number, afterSeq).Order("seq").Limit(limit).Find(&rows).Error
+	err := db.Each(r.db.Read(ctx), func(from *sql.Rows) error {
+		e := eventRow{CaseNumber: number}
+		err := from.Scan(&e.Seq, &e.Type, &e.At, &e.Actor, &e.Command, &e.Data, &e.Note, &e.Fields, &e.Files, &e.Prev, &e.Hash)
+		rows = append(rows, e)
+		return err
+	}, "SELECT seq, type, at, actor, command, data, note, fields, files, prev, hash FROM events WHERE case_number = ? AND seq > ? ORDER BY seq LIMIT ?",
+		[]any{number, afterSeq, limit})
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
 	"slices"
 	"time"
@@ -120,26 +121,33 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 	})
 }
 
-func readControls(q *gorm.DB) ([]record.Control, error) {
-	var rows []controlRow
-	err := q.Select("account_controls.*, holder.name AS name, maker.name AS by_name, COALESCE(officer.name, '') AS verifier_name").
-		Joins("JOIN users AS holder ON holder.id = account_controls.user_id").Joins("JOIN users AS maker ON maker.id = account_controls.by_user").
-		Joins("LEFT JOIN users AS officer ON officer.id = account_controls.verifier").Order("account_controls.at, account_controls.id").Find(&rows).Error
+func readControls(tx *gorm.DB, which condition) (controls []record.Control, err error) {
+	err = db.Each(tx, func(rows *sql.Rows) error {
+		var r controlRow
+		if err := rows.Scan(&r.ID, &r.UserID, &r.ByUser, &r.Kind, &r.At, &r.Claimed, &r.Cleared, &r.Verifier, &r.Anchor, &r.Name, &r.ByName, &r.VerifierName); err != nil {
+			return err
+		}
+		c, err := r.control()
+		controls = append(controls, c)
+		return err
+	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, '')
+		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
+		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+which.sql+` ORDER BY at, c.id`, which.args)
 	if err != nil {
 		return nil, fmt.Errorf("read who controls accounts: %w", err)
 	}
-	return db.Convert(rows, controlRow.control)
+	return controls, nil
 }
 
 // Controls returns all controls that an account has ever been under, oldest first.
 func (r *Reader) Controls(ctx context.Context, user string) ([]record.Control, error) {
-	return readControls(r.db.Read(ctx).Where("account_controls.user_id = ?", user))
+	return readControls(r.db.Read(ctx), where("user_id = ?", user))
 }
 
 // OpenControls returns the controls of all enabled accounts that hold at a moment, oldest first.
 func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Control, error) {
-	return readControls(r.db.Read(ctx).Where("holder.disabled = ? AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
-		false, db.Micros(at.AddDate(0, 0, -record.ControlDays))))
+	return readControls(r.db.Read(ctx), where("NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
+		db.Micros(at.AddDate(0, 0, -record.ControlDays))))
 }
 
 // ClearControls records that the caller has verified accounts with their holders (核实本人), all or none. He vouches for the time since
@@ -209,7 +217,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 		return nil, nil
 	}
 	q := r.db.Read(ctx)
-	controls, err := readControls(q.Where("account_controls.id IN (?)", fresh(q).Table("control_marks").Select("control").Where("case_number = ?", number)))
+	controls, err := readControls(q, where("c.id IN (SELECT control FROM control_marks WHERE case_number = ?)", number))
 	var marks []record.ControlMark
 	for _, c := range controls {
 		for _, row := range rows {

@@ -16,11 +16,32 @@ type Controllers map[string][]record.Control
 // ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
 // account. area is where the act counts: the first officers of an area are trusted only there.
 func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
+	return dir.controllersOf(ctx, dir.Reader.Controls, area, act)
+}
+
+// controlReader reads the controls of an account.
+type controlReader func(ctx context.Context, user string) ([]record.Control, error)
+
+// readingOnce returns a reader for one check, which asks for the same accounts several times.
+func (dir *Directory) readingOnce() controlReader {
+	known := map[string][]record.Control{}
+	return func(ctx context.Context, user string) (controls []record.Control, err error) {
+		controls, read := known[user]
+		if !read {
+			if controls, err = dir.Reader.Controls(ctx, user); err == nil {
+				known[user] = controls
+			}
+		}
+		return controls, err
+	}
+}
+
+func (dir *Directory) controllersOf(ctx context.Context, read controlReader, area string, act record.Act) (Controllers, error) {
 	found := Controllers{act.User: nil}
 	seen := map[string]bool{}
 	var follow func(user string, at time.Time, through []record.Control) error
 	follow = func(user string, at time.Time, through []record.Control) error {
-		controls, err := dir.Reader.Controls(ctx, user)
+		controls, err := read(ctx, user)
 		if err != nil {
 			return err
 		}

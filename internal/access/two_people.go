@@ -44,7 +44,8 @@ func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...recor
 		return nil, err
 	}
 	own := record.Act{User: From(ctx).User.ID}
-	second, err := dir.ControllersOf(ctx, area, own)
+	read := dir.readingOnce()
+	second, err := dir.controllersOf(ctx, read, area, own)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +54,7 @@ func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...recor
 		if act.User == own.User { // each step has its own rule and words for one account
 			continue
 		}
-		first, err := dir.ControllersOf(ctx, area, act)
+		first, err := dir.controllersOf(ctx, read, area, act)
 		if err != nil {
 			return nil, err
 		}
@@ -72,7 +73,7 @@ func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...recor
 			return nil, dir.refuseStep(ctx, step, area, shared)
 		}
 	}
-	return dir.marksOf(ctx, step, area, append(slices.Clone(earlier), own), shared)
+	return dir.marksOf(ctx, read, step, area, append(slices.Clone(earlier), own), shared)
 }
 
 // WithTwoPeople runs a write of which only the store knows the first person: see record.CheckSecond. The write is rolled back, the pair is
@@ -133,7 +134,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 }
 
 // marksOf returns for the step's case the recent changes to the accounts that took part, verified or not.
-func (dir *Directory) marksOf(ctx context.Context, step Step, area string, acts []record.Act, shared []record.Control) ([]record.ControlMark, error) {
+func (dir *Directory) marksOf(ctx context.Context, read controlReader, step Step, area string, acts []record.Act, shared []record.Control) ([]record.ControlMark, error) {
 	if step.Case == "" {
 		return nil, nil
 	}
@@ -142,7 +143,7 @@ func (dir *Directory) marksOf(ctx context.Context, step Step, area string, acts 
 		marks = append(marks, record.ControlMark{Step: step.Title, Control: c, Shared: true})
 	}
 	for _, act := range acts {
-		controls, err := dir.Reader.Controls(ctx, act.User)
+		controls, err := read(ctx, act.User)
 		if err != nil {
 			return nil, err
 		}

@@ -42,6 +42,8 @@ type Service struct {
 
 	Clock  clock.Clock
 	Logger *slog.Logger
+
+	pinnedRules pinnedCache
 }
 
 // Reader is the part of the store that this package reads. Refusals are *procedure.Error; every other error is a fault. Methods that take

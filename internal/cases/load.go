@@ -58,7 +58,7 @@ type Loaded struct {
 	who       *access.Principal
 	now       time.Time           // case time
 	proc      procedure.Procedure // under the rules of filed
-	filed     procedure.Filing    // zero for a procedure that is defined as data
+	filed     procedure.Filing    // its rules only; zero for a procedure that is defined as data
 	Case      record.Case
 	Tasks     []record.Task
 	stages    []record.Stage

@@ -27,7 +27,8 @@ func (s *Service) pinned(ctx context.Context, m Loaded) (_ Loaded, err error) {
 	if m.proc.Pack == "" {
 		return m, nil
 	}
-	if m.filed, err = s.Filed(ctx, m.Case.Number); err == nil {
+	m.filed, err = s.pinnedRules.get(m.Case, func() (procedure.Filing, error) { return s.Filed(ctx, m.Case.Number) })
+	if err == nil {
 		m.proc, err = m.proc.Under(m.filed)
 	}
 	return m, err

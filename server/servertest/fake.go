@@ -296,6 +296,8 @@ func (f *Fake) Visible(_ context.Context, scope record.Scope, numbers []string) 
 	return seen, nil
 }
 
+func (f *Fake) Audience(context.Context, []string) (*record.Audience, error) { return nil, nil }
+
 func (f *Fake) NextDue(context.Context) (time.Time, bool, error) {
 	return f.Now.Add(time.Hour), true, nil
 }

@@ -118,7 +118,10 @@ func testScopeCases(t *testing.T, b Bundle) {
 		}
 		require.ElementsMatch(t, c.Want, got, name)
 		for _, number := range all {
-			_, err := b.Case(t.Context(), c.Scope, number)
+			audience, err := b.Audience(t.Context(), []string{number})
+			require.NoError(t, err)
+			require.Equal(t, slices.Contains(c.Want, number), audience.MayInclude(c.Scope), name)
+			_, err = b.Case(t.Context(), c.Scope, number)
 			if slices.Contains(c.Want, number) {
 				require.NoError(t, err, name)
 			} else {

@@ -1,0 +1,58 @@
+package cases
+
+import (
+	"reflect"
+	"slices"
+	"sync"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Limits of pinnedCache, at which it is emptied.
+const (
+	maxPinnedCases = 20_000
+	maxPinnedRules = 200
+)
+
+// pinnedCache remembers the rules that cases were filed with, which never change. Every action and every row of a desk needs them, and
+// reading them means decoding a case's first event. Most cases have the same rules, and share one value. The zero value is empty.
+type pinnedCache struct {
+	mu       sync.Mutex
+	byCase   map[pinnedKey]*procedure.Filing
+	distinct []*procedure.Filing
+}
+
+// pinnedKey has the time of filing too, because a database that is restored from a backup gives numbers out again.
+type pinnedKey struct {
+	number string
+	filed  int64
+}
+
+// get returns a filing with only its pack, figures and sources. read is called unless they are cached.
+func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error)) (procedure.Filing, error) {
+	key := pinnedKey{kase.Number, kase.StartedAt.UnixMicro()}
+	c.mu.Lock()
+	known := c.byCase[key]
+	c.mu.Unlock()
+	if known != nil {
+		return *known, nil
+	}
+	filed, err := read()
+	pinned := &procedure.Filing{Pack: filed.Pack, Figures: filed.Figures, Sources: filed.Sources}
+	if err != nil || filed.Case == "" {
+		return *pinned, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.byCase == nil || len(c.byCase) >= maxPinnedCases || len(c.distinct) >= maxPinnedRules {
+		c.byCase, c.distinct = map[pinnedKey]*procedure.Filing{}, nil
+	}
+	if i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool { return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned) }); i >= 0 {
+		pinned = c.distinct[i]
+	} else {
+		c.distinct = append(c.distinct, pinned)
+	}
+	c.byCase[key] = pinned
+	return *pinned, nil
+}

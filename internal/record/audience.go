@@ -1,0 +1,25 @@
+package record
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+)
+
+// Audience is everybody who may see one of some cases, and possibly more: it ignores the limits of delegations. It spares the query for
+// scopes that certainly see none of them.
+type Audience struct {
+	Paths   map[string]bool
+	Holders map[procedure.Holder]bool // with a unit and a role, or with a user alone
+}
+
+// MayInclude reports whether a scope may see one of the cases. A nil audience includes all scopes.
+func (a *Audience) MayInclude(s Scope) bool {
+	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
+		named := func(user string) bool { return user != "" && a.Holders[procedure.Holder{User: user}] }
+		return g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return a.Paths[path] }) || slices.ContainsFunc(g.Users, named) ||
+			slices.ContainsFunc(g.Holders, func(h procedure.Holder) bool {
+				return named(h.User) || a.Holders[procedure.Holder{Unit: h.Unit, Role: h.Role}]
+			})
+	})
+}

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -26,7 +27,6 @@ const (
 	index       = "index.html"
 	taskPage    = "task.html"
 	placeholder = "placeholder.html"
-	packed      = ".gz"     // suffix of the gzipped copy that the build writes beside a file
 	hashed      = "assets/" // Vite puts a content hash into the name of every file in this folder
 )
 
@@ -49,15 +49,18 @@ func handler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 		}
 		serve := func(name string) bool { return serveFile(w, r, files, name, rebase) }
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
-		if name != "" && name != placeholder && path.Ext(name) != packed && serve(name) {
+		if name != "" && name != placeholder && !isTwin(name) && serve(name) {
 			return
 		}
 		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not load the console.
 		if (name == "v" || name == "bs") && serve(name+".html") {
 			return
 		}
-		if opensTask(name, r.URL.Query()) && serve(taskPage) {
-			return
+		if opensTask(name, r.URL.Query()) {
+			preloadCase(w.Header(), name)
+			if serve(taskPage) {
+				return
+			}
 		}
 		if isPage(name) && (serve(index) || serve(placeholder)) {
 			return
@@ -83,6 +86,16 @@ func opensTask(name string, query url.Values) bool {
 	return (task || name == "login/workplace") && !query.Has("console")
 }
 
+// preloadCase has the browser ask for the session and the case of a page while it loads the scripts, which saves a round trip. The
+// addresses are relative, so they hold below a base path.
+func preloadCase(h http.Header, page string) {
+	if number, ok := strings.CutPrefix(page, "cases/"); ok {
+		for _, address := range []string{"session", "cases/" + url.PathEscape(number)} {
+			h.Add("Link", "<../api/v1/"+address+">; rel=preload; as=fetch; crossorigin")
+		}
+	}
+}
+
 // serveFile writes one file; it returns false when there is none.
 func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, rebase func([]byte) []byte) bool {
 	info, err := fs.Stat(files, name)
@@ -98,12 +111,17 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 		content = rebase(built)
 	}
 	h := w.Header()
-	if twin, err := fs.ReadFile(files, name+packed); err == nil && bytes.Equal(content, built) {
-		h.Add("Vary", "Accept-Encoding")
-		if takesGzip(r) {
+	for _, c := range codings {
+		twin, err := fs.ReadFile(files, name+c.suffix)
+		if err != nil || !bytes.Equal(content, built) {
+			continue
+		}
+		h.Set("Vary", "Accept-Encoding")
+		if takes(r, c.name) {
 			content = twin
-			h.Set("Content-Encoding", "gzip")
+			h.Set("Content-Encoding", c.name)
 			h.Set("Content-Length", strconv.Itoa(len(content))) // ServeContent leaves it out of what is encoded
+			break
 		}
 	}
 	h.Set("Content-Type", contentType(name))
@@ -119,11 +137,20 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	return true
 }
 
-// takesGzip reports whether a browser takes what is compressed with gzip.
-func takesGzip(r *http.Request) bool {
+// coding is a compression, with the suffix of the copies that the build writes beside files.
+type coding struct{ name, suffix string }
+
+var codings = []coding{{"br", ".br"}, {"gzip", ".gz"}} // the smaller first
+
+func isTwin(name string) bool {
+	return slices.ContainsFunc(codings, func(c coding) bool { return path.Ext(name) == c.suffix })
+}
+
+// takes reports whether a browser accepts a coding.
+func takes(r *http.Request, wanted string) bool {
 	for coding := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, weight, _ := strings.Cut(coding, ";")
-		if strings.EqualFold(strings.TrimSpace(name), "gzip") {
+		if strings.EqualFold(strings.TrimSpace(name), wanted) {
 			return strings.TrimRight(strings.TrimSpace(weight), "0.") != "q=" // q=0 refuses it
 		}
 	}

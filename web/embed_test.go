@@ -100,6 +100,7 @@ func TestCompressed(t *testing.T) {
 	for _, name := range []string{"index.html", "v.html", "assets/index-B1x2.js"} {
 		files[name+".gz"] = &fstest.MapFile{Data: []byte("packed " + name)}
 	}
+	files["v.html.br"] = &fstest.MapFile{Data: []byte("smaller")}
 	ask := func(path, accept, known string) *httptest.ResponseRecorder {
 		r := httptest.NewRequest("GET", path, nil)
 		r.Header.Set("Accept-Encoding", accept)
@@ -111,6 +112,7 @@ func TestCompressed(t *testing.T) {
 	for _, tt := range []struct{ path, accept, body, encoding string }{
 		{"/desk", "gzip, deflate, br", "packed index.html", "gzip"},
 		{"/v", "deflate, GZIP;q=0.5", "packed v.html", "gzip"},
+		{"/v", "gzip, deflate, br", "smaller", "br"},
 		{"/assets/index-B1x2.js", "gzip", "packed assets/index-B1x2.js", "gzip"},
 		{"/assets/index-B1x2.css", "gzip", "style", ""},
 		{"/assets/index-B1x2.js", "", "code", ""},
@@ -150,6 +152,20 @@ func TestRebasedEntryPage(t *testing.T) {
 		handler(files, bytes.ToUpper).ServeHTTP(rec, r)
 		if rec.Body.String() != want || rec.Header().Get("Content-Encoding") != "" {
 			t.Errorf("%s: %q, want %q without an encoding", path, rec.Body, want)
+		}
+	}
+}
+
+func TestTheTaskPagePreloadsItsCase(t *testing.T) {
+	t.Parallel()
+	for path, want := range map[string]string{
+		"/cases/A%3E%3B%0A1?act=t": "<../api/v1/session>; rel=preload; as=fetch; crossorigin|<../api/v1/cases/A%3E%3B%0A1>; rel=preload; as=fetch; crossorigin",
+		"/login/workplace?code=1":  "", // it would keep the refusal from before the sign-in
+	} {
+		rec := httptest.NewRecorder()
+		handler(built(), bytes.Clone).ServeHTTP(rec, httptest.NewRequest("GET", path, nil))
+		if got := strings.Join(rec.Header().Values("Link"), "|"); got != want {
+			t.Errorf("%s: %q, want %q", path, got, want)
 		}
 	}
 }

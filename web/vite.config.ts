@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin, type UserConfig } from "vite";
 import { onlyUsedStyles, stylesAreMade } from "./scripts/antdStyles.ts";
@@ -24,8 +24,8 @@ function emptyAllButPlaceholder(): Plugin {
   };
 }
 
-// Beside every file of text lies its compressed twin, which embed.go sends to browsers that take it.
-export function compressAll(): Plugin {
+// Beside every file of text lies its compressed twin, which embed.go sends to browsers that take it. Brotli is smaller, and slow to make.
+export function compressAll({ brotli = false } = {}): Plugin {
   return {
     name: "compress-all",
     apply: "build",
@@ -34,6 +34,9 @@ export function compressAll(): Plugin {
         const file = join(entry.parentPath, entry.name);
         if (/\.(css|html|js|json|svg)$/.test(entry.name) && entry.name !== "placeholder.html" && !existsSync(`${file}.gz`)) {
           writeFileSync(`${file}.gz`, gzipSync(readFileSync(file), { level: 9 }));
+          if (brotli) {
+            writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file)));
+          }
         }
       }
     },

@@ -1,4 +1,4 @@
-// Builds task.html, the page that a message opens on a phone. It has the console's sign-in and answer forms in a fifth of the bytes: Preact
+// Builds task.html, the page that a message opens on a phone. It has the console's sign-in and answer forms in a fraction of the bytes: Preact
 // stands in for React, and native controls for antd. It runs after the console's build, and adds to its folder.
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
@@ -19,7 +19,7 @@ function linkToConsole(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [linkToConsole(), compressAll()],
+  plugins: [linkToConsole(), compressAll({ brotli: true })],
   experimental: common.experimental,
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   resolve: {

@@ -96,10 +96,10 @@ func (p *place) loadReviews(ctx context.Context, s *store.Store, n, there int) (
 		return err
 	}
 	defer func() { err = errors.Join(err, raw.Close()) }()
-	l := &loader{maker: m, store: s, raw: raw, areas: []*area{first, first}, last: map[[2]string]int{}, n: there}
+	l := &loader{maker: m, store: s, raw: raw, areas: []*area{first, first}, last: map[series]int{}, n: there}
 	if there > 0 { // their numbers are taken
 		for _, year := range []int{time.Now().Year() - 1, time.Now().Year()} {
-			l.last[[2]string{first.code, fmt.Sprint(year)}] = ownNumbers + there
+			l.last[series{first.code, "ZR", year}] = ownNumbers + there
 		}
 	}
 	if _, err := l.load(ctx, p.bench, n, func(int, int) fate { return reviewed }); err != nil {

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/auth"
 )
 
 // user is a signed-in person with a connection of his own, as a browser has one.
@@ -63,6 +64,9 @@ func (u *user) send(ctx context.Context, method, path string, body any) (status 
 	return u.sendAs(ctx, method, path, rand.Text(), body)
 }
 
+// unattended is the key of a context whose requests a page sends by itself.
+type unattended struct{}
+
 // parts is a body that is a form with files.
 type parts struct {
 	content []byte
@@ -89,6 +93,9 @@ func (u *user) sendAs(ctx context.Context, method, path, key string, body any) (
 	if method != http.MethodGet {
 		r.Header.Set("Content-Type", kind)
 		r.Header.Set("Idempotency-Key", key)
+	}
+	if ctx.Value(unattended{}) != nil {
+		r.Header.Set(auth.Unattended, "yes")
 	}
 	resp, err := u.http.Do(r)
 	if err != nil {

@@ -29,7 +29,14 @@ type place struct {
 func (b *bench) onEach(ctx context.Context, purpose string, work func(ctx context.Context, p *place) error) error {
 	for _, d := range b.databases() {
 		fmt.Fprintf(b.out, "\n%s\n", d.title)
-		if err := b.on(ctx, d, purpose, work); err != nil {
+		err := b.on(ctx, d, purpose, func(ctx context.Context, p *place) error {
+			// A database takes its engine at the first start, and refuses an empty one once it has cases.
+			if err := p.running(ctx, func(*shape) error { return nil }); err != nil {
+				return err
+			}
+			return work(ctx, p)
+		})
+		if err != nil {
 			return fmt.Errorf("%s: %w", d.name, err)
 		}
 	}

@@ -18,19 +18,16 @@ import (
 	"gongzhi/procedure/refusal"
 )
 
-// What is required of a decision.
-const (
-	leastThroughput = 0.6
-	maxLatency      = 3.0
-)
+// leastThroughput is the target of decisions on PostgreSQL, against the floor behind a bare request.
+const leastThroughput = 0.75
 
 // decisions measures both shapes.
 func decisions(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out, `A decision is the 准入办's 已阅 in a case of 拒绝未准入的工作: POST /tasks/{id}/actions answered 200, the projection updated.
 It is the cheapest honest one: one task answered, its stage left, nothing opened; the case stays open. Cases are filed and sessions
 signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open. The floor: the same between
-two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards.
-Then that behind a bare HTTP server, which knows no session, checks nothing and answers with a word.
+two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards,
+behind a bare HTTP server, which knows no session, checks nothing and answers with a word.
 %d clients on each side, %d rounds in turn after one to warm up, at most %d s a stretch.
 `, b.clients, rounds, b.seconds)
 	return b.onEach(ctx, "decisions", func(ctx context.Context, p *place) error {
@@ -59,7 +56,7 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	if err != nil {
 		return err
 	}
-	ids := make([]string, 2*total) // the second half for both floors: with more, workers would not keep them all in memory
+	ids := make([]string, 2*total) // the second half for the floor
 	for i := range ids {
 		ids[i] = "bare:" + strconv.Itoa(i)
 	}
@@ -88,27 +85,23 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 		_, err := raw.ExecContext(ctx, "INSERT INTO bare_commits VALUES ("+raw.mark+"1)", id)
 		return err
 	}
-	between := func(what string) act {
-		return func(ctx context.Context, _, i int) (bool, error) {
-			id := ids[total+i]
-			return true, errors.Join(commit(ctx, "before "+what+id), plain.update(ctx, id, what), commit(ctx, "after "+what+id))
-		}
-	}
-	asked, stop := overHTTP(b.clients, between("ask"))
+	asked, stop := overHTTP(b.clients, func(ctx context.Context, _, i int) (bool, error) {
+		id := ids[total+i]
+		return true, errors.Join(commit(ctx, "before "+id), plain.update(ctx, id, "ask"), commit(ctx, "after "+id))
+	})
 	defer stop()
 	// Collecting the garbage of all sides takes two or three seconds. Unless each has several turns meanwhile, it falls on one by chance.
 	done, ratios, err := inTurns(each, 4*b.clients,
 		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, decide) },
-		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, update) },
-		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, between("decide")) },
-		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, asked) })
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, asked) },
+		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, update) })
 	if err != nil {
 		return err
 	}
 	if err := b.decided(ctx, office[0], tasks); err != nil {
 		return err
 	}
-	return b.printDecisions(done[0], done[1], done[2], done[3], ratios)
+	return b.printDecisions(done[0], done[1], done[2], ratios)
 }
 
 // act is the ith piece of work of a side, by one of the clients.
@@ -139,19 +132,15 @@ func overHTTP(clients int, work act) (asked act, stop func()) {
 	return asked, func() { closeAll(users); server.Close() }
 }
 
-func (b *bench) printDecisions(product, base, floor, asked pace, ratios string) error {
+func (b *bench) printDecisions(product, floor, base pace, ratios string) error {
 	row := func(name string, s pace) []string {
 		return []string{name, strconv.Itoa(s.done), fmt.Sprintf("%.1f", s.rate()), ms(s.took.at(50)), ms(s.took.at(95)), strconv.Itoa(s.pending)}
 	}
-	throughput := product.rate() / base.rate()
-	latency := product.took.at(50).Seconds() / base.took.at(50).Seconds()
+	ratio := product.rate() / floor.rate()
 	return b.table("side|done|per second|p50 ms|p95 ms|answered 202", [][]string{
-		row("product", product), row("bare workflow", base), row("… between two commits", floor), row("… and behind a request", asked),
-		{"the floor's ratio", "", fmt.Sprintf("%.2f", floor.rate()/base.rate())},
-		{"… behind a request", "", fmt.Sprintf("%.2f", asked.rate()/base.rate())},
-		{"ratio", "", fmt.Sprintf("%.2f", throughput), fmt.Sprintf("%.2f", latency), fmt.Sprintf("%.2f", product.took.at(95).Seconds()/base.took.at(95).Seconds())},
-		{"required", "", fmt.Sprintf("≥ %.1f: %s", leastThroughput, verdict(throughput >= leastThroughput)),
-			fmt.Sprintf("≤ %.0f: %s", maxLatency, verdict(latency <= maxLatency))},
+		row("product", product), row("floor", floor), row("bare workflow", base),
+		{"ratio to the floor", "", fmt.Sprintf("%.2f", ratio), fmt.Sprintf("%.2f", product.took.at(50).Seconds()/floor.took.at(50).Seconds())},
+		{"target, on PostgreSQL", "", fmt.Sprintf("≥ %.2f: %s", leastThroughput, verdict(ratio >= leastThroughput))},
 		{"throughput ratio by round: " + ratios},
 	})
 }

@@ -29,8 +29,8 @@ type loader struct {
 	store *store.Store
 	raw   *rawDB
 	areas []*area
-	last  map[[2]string]int // last number by district and year
-	n     int               // of the invented cases so far
+	last  map[series]int
+	n     int // of the invented cases so far
 }
 
 // loaded says what was loaded.
@@ -40,32 +40,38 @@ type loaded struct {
 	took    time.Duration
 }
 
-// load invents n cases; fate chooses what becomes of each, given how many events there are before it.
+// load invents n applications; fate chooses what becomes of each, given how many events there are before it.
 func (l *loader) load(ctx context.Context, b *bench, n int, fate func(i, events int) fate) (loaded, error) {
+	return l.loadEach(ctx, n, func(i, events int) invented {
+		c := invented{seed: b.seed, index: l.n, area: l.areas[0], kind: admission.Kind, fate: fate(i, events)}
+		c.open = c.fate != declined
+		if l.n%10 >= 6 {
+			c.area = l.areas[1]
+		}
+		return c
+	})
+}
+
+// loadEach loads the n cases that plan describes.
+func (l *loader) loadEach(ctx context.Context, n int, plan func(i, events int) invented) (loaded, error) {
 	out := loaded{}
 	began := time.Now()
 	const atOnce = 512
 	for first := 0; first < n; first += atOnce {
 		list := make([]filed, min(atOnce, n-first))
 		for i := range list {
-			c := invented{seed: b.seed, index: l.n, area: l.areas[0], kind: admission.Kind, fate: fate(first+i, out.events)}
-			c.open = c.fate != declined
-			if l.n%10 >= 6 {
-				c.area = l.areas[1]
-			}
-			l.n++
 			var err error
-			if list[i], err = l.invent(c); err != nil {
+			if list[i], err = l.invent(plan(first+i, out.events)); err != nil {
 				return out, err
 			}
+			l.n++
 			out.numbers = append(out.numbers, list[i].command.Case)
 			out.events += len(list[i].events)
 		}
 		if err := l.raw.insertFilings(ctx, list); err != nil {
 			return out, err
 		}
-		many := &bench{options: options{clients: 64}}
-		err := many.together(ctx, len(list), func(ctx context.Context, _, i int) error {
+		err := crowd(ctx, 128, len(list), func(ctx context.Context, _, i int) error {
 			_, err := l.store.Append(ctx, list[i].command.Case, list[i].events)
 			return err
 		})
@@ -74,16 +80,18 @@ func (l *loader) load(ctx context.Context, b *bench, n int, fate func(i, events 
 		}
 	}
 	for of, n := range l.last {
-		year, err := strconv.Atoi(of[1])
-		if err == nil {
-			err = l.store.SetCounter(ctx, of[0], "ZR", year, int64(n))
-		}
-		if err != nil {
+		if err := l.store.SetCounter(ctx, of.district, of.prefix, of.year, int64(n)); err != nil {
 			return out, err
 		}
 	}
 	out.took = time.Since(began)
 	return out, nil
+}
+
+// series is a sequence of case numbers.
+type series struct {
+	district, prefix string
+	year             int
 }
 
 // ownNumbers is more than the demonstration has used up.
@@ -103,11 +111,10 @@ func (l *loader) invent(c invented) (filed, error) {
 	if err != nil {
 		return filed{}, err
 	}
-	year := strconv.Itoa(calendar.DateOf(in.Command.At).Year)
-	of := [2]string{c.area.code, year}
+	of := series{c.area.code, in.Prefix, calendar.DateOf(in.Command.At).Year}
 	l.last[of] = max(l.last[of], ownNumbers) + 1
 	command := in.Command
-	command.Case = fmt.Sprintf("%s-%s-%s-%03d", c.area.code, in.Prefix, year, l.last[of])
+	command.Case = fmt.Sprintf("%s-%s-%d-%03d", of.district, of.prefix, of.year, l.last[of])
 	command.Filing.Case, command.Filing.Command = command.Case, command.ID
 	command.State, command.Stored = record.CommandPending, command.At
 	events, err := sc.record(command, in.Title)

@@ -41,6 +41,8 @@ type options struct {
 	faults    int
 	reports   int
 	lost      int
+	people    int
+	day       time.Duration
 	rest      time.Duration
 	seed      uint64
 	binary    string
@@ -57,16 +59,18 @@ func parse(args []string) (options, error) {
 	f.IntVar(&o.decisions, "decisions", 1_000, "decisions to measure on each side")
 	f.IntVar(&o.clients, "clients", 16, "clients that decide at the same time")
 	f.IntVar(&o.seconds, "seconds", 60, "the longest a measured stretch of decisions may take")
-	f.IntVar(&o.open, "open", 1_000, "open cases in the folder of gongzhi up")
+	f.IntVar(&o.open, "open", 1_000, "open cases in the district, and in the folder of gongzhi up")
 	f.IntVar(&o.starts, "starts", 7, "starts of gongzhi up")
 	f.IntVar(&o.casts, "casts", 20_000, "ballots to cast through the API, and on each bare side")
 	f.IntVar(&o.ballots, "ballots", 1_000_000, "ballots to count, export and verify")
 	f.IntVar(&o.stuck, "stuck", 100_000, "open cases behind the operators' pages, with 10 events each; SQLite has a tenth")
-	f.IntVar(&o.closed, "closed", 100_000, "closed cases beside them; SQLite has a tenth")
+	f.IntVar(&o.closed, "closed", 100_000, "closed cases in the district, and behind the operators' pages, where SQLite has a tenth")
 	f.IntVar(&o.deadlines, "deadlines", 10_000, "deadlines in the same moment")
 	f.IntVar(&o.faults, "faults", 3, "rounds of injected faults")
 	f.IntVar(&o.reports, "reports", 5_000, "reports of residents")
 	f.IntVar(&o.lost, "lost", 10_000, "running cases to rebuild from the record")
+	f.IntVar(&o.people, "people", districtAccounts, "people at work in a district, at least 80")
+	f.DurationVar(&o.day, "day", 20*time.Minute, "how long they work")
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
 	f.StringVar(&o.binary, "binary", "", "the program gongzhi (default: built from this checkout)")
@@ -79,7 +83,8 @@ func parse(args []string) (options, error) {
 		given := map[string]bool{}
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 		for name, value := range map[string]string{"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s",
-			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4", "lost": "20"} {
+			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4", "lost": "20",
+			"people": "80", "day": "12s"} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
 					return o, err
@@ -88,8 +93,9 @@ func parse(args []string) (options, error) {
 		}
 	}
 	if o.cases < 1 || o.decisions < rounds || o.clients < 1 || o.seconds < 1 || o.open < 1 || o.starts < 1 ||
-		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 || o.lost < 1 {
-		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10", rounds)
+		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 || o.lost < 1 ||
+		o.people < 80 || o.day < time.Second {
+		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10, -people 80, -day 1s", rounds)
 	}
 	if !slices.Contains([]string{"", "sqlite", "postgresql"}, o.database) {
 		return o, fmt.Errorf("no database is called %q: there are sqlite and postgresql", o.database)
@@ -120,7 +126,8 @@ func figures() []figure {
 		{"decisions", "Decisions through the API against a bare workflow on the same engine", decisions},
 		{"steps", "History events of one human step", steps},
 		{"pages", "Pages over a full database", pages},
-		{"district", "Desk, overview and search in a district of real size", district},
+		{"district", "Desk, lists, search and overview while the closed cases grow tenfold", district},
+		{"day", "A district at work", day},
 		{"elections", "The board of very many elections", elections},
 		{"cards", "The voter cards of the largest roll", voterCards},
 		{"people", "The choice of a person among very many accounts", people},
@@ -134,6 +141,7 @@ func figures() []figure {
 		{"scale", "What one more server, worker or shard brings to a cluster", scale},
 		{"recover", "Rebuilding the running cases after the loss of the engine", recovery},
 		{"up", "gongzhi up on an existing folder", ups},
+		{"files", "Memory for a large archive and large pictures", files},
 	}
 }
 
@@ -156,7 +164,7 @@ type bench struct {
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	app.KeepMemory(ctx) // as the programs do
+	app.KeepMemory(ctx, app.MaxCachedCases) // as the programs of a cluster do
 	err := run(ctx, os.Args[1:], os.Stdout)
 	stop()
 	if errors.Is(err, flag.ErrHelp) {

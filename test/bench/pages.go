@@ -224,14 +224,7 @@ var slowestQuery = judge{"< 100 ms", maxPage, func(_ sample, slowest time.Durati
 func (b *bench) printPages(list []page, looks []look, j judge) error {
 	var rows [][]string
 	for _, p := range list {
-		var took sample
-		queries := map[string]sample{}
-		for _, l := range looks {
-			if l.page == p.name && l.failed == nil {
-				took = append(took, l.took)
-				queries[l.query] = append(queries[l.query], l.took)
-			}
-		}
+		took, queries := timesOf(p, looks)
 		if len(took) == 0 {
 			rows = append(rows, []string{p.name, "0", "", "", "", "", "", "not measured"})
 			continue
@@ -243,6 +236,18 @@ func (b *bench) printPages(list []page, looks []look, j judge) error {
 	err := b.table("page|requests|p50 ms|p95 ms|max ms|slowest query ms|"+j.head+"|which (person, address, pages on)", rows)
 	b.printRefused(looks)
 	return err
+}
+
+// timesOf returns the times of the answered requests for one kind of page, together and by query.
+func timesOf(p page, looks []look) (all sample, queries map[string]sample) {
+	queries = map[string]sample{}
+	for _, l := range looks {
+		if l.page == p.name && l.failed == nil {
+			all = append(all, l.took)
+			queries[l.query] = append(queries[l.query], l.took)
+		}
+	}
+	return all, queries
 }
 
 // slowest finds the query with the greatest median.

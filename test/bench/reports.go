@@ -39,7 +39,7 @@ func reports(ctx context.Context, b *bench) error {
 				resident := phone(s.base, i)
 				defer resident.close()
 				began := time.Now()
-				r, err := resident.report(ctx, picture, i)
+				r, err := resident.report(ctx, i, picture)
 				if err != nil {
 					return err
 				}
@@ -76,13 +76,15 @@ func phone(base string, i int) *user {
 	return u
 }
 
-func (u *user) report(ctx context.Context, picture []byte, i int) (r demo.Reported, err error) {
+func (u *user) report(ctx context.Context, i int, pictures ...[]byte) (r demo.Reported, err error) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	_ = form.WriteField("kind", "xw-report") // memory takes all of it
 	_ = form.WriteField("form", fmt.Sprintf(`{"topic":"路灯、楼道灯不亮","what":"不亮了","community":"0101","place":"%d 号灯"}`, i))
-	part, _ := form.CreateFormFile("pictures", "照片.jpg")
-	_, _ = part.Write(picture)
+	for _, picture := range pictures {
+		part, _ := form.CreateFormFile("pictures", "照片.jpg")
+		_, _ = part.Write(picture)
+	}
 	_ = form.Close()
 	_, answer, err := u.sendAs(ctx, http.MethodPost, "/public/cases", crand.Text(), parts{body.Bytes(), form.FormDataContentType()})
 	if err != nil {

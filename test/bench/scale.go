@@ -167,19 +167,24 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 
 // ticks are the hundredths of a second that each kind of program has worked, and all else.
 func (c *cluster) ticks() (of [4]int) {
-	sum := func(path string, columns ...int) (n int) {
-		for i, field := range strings.Fields(firstLine(path)) {
-			if v, err := strconv.Atoi(field); err == nil && slices.Contains(columns, i) {
-				n += v
-			}
-		}
-		return n
-	}
 	for kind, all := range c.programs {
 		for _, p := range all {
-			of[kind] += sum(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid), 13, 14) // user, system
+			of[kind] += p.ticks()
 		}
 	}
-	of[3] = sum("/proc/stat", 1, 2, 3, 6, 7) - of[0] - of[1] - of[2]
+	of[3] = sumTicks("/proc/stat", 1, 2, 3, 6, 7) - of[0] - of[1] - of[2]
 	return of
 }
+
+// sumTicks adds up fields of a stat file of the kernel.
+func sumTicks(path string, columns ...int) (n int) {
+	for i, field := range strings.Fields(firstLine(path)) {
+		if v, err := strconv.Atoi(field); err == nil && slices.Contains(columns, i) {
+			n += v
+		}
+	}
+	return n
+}
+
+// ticks are the hundredths of a second that a program has worked.
+func (p *program) ticks() int { return sumTicks(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid), 13, 14) }

@@ -22,6 +22,7 @@ type invented struct {
 	area  *area
 	kind  procedure.Kind
 	open  bool
+	years int  // over which closed cases are spread; 0: one
 	fate  fate // of a case behind the operators' pages; empty: drawn
 }
 
@@ -62,7 +63,7 @@ type script struct {
 
 func (m *maker) script(c invented) *script {
 	s := &script{maker: m, invented: c, random: rand.New(rand.NewPCG(c.seed, uint64(c.index)))}
-	back := 60 + s.random.IntN(340) // days ago: long over
+	back := 60 + s.random.IntN(340*max(c.years, 1)) // days ago: long over
 	switch {
 	case c.fate != "":
 		back = c.fate.days(s.random)

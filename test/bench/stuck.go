@@ -104,7 +104,7 @@ func (x *standstill) measure(ctx context.Context) error {
 func (x *standstill) watching(ctx context.Context, work func(s *shape) error) error {
 	began := time.Now()
 	return x.running(ctx, func(s *shape) (err error) {
-		if x.first, err = x.firstSweep(ctx, began); err != nil {
+		if x.first, err = firstSweep(ctx, x.store, began); err != nil {
 			return err
 		}
 		if x.engine, err = startIdle(s.engine, x.log); err != nil {
@@ -162,7 +162,7 @@ func (x *standstill) grow(ctx context.Context) error {
 	if err := list(ctx, x.dir, listDone, x.over); err != nil {
 		return err
 	}
-	return x.vacuum(ctx)
+	return x.vacuum(ctx, x.raw)
 }
 
 // fill loads the cases and the troubles that are not theirs.
@@ -177,7 +177,7 @@ func (x *standstill) fill(ctx context.Context) error {
 	if _, err := x.raw.ExecContext(ctx, "UPDATE posts SET to_day = '2026-01-31' WHERE user_id = 'sq0202.zou'"); err != nil {
 		return err
 	}
-	x.loader = &loader{maker: m, store: x.store, raw: x.raw, areas: areas, last: map[[2]string]int{}}
+	x.loader = &loader{maker: m, store: x.store, raw: x.raw, areas: areas, last: map[series]int{}}
 	open, err := x.loader.load(ctx, x.bench, x.open, func(i, events int) fate { return fateOf(i, events < eventsOpen*i) })
 	if err != nil {
 		return err
@@ -193,16 +193,7 @@ func (x *standstill) fill(ctx context.Context) error {
 	if err := x.undelivered(ctx); err != nil {
 		return err
 	}
-	return x.vacuum(ctx)
-}
-
-// vacuum does for PostgreSQL what a server in use does by itself; the one of the tests has that switched off.
-func (x *standstill) vacuum(ctx context.Context) error {
-	if !x.split {
-		return nil
-	}
-	_, err := x.raw.ExecContext(ctx, "VACUUM ANALYZE")
-	return err
+	return x.vacuum(ctx, x.raw)
 }
 
 // eventsOpen is the average number of events of an open case behind the operators' pages.

@@ -12,15 +12,16 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
+	"gongzhi/store"
 )
 
 // sweepsEach is how often a sweep is measured.
 const sweepsEach = 5
 
 // firstSweep waits for the end of the first sweep since a moment and says how long it took.
-func (x *standstill) firstSweep(ctx context.Context, since time.Time) (took time.Duration, err error) {
+func firstSweep(ctx context.Context, s *store.Store, since time.Time) (took time.Duration, err error) {
 	err = eventually(ctx, 2*time.Minute, func() (bool, error) {
-		runs, err := x.store.Runs(ctx)
+		runs, err := s.Runs(ctx)
 		for _, r := range runs {
 			if r.Kind == ops.Sweeping && r.At.After(since) { // the last that a sweep writes
 				took = time.Since(r.At)

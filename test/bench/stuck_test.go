@@ -30,7 +30,7 @@ func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	b := &bench{options: options{seed: 1}}
 	m, areas, err := b.world(ctx, s)
 	require.NoError(t, err)
-	l := &loader{maker: m, store: s, raw: raw, areas: areas, last: map[[2]string]int{}}
+	l := &loader{maker: m, store: s, raw: raw, areas: areas, last: map[series]int{}}
 	const n = 1000
 	open, err := l.load(ctx, b, n, func(i, events int) fate { return fateOf(i, events < eventsOpen*i) })
 	require.NoError(t, err)

@@ -25,7 +25,8 @@ import (
 // What is required of gongzhi up.
 const (
 	maxStart   = 3 * time.Second
-	maxMemory  = 400 // MiB
+	maxWorked  = 300 // MiB, after the cases were filed
+	maxResting = 200 // MiB, after a start
 	startLimit = time.Minute
 )
 
@@ -67,14 +68,15 @@ func ups(ctx context.Context, b *bench) error {
 	}
 	fmt.Fprintf(b.out, "%d open cases of 社区工作准入, each with a task, a clock and a timer. Ready: /readyz answers. Demonstration data, virtual time.\n", b.open)
 	fmt.Fprintf(b.out, "first start on an empty folder: %d ms\n", empty.Milliseconds())
-	peak := max(worked.rss, fresh.rss)
 	return b.table("figure|value|required", [][]string{
 		{fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
 			fmt.Sprintf("%d / %d / %d", starts.at(0).Milliseconds(), starts.at(50).Milliseconds(), starts.at(100).Milliseconds()),
 			fmt.Sprintf("< %s: %s", maxStart, verdict(starts.at(100) < maxStart))},
-		{fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest), worked.String(), ""},
+		{fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest), worked.String(),
+			fmt.Sprintf("≤ %d: %s", maxWorked, verdict(worked.rss <= maxWorked))},
+		{"… the peak while they were filed, MiB", strconv.Itoa(worked.peak), ""},
 		{fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", b.rest), fresh.String(),
-			fmt.Sprintf("< %d, both: %s", maxMemory, verdict(peak < maxMemory))},
+			fmt.Sprintf("≤ %d: %s", maxResting, verdict(fresh.rss <= maxResting))},
 	})
 }
 
@@ -214,7 +216,7 @@ func (p *program) stop() error {
 }
 
 // memory is what a process holds, in MiB.
-type memory struct{ rss, anonymous int }
+type memory struct{ rss, anonymous, peak int }
 
 func (m memory) String() string { return fmt.Sprintf("%d / %d", m.rss, m.anonymous) }
 
@@ -227,9 +229,18 @@ func (p *program) rested(ctx context.Context, rest time.Duration) (memory, error
 	case <-ctx.Done():
 		return memory{}, ctx.Err()
 	}
+	return p.memory()
+}
+
+// resetPeak makes the kernel forget the highest resident memory so far.
+func (p *program) resetPeak() error {
+	return os.WriteFile(fmt.Sprintf("/proc/%d/clear_refs", p.cmd.Process.Pid), []byte("5"), 0)
+}
+
+func (p *program) memory() (memory, error) {
 	status := fmt.Sprintf("/proc/%d/status", p.cmd.Process.Pid)
 	var m memory
-	for name, into := range map[string]*int{"VmRSS": &m.rss, "RssAnon": &m.anonymous} {
+	for name, into := range map[string]*int{"VmRSS": &m.rss, "RssAnon": &m.anonymous, "VmHWM": &m.peak} {
 		kib, err := strconv.Atoi(strings.TrimSuffix(fact(status, name), " kB"))
 		if err != nil {
 			return m, fmt.Errorf("%s of %s: %w", name, status, err)

@@ -1,0 +1,295 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/refusal"
+	"gongzhi/server/auth"
+)
+
+// routine is work that starts at regular times; n counts them.
+type routine struct {
+	every time.Duration
+	do    func(ctx context.Context, n int) error
+}
+
+// timedTransport records the time until the headers of each response, which the server writes together with the body.
+type timedTransport struct {
+	http.RoundTripper
+	day *workday
+}
+
+// RoundTrip implements http.RoundTripper.
+func (t timedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	began := time.Now()
+	resp, err := t.RoundTripper.RoundTrip(r)
+	if err == nil && resp.StatusCode < http.StatusBadRequest {
+		t.day.note(requestKind(r), time.Since(began), nil)
+	}
+	return resp, err
+}
+
+func requestKind(r *http.Request) string {
+	switch path := strings.TrimPrefix(r.URL.Path, "/api/v1"); {
+	case r.Header.Get(auth.Unattended) != "":
+		return "desk reloads"
+	case r.Method == http.MethodGet:
+		return "pages"
+	case strings.HasPrefix(path, "/tasks/"):
+		return "actions on tasks"
+	case strings.HasPrefix(path, "/public/"):
+		return "residents' reports"
+	case path == "/vote/cast":
+		return "ballots"
+	case path == "/cases":
+		return "filings"
+	}
+	return "others"
+}
+
+// client is somebody with an address of his own, whose requests are timed. Without a login he stays anonymous.
+func (w *workday) client(ctx context.Context, address int, login string) (u *user, err error) {
+	u = phone(w.base, address)
+	if u.login = login; login != "" {
+		if u.http.Jar, err = cookiejar.New(nil); err == nil {
+			_, err = u.call(ctx, http.MethodPost, "/session", map[string]string{"login": login, "password": demo.Password}, nil)
+		}
+	}
+	u.http.Transport = timedTransport{u.http.Transport, w}
+	return u, err
+}
+
+// desk is a person with the console open.
+type desk struct {
+	*user
+	day *workday
+
+	mu   sync.Mutex
+	todo []string // task ids, as last loaded
+}
+
+// arrive signs everybody in and files the first cases. It returns what happens from then on.
+func (w *workday) arrive(ctx context.Context) ([]routine, error) {
+	// Those who decide come first, so that a small run has them too.
+	actors := slices.SortedFunc(maps.Values(w.area.actors), func(a, b procedure.Actor) int {
+		return cmp.Or(cmp.Compare(len(a.Unit), len(b.Unit)), strings.Compare(a.Unit, b.Unit), strings.Compare(a.User, b.User))
+	})
+	actors = slices.CompactFunc(actors, func(a, b procedure.Actor) bool { return a.User == b.User })
+	w.desks = make([]*desk, min(w.people, len(actors)))
+	byLogin := map[string]*desk{}
+	for i := range w.desks {
+		u, err := w.client(ctx, i, actors[i].User)
+		if err != nil {
+			return nil, err
+		}
+		w.desks[i] = &desk{user: u, day: w}
+		byLogin[u.login] = w.desks[i]
+	}
+	present := func(holders []procedure.Holder) (list []procedure.Holder) {
+		return slices.DeleteFunc(slices.Clone(holders), func(h procedure.Holder) bool { return byLogin[w.area.actors[h].User] == nil })
+	}
+	communities, departments := present(w.area.communities), present(w.area.departments)
+	file := func(ctx context.Context, n int) error {
+		community, department := communities[n%len(communities)], departments[n%len(departments)]
+		if n%4 > 0 {
+			form := refusalForm(n)
+			form.Department = department.Unit
+			_, err := byLogin[w.area.actors[community].User].file(ctx, refusal.Kind, form)
+			return err
+		}
+		form := demo.Sample()
+		form.Title, form.Communities = fmt.Sprintf("协助%s（第 %d 批）", matters[n%len(matters)], n), []string{community.Unit}
+		form.Start = calendar.DateOf(time.Now()).AddDays(70)
+		form.End = form.Start.AddDays(30)
+		_, err := byLogin[w.area.actors[department].User].file(ctx, admission.Kind, form)
+		return err
+	}
+	if err := w.together(ctx, w.open/2, func(ctx context.Context, _, n int) error { return file(ctx, n) }); err != nil {
+		return nil, err
+	}
+	report, err := w.reporting(ctx)
+	err = errors.Join(err, crowd(ctx, 2, len(w.desks), func(ctx context.Context, _, i int) error { return w.desks[i].reload(ctx) }))
+	clear(w.times)
+	return []routine{
+		{filingEvery, func(ctx context.Context, n int) error { return file(ctx, w.open+n) }},
+		{decisionEvery, w.decide},
+		{ballotEvery, w.vote},
+		{reportEvery, report},
+		{browseEvery / time.Duration(len(w.desks)), func(ctx context.Context, n int) error { return w.desks[n%len(w.desks)].browseOnce(ctx) }},
+	}, err
+}
+
+// follow reads the event stream until ctx ends, and reloads the desk shortly after news, as the console does.
+func (d *desk) follow(ctx context.Context) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, d.base+"/stream", nil)
+	if err != nil {
+		d.day.note("stream", 0, err)
+		return
+	}
+	stream := *d.http
+	stream.Timeout = 0
+	resp, err := stream.Do(r)
+	if err != nil {
+		d.day.note("stream", 0, err)
+		return
+	}
+	defer resp.Body.Close()
+	news := make(chan struct{}, 1)
+	go func() {
+		defer close(news)
+		for lines := bufio.NewScanner(resp.Body); lines.Scan(); {
+			if line := lines.Text(); line == "event: change" || line == "event: counts" {
+				select {
+				case news <- struct{}{}:
+				default:
+				}
+			}
+		}
+	}()
+	for range news {
+		select {
+		case <-time.After(400 * time.Millisecond):
+		case <-ctx.Done():
+		}
+		select {
+		case <-news:
+		default:
+		}
+		if err := d.reload(ctx); err != nil && ctx.Err() == nil {
+			d.day.note("reload", 0, err)
+		}
+	}
+	if ctx.Err() == nil {
+		d.day.note("stream", 0, fmt.Errorf("it ended early, with status %d", resp.StatusCode))
+	}
+}
+
+// reload asks for what the desk shows.
+func (d *desk) reload(ctx context.Context) error {
+	ctx = context.WithValue(ctx, unattended{}, true)
+	var list record.Page[struct{ Task struct{ ID string } }]
+	if err := errors.Join(d.get(ctx, "/tasks/counts", nil), d.get(ctx, "/tasks?box=todo", &list)); err != nil {
+		return err
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.todo = d.todo[:0]
+	for _, row := range list.Items {
+		d.todo = append(d.todo, row.Task.ID)
+	}
+	return nil
+}
+
+func (d *desk) browseOnce(ctx context.Context) error {
+	paths := append(searching("/cases?", matters[rand.IntN(len(matters))]), "/cases", "/cases?sort=changed", "/tasks?box=done", "/copies", "/me/messages")
+	if strings.HasSuffix(d.login, "street-head") {
+		paths = []string{"/overview"}
+	}
+	return d.get(ctx, paths[rand.IntN(len(paths))], nil)
+}
+
+// decide has somebody open one of the tasks on all desks, and give its first answer.
+func (w *workday) decide(ctx context.Context, _ int) error {
+	d, task := w.claimTask()
+	if d == nil {
+		return nil
+	}
+	number := task[:strings.LastIndexByte(task, '.')]
+	var detail struct {
+		Actions []struct {
+			Action  procedure.Action
+			Task    string
+			Answer  procedure.Answer
+			Allowed bool
+			Needs   struct{ Target, Attachment bool }
+		}
+	}
+	if err := errors.Join(d.get(ctx, "/cases/"+number, &detail), d.get(ctx, "/cases/"+number+"/events?limit=200", nil)); err != nil {
+		return err
+	}
+	for _, a := range detail.Actions {
+		if a.Action != procedure.ActAnswer || a.Task != task || !a.Allowed || a.Needs.Target || a.Needs.Attachment {
+			continue
+		}
+		for _, body := range []map[string]any{{"action": procedure.ActRead}, {"action": a.Action, "answer": a.Answer, "opinion": "情况属实。"}} {
+			var r result
+			if _, err := d.call(ctx, http.MethodPost, "/tasks/"+url.PathEscape(task)+"/actions", body, &r); err != nil {
+				return err
+			}
+			if r.State == string(record.CommandPending) {
+				return errors.New("an action was not confirmed in time")
+			}
+		}
+		break
+	}
+	return nil
+}
+
+// claimTask chooses a task that nobody has begun on.
+func (w *workday) claimTask() (at *desk, task string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	n := 0
+	for _, d := range w.desks {
+		d.mu.Lock()
+		for _, id := range d.todo {
+			if w.claimed[id] {
+				continue
+			}
+			if n++; rand.IntN(n) == 0 {
+				at, task = d, id
+			}
+		}
+		d.mu.Unlock()
+	}
+	w.claimed[task] = true
+	return at, task
+}
+
+// vote has the nth voter cast a ballot from his own phone.
+func (w *workday) vote(ctx context.Context, n int) error {
+	voter, _ := w.client(ctx, len(w.desks)+n, "")
+	defer voter.close()
+	body := map[string]any{"code": w.secret.Code(w.poll, voterNo(n+1, w.voters())), "choice": choice(n + 1)}
+	_, err := voter.call(ctx, http.MethodPost, "/vote/cast", body, nil)
+	return err
+}
+
+// reporting returns the work of one report. It is filed in 星梧区, which has the procedure.
+func (w *workday) reporting(ctx context.Context) (func(context.Context, int) error, error) {
+	grid, err := w.client(ctx, 0, "wg0101.gu")
+	director, err2 := w.client(ctx, 0, "sq0101.tao")
+	picture := photo()
+	return func(ctx context.Context, n int) error {
+		resident, _ := w.client(ctx, len(w.desks)+n, "")
+		defer resident.close()
+		r, err := resident.report(ctx, n, picture)
+		if err != nil {
+			return err
+		}
+		return settle(ctx, r, resident, grid, director)
+	}, errors.Join(err, err2)
+}
+
+// CloseIdleConnections lets http.Client close them.
+func (t timedTransport) CloseIdleConnections() {
+	(&http.Client{Transport: t.RoundTripper}).CloseIdleConnections()
+}

@@ -1,0 +1,158 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	crand "crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"image/png"
+	"io"
+	"mime/multipart"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+
+	"gongzhi/internal/demo"
+	"gongzhi/procedure/admission"
+)
+
+const (
+	maxAboveRest = 150_000_000 // bytes
+	archiveFiles = 12          // of 20 MiB each
+)
+
+// files measures the peak memory of gongzhi up while it makes a large archive and takes large pictures.
+func files(ctx context.Context, b *bench) (err error) {
+	binary, err := b.program(ctx)
+	if err != nil {
+		return err
+	}
+	dir, err := b.folder("files")
+	if err != nil {
+		return err
+	}
+	p, _, err := startProgram(ctx, binary, dir)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, p.stop()) }()
+	clerk, err := signIn(ctx, p.base, "tjj.sun")
+	if err != nil {
+		return err
+	}
+	size := 20 << 20
+	if b.quick {
+		size = 20 << 10
+	}
+	number, err := clerk.fileWithAttachments(ctx, size)
+	if err != nil {
+		return err
+	}
+	zip := filepath.Join(dir, "archive.zip")
+	report := func(client int, picture []byte) func() error {
+		return func() error {
+			_, err := phone(p.base, client).report(ctx, client, picture, picture, picture)
+			return err
+		}
+	}
+	var rows [][]string
+	for _, work := range []struct {
+		name string
+		do   func() error
+	}{
+		{fmt.Sprintf("export an archive of %d MiB", archiveFiles*size>>20), func() error { return clerk.download(ctx, "/cases/"+number+"/archive.zip", zip) }},
+		{"three JPEG pictures of 16 million pixels", report(0, largeJPEG())},
+		{"three PNG pictures of 16 million pixels, 16 bits a channel", report(1, largePNG())},
+	} {
+		rest, err := p.rested(ctx, b.rest/2)
+		if err == nil {
+			err = errors.Join(p.resetPeak(), work.do())
+		}
+		after, readErr := p.memory()
+		if err := errors.Join(err, readErr); err != nil {
+			return fmt.Errorf("%s: %w", work.name, err)
+		}
+		rows = append(rows, peakRow(work.name, rest.rss<<20, after.peak<<20))
+	}
+	if out, err := exec.CommandContext(ctx, binary, "verify", "archive", zip).CombinedOutput(); err != nil {
+		return fmt.Errorf("verify the archive: %w\n%s", err, out)
+	}
+	return b.table("work|at rest MB|peak MB|above rest MB|target", rows)
+}
+
+func peakRow(name string, rest, peak int) []string {
+	return []string{name, strconv.Itoa(rest / 1e6), strconv.Itoa(peak / 1e6), strconv.Itoa((peak - rest) / 1e6),
+		fmt.Sprintf("≤ %d: %s", maxAboveRest/int(1e6), verdict(peak-rest <= maxAboveRest))}
+}
+
+// fileWithAttachments files an application with PDF files that do not compress.
+func (u *user) fileWithAttachments(ctx context.Context, size int) (string, error) {
+	var ids []string
+	for range archiveFiles {
+		content := make([]byte, size)
+		_, _ = crand.Read(content) // never fails
+		copy(content, "%PDF-1.7\n")
+		var body bytes.Buffer
+		form := multipart.NewWriter(&body)
+		part, _ := form.CreateFormFile("file", "材料.pdf") // memory takes all of it
+		_, _ = part.Write(content)
+		_ = form.Close()
+		var file struct{ ID string }
+		if _, err := u.call(ctx, http.MethodPost, "/attachments", parts{body.Bytes(), form.FormDataContentType()}, &file); err != nil {
+			return "", err
+		}
+		ids = append(ids, file.ID)
+	}
+	var r result
+	if _, err := u.call(ctx, http.MethodPost, "/cases", map[string]any{"kind": admission.Kind, "form": demo.Sample(), "files": ids}, &r); err != nil {
+		return "", err
+	}
+	return r.Number, u.settled(ctx, r)
+}
+
+// download posts an empty object, and saves the response.
+func (u *user) download(ctx context.Context, path, name string) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, u.base+path, bytes.NewReader(json.RawMessage("{}")))
+	if err != nil {
+		return err
+	}
+	r.Header.Set("Content-Type", "application/json")
+	resp, err := u.http.Do(r)
+	if err != nil {
+		return err
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s: %s", path, resp.Status)
+	}
+	file, err := os.Create(name)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(file, resp.Body)
+	return errors.Join(err, file.Close())
+}
+
+var largest = image.Rect(0, 0, 4096, 4096)
+
+func largeJPEG() []byte {
+	picture := image.NewYCbCr(largest, image.YCbCrSubsampleRatio420)
+	for i := range picture.Y {
+		picture.Y[i] = uint8(i % 4096 * (i / 4096) / 256)
+	}
+	var file bytes.Buffer
+	_ = jpeg.Encode(&file, picture, nil) // memory takes it
+	return file.Bytes()
+}
+
+func largePNG() []byte {
+	var file bytes.Buffer
+	_ = (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&file, image.NewNRGBA64(largest))
+	return file.Bytes()
+}

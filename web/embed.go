@@ -79,11 +79,11 @@ func isPage(name string) bool {
 	return path.Ext(name) == "" || strings.Contains(name, "/")
 }
 
-// opensTask reports whether an address is a message's link to a task, or where 企业微信 returns on the way to one. These get a light page,
-// which asks again with "console" if the screen is wide or the task needs more than it has.
+// opensTask reports whether an address is a message's link to a task, or where 企业微信 or the identity provider returns on the way to one. These
+// get a light page, which asks again with "console" if the screen is wide or the task needs more than it has.
 func opensTask(name string, query url.Values) bool {
 	task := path.Dir(name) == "cases" && query.Has("act")
-	return (task || name == "login/workplace") && !query.Has("console")
+	return (task || name == "login/workplace" || name == "login/sso") && !query.Has("console")
 }
 
 // preloadCase has the browser ask for the session and the case of a page while it loads the scripts, which saves a round trip. The

@@ -32,6 +32,7 @@ test("on a phone one signs in and answers without the console", () =>
     await page.goto(link);
     await page.getByRole("button", { name: "登录", exact: true }).click();
     await page.getByText("请填写账号").waitFor();
+    assert.equal(await page.getByText("登录已过期").count(), 0);
     await page.getByLabel("账号", { exact: true }).fill("office.qian");
     await page.getByLabel("密码").fill(demoPassword);
     await page.keyboard.press("Enter");
@@ -51,7 +52,7 @@ test("on a phone one signs in and answers without the console", () =>
     assert.deepEqual(scripts.filter((url) => /\/(index|components)-/.test(url)), []);
 
     await page.goto(link);
-    await page.getByText("这件事现在不需要您办理").waitFor();
+    await page.getByText("您已经办理：退回申请单位补正").waitFor();
 
     // The applicant's task is a form, which only the console has.
     await follow(page, "tjj.sun", number);
@@ -71,6 +72,19 @@ test("on a phone a task is handed to a colleague who is searched for", () =>
     await page.getByText("已提交").waitFor();
     const { tasks } = await play.ask("jd01.jin", "GET", `/cases/${number}`);
     assert.ok(tasks.some((t) => t.holder.user === "jd02.wei"));
+  }));
+
+test("when a colleague answers first, the opinion stays and the page says who did what", () =>
+  visit("phone", async (page) => {
+    const number = await play.file();
+    await follow(page, "office.qian", number);
+    await page.locator(".answer", { hasText: "不予受理" }).click();
+    await page.locator("#opinion").fill("不属于区级事项。");
+    await play.answer("office.xu", number, "formal-review", "accept");
+    await page.getByText(/徐明.*已经办理：受理/).waitFor();
+    await page.locator(".act [type=submit]").click();
+    await page.getByText("已保存为草稿").waitFor();
+    assert.equal(await page.locator("#opinion").inputValue(), "不属于区级事项。");
   }));
 
 test("a wide screen gets the page of the case, with the task open", () =>

@@ -17,7 +17,11 @@ export function SignedIn() {
   const navigate = useNavigate();
   const here = location.pathname + location.search;
 
-  useEffect(() => onSessionLost(() => navigate(`/login?next=${encodeURIComponent(here)}`, { state: expired })), [navigate, here]);
+  const state = me.data && expired; // without a session, none has expired
+  useEffect(
+    () => onSessionLost(() => navigate(`/login?next=${encodeURIComponent(here)}`, { state, replace: !state })),
+    [navigate, here, state],
+  );
   const person = useOtherTabs();
   useLive(Boolean(me.data && !me.data.first));
 

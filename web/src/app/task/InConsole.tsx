@@ -9,7 +9,7 @@ export function isPhone(): boolean {
 /** The present address, marked so that the server answers it with the console. */
 function consoleUrl(): string {
   const url = new URL(window.location.href);
-  if (url.searchParams.has("act") || url.pathname.endsWith("/login/workplace")) {
+  if (url.searchParams.has("act") || /\/login\/\w+$/.test(url.pathname)) {
     url.searchParams.set("console", "1");
   }
   url.hash = ""; // the browser would only scroll to it
@@ -35,15 +35,24 @@ export function noteAnswering(): void {
 
 /**
  * Stands for every part of a page that the console loads on demand: a form, or the papers of a feature. A task that has one from the start
- * opens in the console at once. Otherwise it is a link, and `data-pending` keeps the answer from being sent without that part.
+ * opens in the console at once. Otherwise it is a link, and `data-pending` keeps the answer from being sent without that part:
+ * submitting follows the link.
  */
 export default function InConsole() {
   const link = useRef<HTMLAnchorElement>(null);
-  useEffect(() => (answering ? link.current?.scrollIntoView({ block: "center" }) : openConsole()), []);
+  useEffect(() => {
+    if (!answering) {
+      return openConsole();
+    }
+    const form = link.current?.closest("form");
+    link.current?.scrollIntoView({ block: "center" });
+    form?.addEventListener("submit", openConsole);
+    return () => form?.removeEventListener("submit", openConsole);
+  }, []);
   return (
     <div className="ant-alert ant-alert-info stack" role="status">
       <p>{answering ? "这样办理还要看材料或者填表，请到完整页面里办。写好的意见会带过去。" : "这件待办要看材料或者填表，正在打开完整页面…"}</p>
-      <a ref={link} className="ant-btn ant-btn-primary" href={consoleUrl()} data-pending="请到完整页面里办理">
+      <a ref={link} className="ant-btn ant-btn-primary" href={consoleUrl()} data-pending="正在打开完整页面…">
         打开完整页面
       </a>
     </div>

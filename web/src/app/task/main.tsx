@@ -4,6 +4,7 @@ import { BrowserRouter, matchPath, Route, Routes } from "react-router";
 import { trackUserActivity } from "../../api/activity";
 import { caseQuery } from "../../components/useCase";
 import { LoginPage } from "../../features/login/LoginPage";
+import { Component as SSOPage } from "../../features/login/SSOPage";
 import { Component as WorkplacePage } from "../../features/login/WorkplacePage";
 import { base, enterBase } from "../../lib/base";
 import { isFramed } from "../../lib/frame";
@@ -21,6 +22,7 @@ function draw(root: HTMLElement) {
       <BrowserRouter basename={base || "/"}>
         <Routes>
           <Route path="/login" Component={LoginPage} />
+          <Route path="/login/sso" Component={SSOPage} />
           <Route path="/login/workplace" Component={WorkplacePage} />
           <Route element={<SignedIn />}>
             <Route path="/cases/:number" Component={TaskPage} />

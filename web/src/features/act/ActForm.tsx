@@ -263,6 +263,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       </div>
       <div className="act-foot">
         <div role="alert">
+          {act.isPaused && <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}
             error={mended ? null : act.error}

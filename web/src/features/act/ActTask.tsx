@@ -1,7 +1,9 @@
 import { Alert, Button } from "antd";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { ActionOffer, CaseDetail } from "../../api/types";
+import { useMe } from "../../app/session";
 import { ActForm } from "./ActForm";
+import { outcomeOf } from "./outcome";
 
 const handing = ["transfer", "delegate", "add_before", "add_after"];
 
@@ -10,14 +12,17 @@ interface Props {
   offers: ActionOffer[];
   onDone: () => void;
   onClose: () => void;
+  /** Where the user can go once the task is no longer theirs. */
+  onward?: ReactNode;
 }
 
 /** The form of an action. From the answers of a task it also leads to 转办, 委派 and 加签, and back. */
-export function ActTask({ detail: latest, offers, onDone, onClose }: Props) {
+export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Props) {
   const [other, setOther] = useState<ActionOffer>();
   const [first] = offers;
-  // A task that ends while its form is open keeps that form, so that what was typed can still be copied.
-  const ended = latest.tasks.find((t) => first?.action === "answer" && t.id === first.task && t.state === "closed");
+  // A task that ends or moves while its form is open keeps that form, so that a refusal can be read and what was typed can be copied.
+  const user = useMe().user.id;
+  const ended = first?.action === "answer" && outcomeOf(latest.tasks.find((t) => t.id === first.task), user);
   const [detail, setDetail] = useState(latest);
   if (!ended && detail !== latest) {
     setDetail(latest);
@@ -42,7 +47,7 @@ export function ActTask({ detail: latest, offers, onDone, onClose }: Props) {
     first?.action === "answer" ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action)) : [];
   return (
     <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose}>
-      {ended && <Alert type="warning" showIcon title={`这件待办已经结束，不用再办${ended.why_closed ? `：${ended.why_closed}` : ""}。`} />}
+      {ended && <Alert type="warning" showIcon title={ended} action={onward} />}
       {!ended && ways.length > 0 && (
         <fieldset className="phrases">
           <legend className="visually-hidden">交给别人</legend>

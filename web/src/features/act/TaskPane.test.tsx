@@ -80,3 +80,11 @@ it("starts a repeated stage from its last values, but not a new period", () => {
   expect(before({ round: 2, set: { period: 2 } })).toEqual({});
   expect(before({ round: 2 }, { procedure: { stages } })).toEqual({});
 });
+
+it("says what has become of a task that is not the user's", () => {
+  const text = (more: object) => pane({ tasks: [{ ...task, my: false, ...more }], actions: [] });
+  expect(text({ state: "done", actor_user: "li", label: "同意" })).toContain("您已经办理：同意。");
+  expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain("徐明已经办理：受理。");
+  expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("现在由槐荫社区办理");
+  expect(text({ id: "t2" })).toContain("没有这件待办");
+});

@@ -1,10 +1,12 @@
 import { Alert } from "antd";
-import type { ReactNode } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
+import { useMe } from "../../app/session";
 import { ActTask } from "./ActTask";
 import { ActTitle } from "./ActTitle";
 import { answersOf } from "./actions";
+import { outcomeOf } from "./outcome";
 import { useMarkRead } from "./useMarkRead";
 
 interface Props {
@@ -19,13 +21,20 @@ interface Props {
 /** A task with its form, outside the page of its case. Its holder sees it also while no answer can be given, with the reason. */
 export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
   useMarkRead(detail);
-  const offers = answersOf(detail.actions, task);
+  const outcome = outcomeOf(detail.tasks.find((t) => t.id === task), useMe().user.id);
+  // The case as it was when the task was last the user's: a form that is open stays open.
+  const [own, setOwn] = useState(outcome ? undefined : detail);
+  if (!outcome && own !== detail) {
+    setOwn(detail);
+  }
+  const offers = useMemo(() => answersOf(own?.actions ?? [], task), [own, task]);
   const first = offers[0];
   const blocked = !offers.some((o) => o.allowed);
-  if (!first || (blocked && !detail.tasks.find((t) => t.id === task)?.my)) {
+  if (!first) {
     return (
       <div className="empty">
         <p className="empty-title">这件事现在不需要您办理</p>
+        {outcome && <p>{outcome}</p>}
         <p className="empty-hint">{detail.sentence.text}</p>
         {onward}
       </div>
@@ -51,7 +60,7 @@ export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
           description={<Link to={`/cases/${encodeURIComponent(detail.case.number)}`}>打开办件</Link>}
         />
       )}
-      <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} />
+      <ActTask detail={detail} offers={offers} onDone={onDone} onClose={onClose} onward={onward} />
     </>
   );
 }

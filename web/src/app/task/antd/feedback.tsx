@@ -32,7 +32,12 @@ export function Result({ title, subTitle, extra }: ResultProps) {
   );
 }
 
-export function Modal({ open, title, okText, cancelText, confirmLoading, onOk, onCancel, children }: ModalProps) {
+interface DialogProps extends Pick<ModalProps, "open" | "title" | "okText" | "cancelText" | "confirmLoading" | "children"> {
+  onOk: () => void;
+  onCancel: () => void;
+}
+
+export function Modal({ open, title, okText, cancelText, confirmLoading, onOk, onCancel, children }: DialogProps) {
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-import { cloneElement, type ReactElement, type ReactNode, useRef, useState } from "react";
+import { type ComponentProps, cloneElement, type ReactElement, type ReactNode, useRef, useState } from "react";
 
 type Values = Record<string, string>;
 
@@ -67,7 +67,7 @@ interface ItemProps {
   label: string;
   extra?: ReactNode;
   rules: { required: true; message: string }[];
-  children: ReactElement<object>;
+  children: ReactElement<ComponentProps<"input">>;
 }
 
 Form.Item = function Item({ name, label, extra, rules: [rule], children }: ItemProps) {

@@ -76,7 +76,16 @@ type Clean struct {
 
 // Clean returns the picture without metadata, such as the camera's owner and location. It decodes the picture and encodes it as JPEG.
 // If decoding would take too much memory, it checks the file's structure instead, and copies only the parts that hold pixels.
+// The orientation of a JPEG is kept.
 func (p Picture) Clean() (Clean, error) {
+	c, err := p.withoutMetadata()
+	if err == nil && p.format == "jpeg" {
+		c.Content = withOrientation(c.Content, orientation(p.content))
+	}
+	return c, err
+}
+
+func (p Picture) withoutMetadata() (Clean, error) {
 	if p.Memory() <= maxDecoded {
 		content, err := p.reencode()
 		if p.Memory() > maxDecoded/2 {

@@ -135,8 +135,11 @@ func (r *Reader) lookUp(q *gorm.DB, from condition, key, table, column string) *
 func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]condition, error) {
 	var sets []condition
 	add := func(c condition) { sets = append(sets, casesWhere(c)) }
-	if f.Open != nil && *f.Open || f.Card != "" || f.Focus != "" && f.Focus != record.FocusEnded { // only open cases have a card
+	if f.Open != nil && *f.Open || f.Focus != "" && f.Focus != record.FocusEnded {
 		add(where("open = TRUE"))
+	}
+	if f.Card != "" {
+		add(where("card = ? AND card <> ''", f.Card))
 	}
 	if set, limited := seenCases(s); limited {
 		sets = append(sets, set)

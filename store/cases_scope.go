@@ -109,17 +109,17 @@ func holdersIn(g record.Grant) (held []condition) {
 
 // seenCases is a set that contains the cases that a scope sees, some of them more than once. A scope that sees everything has none.
 func seenCases(s record.Scope) (set condition, limited bool) {
-	var sets []condition
+	var paths []string
+	var held []condition
 	for _, g := range s {
 		if g.Everything {
 			return set, false
 		}
-		sets = append(sets, where("SELECT case_number FROM "+areasTable+" WHERE path IN ?", g.Paths))
-		for _, c := range holdersIn(g) {
-			sets = append(sets, condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args})
-		}
+		paths, held = append(paths, g.Paths...), append(held, holdersIn(g)...)
 	}
-	return unionAll(sets...), len(sets) > 0
+	c := either(held)
+	return unionAll(where("SELECT case_number FROM "+areasTable+" WHERE path IN ?", paths),
+		condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args}), true
 }
 
 // keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
@@ -221,11 +221,15 @@ func anyOf(owners []owner, table string, also ...condition) condition {
 	return either(eachOf(owners, table, also...))
 }
 
+// maxParts limits the subqueries of firstOfEach. SQLite takes 500.
+const maxParts = 64
+
 // firstOfEach returns a query for the first rows of a sorted and limited query under any of some conditions. An index returns the rows of
 // each condition in order; joined by OR, all their rows would be read and sorted.
 func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
-	if len(list) == 0 {
-		return page.Where("1 = 0")
+	if len(list) == 0 || len(list) > maxParts {
+		c := either(list)
+		return fresh(page).Table("(?) AS parts", page.Where(c.sql, c.args...))
 	}
 	page = page.Session(&gorm.Session{})
 	parts := make([]condition, len(list))

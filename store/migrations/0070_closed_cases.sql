@@ -33,6 +33,7 @@ UPDATE deliveries SET obsolete = TRUE WHERE channel = 'inapp' AND state = 'sent'
 CREATE INDEX deliveries_unread ON deliveries (user_id, obsolete, n, task) WHERE channel = 'inapp' AND state = 'sent';
 
 CREATE INDEX cases_closed_kind ON cases (kind, changed_at, number) WHERE open = FALSE;
+CREATE INDEX cases_card ON cases (card, number) WHERE card <> '';
 CREATE INDEX case_form_units_unit ON case_form_units (unit, case_number);
 
 -- The full-text index of closed cases. The program fills it in when it starts, and tables named fts_… are not copied between databases.

@@ -62,7 +62,11 @@ func randomScopes() []record.Scope {
 	deputy := record.Grant{Users: []string{"li", "zhao"}, Holders: []procedure.Holder{Office}}
 	limited, kept := deputy, deputy
 	limited.Kinds, kept.DeputyIn = []procedure.Kind{"other"}, []string{"0101"}
-	return []record.Scope{Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Users: []string{"tao"}}}, {{Holders: []procedure.Holder{StreetB}}}}
+	many := record.Grant{Holders: []procedure.Holder{StreetA}}
+	for i := range 300 {
+		many.Holders = append(many.Holders, procedure.Holder{Unit: fmt.Sprint("C", i), Role: procedure.GridWorker})
+	}
+	return []record.Scope{Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Users: []string{"tao"}}}, {many}}
 }
 
 // allPages returns the items of all pages of a list.
@@ -147,6 +151,8 @@ func testRandomCounts(t *testing.T, b Bundle) {
 			tasks := answered(record.TaskFilter{})
 			require.True(t, slices.IsSortedFunc(tasks, func(x, y record.Task) int { return y.ClosedAt.Compare(*x.ClosedAt) }))
 			copies := allPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, true, after, 7) })
+			all := allPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, false, after, 20) })
+			require.Equal(t, copies, append([]record.Copy(nil), slices.DeleteFunc(all, func(c record.Copy) bool { return c.ReadAt != nil })...))
 			counts, err := b.Counts(ctx, scope, "2026-09-01")
 			require.NoError(t, err)
 			require.Equal(t, []int{len(tasks), len(copies)}, []int{counts.Done, counts.Copied}, "%+v", scope)

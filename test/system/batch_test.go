@@ -183,10 +183,10 @@ func TestARehearsalAsksLittle(t *testing.T) {
 		order map[string]any
 		each  int
 	}{
-		"a task: those of the case, the case and its rules": {map[string]any{"remedy": "urge"}, 3},
-		"a clock besides": {map[string]any{"remedy": "extend", "days": 1}, 4},
-		"the case with its clocks, and what it has displayed":       {map[string]any{"remedy": "suspend"}, 4},
-		"a person besides: in the post, no party, and any namesake": {map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")}, 8},
+		"a task: those of the case, and the case":                   {map[string]any{"remedy": "urge"}, 2},
+		"a clock besides":                                           {map[string]any{"remedy": "extend", "days": 1}, 3},
+		"the case with its clocks, and what it has displayed":       {map[string]any{"remedy": "suspend"}, 3},
+		"a person besides: in the post, no party, and any namesake": {map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")}, 7},
 	} {
 		few, many := statements("少数", x.order), statements("多数", x.order)
 		each := 0

@@ -85,7 +85,10 @@ func dump(t *testing.T, path string) string {
 	db := openFile(t, path)
 	var all strings.Builder
 	for _, table := range column(t, db, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name") {
-		rows, err := db.QueryContext(t.Context(), "SELECT * FROM "+table)
+		if strings.HasPrefix(table, "fts_") { // the layout of an index depends on the order of its writes
+			continue
+		}
+		rows, err := db.QueryContext(t.Context(), "SELECT * FROM "+table+map[string]string{"desk_counts": " WHERE n <> 0"}[table])
 		require.NoError(t, err)
 		names, err := rows.Columns()
 		require.NoError(t, err)

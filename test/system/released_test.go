@@ -40,6 +40,22 @@ func TestReleasedDataGoesOn(t *testing.T) {
 	}
 }
 
+// countsMatchLists checks the counts that a migration has stored against the lists.
+func countsMatchLists(t *testing.T, w *town) {
+	t.Helper()
+	var sum record.Counts
+	for _, login := range []string{"office.qian", "jd01.jin", "sq0101.tao", "tjj.sun"} {
+		var counts record.Counts
+		var done, unread record.Page[any]
+		w.as(t, login).get(t, "/tasks/counts", &counts)
+		w.as(t, login).get(t, "/tasks?box=done&limit=200", &done)
+		w.as(t, login).get(t, "/copies?unread=true&limit=200", &unread)
+		require.Equal(t, []int{len(done.Items), len(unread.Items)}, []int{counts.Done, counts.Copied}, login)
+		sum.Done, sum.Copied = sum.Done+counts.Done, sum.Copied+counts.Copied
+	}
+	require.Positive(t, min(sum.Done, sum.Copied))
+}
+
 // goesOn starts the program on the data of a release, after prepare has had its folder.
 func goesOn(t *testing.T, release string, prepare func(data string)) {
 	t.Helper()
@@ -75,6 +91,7 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 		require.True(t, v.Whole(), "%+v", v)
 	}
 	require.Subset(t, numbers, slices.Collect(maps.Values(k.Cases)))
+	countsMatchLists(t, w)
 
 	// Each procedure takes its next step.
 	for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {

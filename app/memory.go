@@ -70,12 +70,12 @@ func (l limit) watch(ctx context.Context) {
 	last := heapNow()
 	before := last
 	for n := 1; ; n++ {
-		paceGC()
 		select {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
 		}
+		paceGC() // not during the start: what it leaves in use stays for good, and should lie close together
 		now := heapNow()
 		if now.short(last) {
 			debug.SetMemoryLimit(l.looser(debug.SetMemoryLimit(-1)))

@@ -81,10 +81,12 @@ test("when a colleague answers first, the opinion stays and the page says who di
     await page.locator(".answer", { hasText: "不予受理" }).click();
     await page.locator("#opinion").fill("不属于区级事项。");
     await play.answer("office.xu", number, "formal-review", "accept");
-    await page.getByText(/徐明.*已经办理：受理/).waitFor();
+    await page.locator(".act-foot").getByText(/徐明.*已经办理：受理/).waitFor();
     await page.locator(".act [type=submit]").click();
     await page.getByText("已保存为草稿").waitFor();
     assert.equal(await page.locator("#opinion").inputValue(), "不属于区级事项。");
+    await page.reload();
+    await page.getByLabel("没有提交的意见").getByText("不属于区级事项。").waitFor();
   }));
 
 test("a wide screen gets the page of the case, with the task open", () =>

@@ -64,7 +64,7 @@ it("opens the task from a message, signs in again by itself, and tells a strange
       assert.ok(await soon(async () => (await inboxes()).includes(arrived), 90_000));
       await page.goto(`${phone}/mock/`);
       await page.locator(`#QianEr a[href*="${number}"]`).last().click();
-      await page.getByRole("dialog").waitFor();
+      await page.locator(".task-page .answer").first().waitFor();
       assert.equal(new URL(page.url()).pathname, `/cases/${number}`);
 
       await page.context().clearCookies({ name: /gongzhi$/ });

@@ -30,13 +30,13 @@ export function TaskPage() {
         <a href={withBase("/desk")}>工作台</a>
       </header>
       <main className="stack" onInput={noteAnswering} onClickCapture={noteAnswering}>
-        <Loaded query={query}>{(detail) => <Task key={task} detail={detail} task={task} />}</Loaded>
+        <Loaded query={query}>{(detail) => <Task key={task} detail={detail} task={task} loading={query.isFetching} />}</Loaded>
       </main>
     </div>
   );
 }
 
-function Task({ detail, task }: { detail: CaseDetail; task: string }) {
+function Task({ detail, task, loading }: { detail: CaseDetail; task: string; loading: boolean }) {
   const [done, setDone] = useState(false);
   const { number, title } = detail.case;
   const desk = withBase("/desk");
@@ -66,7 +66,7 @@ function Task({ detail, task }: { detail: CaseDetail; task: string }) {
       {done ? (
         <div className="stack" role="status">
           <h2>已提交</h2>
-          <Sentence of={detail.sentence} />
+          {!loading && <Sentence of={detail.sentence} />}
           {onward}
         </div>
       ) : (

@@ -26,9 +26,10 @@ import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
-import { useOpinionDraft } from "./opinionDraft";
+import { draftName, opinionDraft, useOpinionDraft } from "./opinionDraft";
 import { SetValues } from "./SetValues";
 import { CaseFiles, OtherAnswers, TaskRequest } from "./TaskContext";
+import { UnsentOpinion } from "./UnsentOpinion";
 import { useCorrection } from "./useCorrection";
 import { useLinkedForm } from "./useLinkedForm";
 import "./act.css";
@@ -45,12 +46,14 @@ interface FormProps {
   closeLabel?: string;
   /** The user is an assistant, and hands the answer to the task's holder. */
   preparing?: boolean;
+  /** What has become of the task while the form was open. */
+  outcome?: string;
   /** Shown below the answer. */
   children?: ReactNode;
 }
 
 /** The answers of one task, or one other action, with what the user must know and say. */
-export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", preparing, children }: FormProps) {
+export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", preparing, outcome, children }: FormProps) {
   const { message } = App.useApp();
   const act = useAct(detail.case.number, preparing);
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
@@ -58,7 +61,8 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const [prepared] = useState(offers[0]?.action === "answer" ? task?.preparation : undefined);
   const me = useMe();
   const defined = detail.procedure.defined ?? false;
-  const memory = useOpinionDraft(`${me.user.id}:${detail.case.number}:${offers[0]?.task ?? ""}:${offers[0]?.action ?? ""}${prepared?.at ?? ""}`);
+  const ownDraft = draftName(me.user.id, detail.case.number, offers[0]?.task, offers[0]?.action);
+  const memory = useOpinionDraft(ownDraft + (prepared?.at ?? ""));
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     const allowed = offers.filter((o) => o.allowed);
     const begun = allowed.find((o) => o.answer === memory.answer);
@@ -122,6 +126,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         },
       });
       memory.forget();
+      opinionDraft(ownDraft).forget();
       correction.forget();
       linked.forget();
       message.success(preparing ? `已交${task?.holder.role_name}签发` : `已办理：${chosen.label.replace(/…$/, "")}`);
@@ -163,6 +168,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
     >
       <div className="act-column">
         {prepared && <PreparationNote of={prepared} onReturned={onClose} />}
+        {prepared && <UnsentOpinion draft={ownDraft} />}
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
         {isAnswer && task && <TaskRequest detail={detail} task={task} />}
         {task?.values && <SetValues detail={detail} task={task} />}
@@ -264,9 +270,10 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       <div className="act-foot">
         <div role="alert">
           {act.isPaused && <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />}
+          {outcome && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}
-            error={mended ? null : act.error}
+            error={mended || (outcome && act.error instanceof ApiError && act.error.unknown) ? null : act.error}
             kept={Boolean(opinion)}
           />
         </div>

@@ -1,4 +1,4 @@
-import { Alert, Button } from "antd";
+import { Button } from "antd";
 import { type ReactNode, useState } from "react";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { useMe } from "../../app/session";
@@ -22,7 +22,7 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
   const [first] = offers;
   // A task that ends or moves while its form is open keeps that form, so that a refusal can be read and what was typed can be copied.
   const user = useMe().user.id;
-  const ended = first?.action === "answer" && outcomeOf(latest.tasks.find((t) => t.id === first.task), user);
+  const ended = first?.action === "answer" ? outcomeOf(latest.tasks.find((t) => t.id === first.task), user) : undefined;
   const [detail, setDetail] = useState(latest);
   if (!ended && detail !== latest) {
     setDetail(latest);
@@ -46,8 +46,8 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
   const ways =
     first?.action === "answer" ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action)) : [];
   return (
-    <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose}>
-      {ended && <Alert type="warning" showIcon title={ended} action={onward} />}
+    <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} outcome={ended}>
+      {ended && onward}
       {!ended && ways.length > 0 && (
         <fieldset className="phrases">
           <legend className="visually-hidden">交给别人</legend>

@@ -6,7 +6,9 @@ import { useMe } from "../../app/session";
 import { ActTask } from "./ActTask";
 import { ActTitle } from "./ActTitle";
 import { answersOf } from "./actions";
+import { draftName } from "./opinionDraft";
 import { outcomeOf } from "./outcome";
+import { UnsentOpinion } from "./UnsentOpinion";
 import { useMarkRead } from "./useMarkRead";
 
 interface Props {
@@ -21,7 +23,9 @@ interface Props {
 /** A task with its form, outside the page of its case. Its holder sees it also while no answer can be given, with the reason. */
 export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
   useMarkRead(detail);
-  const outcome = outcomeOf(detail.tasks.find((t) => t.id === task), useMe().user.id);
+  const user = useMe().user.id;
+  const latest = detail.tasks.find((t) => t.id === task);
+  const outcome = outcomeOf(latest, user);
   // The case as it was when the task was last the user's: a form that is open stays open.
   const [own, setOwn] = useState(outcome ? undefined : detail);
   if (!outcome && own !== detail) {
@@ -33,9 +37,10 @@ export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
   if (!first) {
     return (
       <div className="empty">
-        <p className="empty-title">这件事现在不需要您办理</p>
+        <p className="empty-title">这件待办不需要您办理</p>
         {outcome && <p>{outcome}</p>}
         <p className="empty-hint">{detail.sentence.text}</p>
+        {latest?.actor_user !== user && <UnsentOpinion draft={draftName(user, detail.case.number, task, "answer")} />}
         {onward}
       </div>
     );

@@ -16,6 +16,10 @@ function store(key: string, value: string) {
   }
 }
 
+export function draftName(user: string, number: string, task = "", action = ""): string {
+  return `${user}:${number}:${task}:${action}`;
+}
+
 /** A half-written opinion with its files and the answer that it is for, kept in this tab over a conflict, a reload and an expired sign-in. */
 export function opinionDraft(name: string) {
   const textKey = `${prefix}${name}`;

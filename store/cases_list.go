@@ -155,7 +155,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 		if f.Focus == record.FocusEnded {
 			closed, _ = inFocus(f.Focus, f.Now)
 		}
-		sets = append(sets, casesOfKinds(kinds, closed))
+		sets = append(sets, r.casesOfKinds(kinds, closed))
 	}
 	if f.State != "" {
 		add(where("state = ?", string(f.State)))
@@ -179,9 +179,19 @@ func casesWhere(c condition) condition {
 }
 
 // casesOfKinds is the set of the open cases of some procedures, and of their closed ones that meet a condition.
-func casesOfKinds(kinds []procedure.Kind, closed condition) condition {
+func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed condition) condition {
 	of := where("kind IN ?", kinds)
-	return unionAll(casesWhere(of.and(where("open = TRUE"))), casesWhere(of.and(closed)))
+	closed = of.and(closed)
+	return unionAll(casesWhere(of.and(where("open = TRUE"))), condition{"SELECT number AS case_number FROM " + r.closedByKind() + " WHERE " + closed.sql, closed.args})
+}
+
+// closedByKind names the table of cases in a query for the closed cases of some procedures.
+// Given eight or more procedures, SQLite would otherwise read all closed cases.
+func (r *Reader) closedByKind() string {
+	if r.db.Postgres() {
+		return casesTable
+	}
+	return casesTable + " INDEXED BY cases_closed_kind"
 }
 
 func unionAll(sets ...condition) condition { return joined(" UNION ALL ", sets) }

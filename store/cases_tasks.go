@@ -168,7 +168,7 @@ func (r *Reader) answered(page *gorm.DB, s record.Scope, f record.TaskFilter, o 
 		sets = append(sets, r.mayContain(words...))
 	}
 	if f.Kind != "" {
-		sets = append(sets, casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
+		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, where("open = FALSE")))
 	}
 	set, few, err := intersectSmall(page, sets, maxTaskCases)
 	mine := eachOf(actorsOf(s), tasksTable, where("state = 'done'"))

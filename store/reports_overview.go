@@ -21,7 +21,7 @@ func (r *Reader) Overview(ctx context.Context, s record.Scope, f record.Overview
 	visible := seen(s, casesTable, "number")
 	chosen := visible.and(concerning(f.Area))
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
+		return errors.Join(r.countSegments(tx, chosen, f, &o), countParts(tx, visible, f, &o), r.countEnded(tx, chosen, f, &o), r.agenda(tx, chosen, f, &o))
 	})
 	if err != nil {
 		return o, fmt.Errorf("read the overview: %w", err)
@@ -74,7 +74,7 @@ func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 		func(code, _ string, n record.CaseCount) { o.Parts[code] = n })
 }
 
-func countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
+func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	if len(f.Ended) == 0 {
 		return nil
 	}
@@ -84,7 +84,7 @@ func countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 		Kind procedure.Kind
 		N    int
 	}
-	err := fresh(tx).Table(casesTable).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
+	err := fresh(tx).Table(r.closedByKind()).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
 	for _, row := range rows {
 		o.Ended[row.Kind] = row.N
 	}

@@ -26,7 +26,7 @@ import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
-import { draftName, opinionDraft, useOpinionDraft } from "./opinionDraft";
+import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
 import { SetValues } from "./SetValues";
 import { CaseFiles, OtherAnswers, TaskRequest } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
@@ -62,7 +62,8 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const me = useMe();
   const defined = detail.procedure.defined ?? false;
   const ownDraft = draftName(me.user.id, detail.case.number, offers[0]?.task, offers[0]?.action);
-  const memory = useOpinionDraft(ownDraft + (prepared?.at ?? ""));
+  const openDraft = ownDraft + (prepared?.at ?? "");
+  const memory = useOpinionDraft(openDraft);
   const [chosen, setChosen] = useState<ActionOffer | undefined>(() => {
     const allowed = offers.filter((o) => o.allowed);
     const begun = allowed.find((o) => o.answer === memory.answer);
@@ -88,7 +89,9 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const [attaching, setUploading] = useState(false);
   const uploading = useUploadingPapers() || attaching;
 
-  useEffect(() => memory.keep(opinion, files, chosen?.answer), [opinion, files, chosen, memory]);
+  // An assistant's text is the user's only once it is changed.
+  const own = opinion === written?.opinion && chosen?.answer === prepared?.content.answer ? "" : opinion;
+  useEffect(() => memory.keep(own, files, chosen?.answer), [own, files, chosen, memory]);
   const needs = chosen?.needs;
   const missing = useMemo(
     () =>
@@ -126,7 +129,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         },
       });
       memory.forget();
-      opinionDraft(ownDraft).forget();
+      forgetOpinions(ownDraft);
       correction.forget();
       linked.forget();
       message.success(preparing ? `已交${task?.holder.role_name}签发` : `已办理：${chosen.label.replace(/…$/, "")}`);
@@ -168,7 +171,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
     >
       <div className="act-column">
         {prepared && <PreparationNote of={prepared} onReturned={onClose} />}
-        {prepared && <UnsentOpinion draft={ownDraft} />}
+        <UnsentOpinion draft={ownDraft} open={openDraft} />
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
         {isAnswer && task && <TaskRequest detail={detail} task={task} />}
         {task?.values && <SetValues detail={detail} task={task} />}

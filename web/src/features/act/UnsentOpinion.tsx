@@ -1,12 +1,12 @@
-import { opinionDraft } from "./opinionDraft";
+import { unsentOpinions } from "./opinionDraft";
 
-/** An opinion that the user has written in this tab, where no form shows it any more. */
-export function UnsentOpinion({ draft }: { draft: string }) {
-  const { text } = opinionDraft(draft);
-  return text ? (
+/** The opinions that the user has written for a task in this tab, but for the one in the form that is open. */
+export function UnsentOpinion({ draft, open }: { draft: string; open?: string }) {
+  const texts = unsentOpinions(draft, open);
+  return texts.length > 0 ? (
     <section className="asked" aria-label="没有提交的意见">
       <p className="muted">您先前写的意见没有提交。还有用的，请复制：</p>
-      <p className="pre">{text}</p>
+      <p className="pre">{texts.join("\n\n")}</p>
     </section>
   ) : null;
 }

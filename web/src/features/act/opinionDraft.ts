@@ -34,6 +34,24 @@ export function opinionDraft(name: string) {
   return { text: sessionStorage.getItem(textKey) ?? "", files, answer: sessionStorage.getItem(answerKey), keep, forget: () => keep("", []) };
 }
 
+/** The names of an action's drafts. There is one for each version of an assistant's answer that the user has edited. */
+function versionsOf(name: string): string[] {
+  return Object.keys(sessionStorage)
+    .filter((key) => key.startsWith(prefix + name))
+    .map((key) => key.slice(prefix.length))
+    .sort();
+}
+
+export function unsentOpinions(name: string, except?: string): string[] {
+  return versionsOf(name).flatMap((version) => (version === except ? [] : opinionDraft(version).text));
+}
+
+export function forgetOpinions(name: string): void {
+  for (const version of versionsOf(name)) {
+    opinionDraft(version).forget();
+  }
+}
+
 export function useOpinionDraft(name: string) {
   return useMemo(() => opinionDraft(name), [name]);
 }

@@ -187,4 +187,6 @@ func sumTicks(path string, columns ...int) (n int) {
 }
 
 // ticks are the hundredths of a second that a program has worked.
-func (p *program) ticks() int { return sumTicks(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid), 13, 14) }
+func (p *program) ticks() int {
+	return sumTicks(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid), 13, 14)
+}

@@ -112,6 +112,8 @@ type live struct {
 	who  *access.Principal
 	out  sink
 	last int64
+	// countsStale says that the counters may have changed since they were last sent.
+	countsStale bool
 }
 
 func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
@@ -135,6 +137,11 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 	beat := time.NewTicker(cmp.Or(l.s.Heartbeat, heartbeat))
 	defer beat.Stop()
 	for {
+		if l.countsStale && len(sub.ch) == 0 { // a stream that is behind counts once, when it has caught up
+			if err := l.counts(ctx); err != nil {
+				return err
+			}
+		}
 		select {
 		case n, open := <-sub.ch:
 			if !open {
@@ -146,14 +153,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 				}
 				continue
 			}
-			if n.told != nil {
-				if n.told[l.who.User.ID] {
-					if err := l.counts(ctx); err != nil {
-						return err
-					}
-				}
-				continue
-			}
+			l.countsStale = l.countsStale || n.told[l.who.User.ID]
 			if err := l.pass(ctx, n.changes, n.audience); err != nil {
 				return err
 			}
@@ -172,7 +172,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 	}
 }
 
-// pass sends the changes that the session may see, followed by updated counters.
+// pass sends the changes that the session may see.
 func (l *live) pass(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
@@ -189,7 +189,6 @@ func (l *live) pass(ctx context.Context, changes []record.Change, audience *reco
 	if err != nil {
 		return err
 	}
-	sent := false
 	for _, c := range joined {
 		if !visible[c.Case] {
 			continue
@@ -198,12 +197,9 @@ func (l *live) pass(ctx context.Context, changes []record.Change, audience *reco
 		if err := l.out.event(l.last, "change", c); err != nil {
 			return err
 		}
-		sent = true
+		l.countsStale = true
 	}
-	if !sent {
-		return nil
-	}
-	return l.counts(ctx)
+	return nil
 }
 
 // counts sends the workbench's counters, including unread messages.
@@ -212,6 +208,7 @@ func (l *live) counts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	l.countsStale = false
 	return l.out.event(0, "counts", counts)
 }
 

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"sync"
@@ -113,29 +114,20 @@ func (h *hub) poll(ctx context.Context, f *feed, done chan struct{}) {
 	tick := time.NewTicker(h.every)
 	defer tick.Stop()
 	for {
-		fresh, err := f.next(ctx)
-		switch {
-		case ctx.Err() != nil:
+		var n news
+		var changesErr, audienceErr, toldErr error
+		if n.changes, changesErr = f.next(ctx); len(n.changes) > 0 {
+			n.audience, audienceErr = h.reader.Audience(ctx, casesOf(byCase(n.changes))) // without it each stream asks for itself
+		}
+		n.told, toldErr = f.told(ctx)
+		if ctx.Err() != nil {
 			return
-		case err != nil:
+		}
+		if err := errors.Join(changesErr, audienceErr, toldErr); err != nil {
 			h.failed(err)
 		}
-		if len(fresh) > 0 {
-			audience, err := h.reader.Audience(ctx, casesOf(byCase(fresh)))
-			if err != nil && ctx.Err() == nil { // then each stream asks for itself
-				h.failed(err)
-			}
-			h.send(news{changes: fresh, audience: audience})
-		}
-		told, err := f.told(ctx)
-		switch {
-		case ctx.Err() != nil:
-			return
-		case err != nil:
-			h.failed(err)
-		}
-		if len(told) > 0 {
-			h.send(news{told: told})
+		if len(n.changes)+len(n.told) > 0 {
+			h.send(n)
 		}
 		select {
 		case <-tick.C:

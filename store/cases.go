@@ -137,7 +137,7 @@ func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait
 		return nil, nil
 	}
 	var rows []waitRow
-	err := r.db.Read(ctx).Where("case_number IN ? AND open = ?", numbers, true).Order("case_number, seq, id").Find(&rows).Error
+	err := r.db.Read(ctx).Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read what cases wait for: %w", err)
 	}

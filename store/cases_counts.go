@@ -86,18 +86,16 @@ func recount(tx *gorm.DB) error {
 // Counts returns the numbers of the 工作台, all as of one moment. Today is the civil day in case time.
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
-	count := func(table string, c condition) condition {
-		return condition{"(SELECT count(*) FROM " + table + " WHERE " + c.sql + ")", c.args}
-	}
-	todo := anyOf(holdersOf(s), tasksTable, where("open = TRUE"))
+	count := func(rows condition) condition { return condition{"(SELECT count(*) FROM " + rows.sql + ")", rows.args} }
+	todo := rowsOfEach("id, day, card", tasksTable, toDo(s))
 	columns := joined(", ", []condition{
 		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
-		count(tasksTable, overdue(s)),
-		count(casesTable, anyOf(peopleIn(s, "initiator"), casesTable, where("open = TRUE")).and(seen(s, casesTable, "number"))),
+		count(rowsOfEach("id", tasksTable, []condition{overdue(s)})),
+		count(rowsOfEach("number", casesTable, eachOf(peopleIn(s, "initiator"), casesTable, where("open = TRUE"), seen(s, casesTable, "number")))),
 		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
 		storedCount(holdersOf(s), copiesTable, where("unread = TRUE")),
 	})
-	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM tasks WHERE "+todo.sql, append(columns.args, todo.args...)...).Row().
+	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
 	if err != nil {
 		return c, fmt.Errorf("count for the desk: %w", err)

@@ -88,7 +88,7 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 	}
 	var rows []struct{ CaseNumber, Holder, Name string }
 	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, "+holderName+" AS name", r.member("holder")).
-		Where("case_number IN ? AND open = ? AND "+holderName+" <> ''", numbers, true).Scan(&rows).Error
+		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
 	}

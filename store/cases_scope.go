@@ -62,6 +62,9 @@ func exists(c condition) condition {
 	return condition{"EXISTS (SELECT 1 FROM " + c.sql + " LIMIT 1 OFFSET 0)", c.args}
 }
 
+// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.
+const stillOpen = "open <> FALSE"
+
 // within limits a query to the cases a scope sees. The column of the table holds the case number.
 func within(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 	c := seen(s, table, column)
@@ -221,8 +224,19 @@ func anyOf(owners []owner, table string, also ...condition) condition {
 	return either(eachOf(owners, table, also...))
 }
 
-// maxParts limits the subqueries of firstOfEach. SQLite takes 500.
+// maxParts limits the subqueries of rowsOfEach and firstOfEach. SQLite takes 500.
 const maxParts = 64
+
+// rowsOfEach is a subquery for some columns, among them a key, of the rows under any of some conditions. An index that has these columns
+// answers each condition; joined by OR, they make SQLite read every row from the table.
+func rowsOfEach(columns, table string, list []condition) condition {
+	if len(list) == 0 || len(list) > maxParts {
+		list = []condition{either(list)}
+	}
+	from := "SELECT " + columns + " FROM " + table + " WHERE "
+	all := joined(" UNION "+from, list)
+	return condition{"(" + from + all.sql + ") AS parts", all.args}
+}
 
 // firstOfEach returns a query for the first rows of a sorted and limited query under any of some conditions. An index returns the rows of
 // each condition in order; joined by OR, all their rows would be read and sorted.

@@ -88,11 +88,16 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err != nil {
 		return page, err
 	}
-	if f.Box == record.BoxDone {
+	switch f.Box {
+	case record.BoxTodo:
+		q = o.Sorted(firstOfEach(q, toDo(s))).Limit(limit + 1)
+	case record.BoxDone:
 		q, err = r.answered(q, s, f, o, limit)
-	} else {
-		c := box(s, f.Box)
+	case record.BoxOverdue:
+		c := overdue(s)
 		q = q.Where(c.sql, c.args...)
+	default:
+		q = within(q, s, tasksTable, "case_number")
 	}
 	if err != nil {
 		return page, err
@@ -140,16 +145,8 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 	return nil
 }
 
-// box is the condition of any box but 已办.
-func box(s record.Scope, b record.TaskBox) condition {
-	switch b {
-	case record.BoxTodo:
-		return anyOf(holdersOf(s), tasksTable, where("open = TRUE"))
-	case record.BoxOverdue:
-		return overdue(s)
-	}
-	return seen(s, tasksTable, "case_number")
-}
+// toDo returns the condition for the open tasks of each holder of a scope.
+func toDo(s record.Scope) []condition { return eachOf(holdersOf(s), tasksTable, where("open = TRUE")) }
 
 func overdue(s record.Scope) condition {
 	return where("open = TRUE AND card = 'red'").and(seen(s, tasksTable, "case_number"))

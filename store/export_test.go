@@ -3,7 +3,9 @@ package store
 import (
 	"context"
 	"sync/atomic"
+	"testing"
 
+	"github.com/stretchr/testify/require"
 	"gorm.io/gorm"
 
 	"gongzhi/procedure"
@@ -37,4 +39,29 @@ func CountStatements(ctx context.Context, s *Store) *atomic.Int64 {
 		_ = c.Delete().Register("count", count)
 	}
 	return &n
+}
+
+// QueryPlans returns the steps of SQLite's plans for the queries that read sends through the store's reader.
+func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
+	t.Helper()
+	var queries []condition
+	note := func(tx *gorm.DB) {
+		if !tx.DryRun { // a subquery
+			queries = append(queries, condition{tx.Statement.SQL.String(), tx.Statement.Vars})
+		}
+	}
+	c := s.db.Read(t.Context()).Callback()
+	require.NoError(t, c.Query().Register("plan", note))
+	require.NoError(t, c.Row().Register("plan", note))
+	read()
+	require.NoError(t, c.Query().Remove("plan"))
+	require.NoError(t, c.Row().Remove("plan"))
+	for _, q := range queries {
+		var plan []struct{ Detail string }
+		require.NoError(t, s.db.Read(t.Context()).Raw("EXPLAIN QUERY PLAN "+q.sql, q.args...).Scan(&plan).Error)
+		for _, step := range plan {
+			steps = append(steps, step.Detail)
+		}
+	}
+	return steps
 }

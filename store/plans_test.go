@@ -1,0 +1,51 @@
+package store_test
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+)
+
+// SQLite has no statistics here, so its plans do not depend on the number of rows. Those of pages that every open console reloads must
+// not read what grows with the district or with the years.
+func TestPlansOfTheDesk(t *testing.T) {
+	t.Parallel()
+	ctx, s := t.Context(), storetest.Open(t)
+	r := s.Reader()
+	deputy := record.Scope{{Users: []string{"a", "b"}, Paths: []string{"/YT/XW/"},
+		Holders: []procedure.Holder{{Unit: "XW", Role: procedure.AdmissionOffice}, {Unit: "XW", Role: procedure.Supervision}}}}
+	tasks := func(box record.TaskBox) func() error {
+		return func() error { _, err := r.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
+	}
+	const unbounded = `^SCAN (cases|tasks|copies|deliveries|waits)\b|\(open=\?\)`
+	for name, c := range map[string]struct {
+		read            func() error
+		want, forbidden string
+	}{
+		"counts": {func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
+			"COVERING INDEX tasks_post", unbounded + "|USING INDEX tasks_"},
+		"todo":   {tasks(record.BoxTodo), "^SCAN part$", unbounded}, // each holder's first rows, not all of them
+		"done":   {tasks(record.BoxDone), "INDEX tasks_actor ", unbounded},
+		"copies": {func() error { _, err := r.Copies(ctx, deputy, false, "", 0); return err }, "INDEX copies_post", unbounded},
+		"unread": {func() error { _, err := r.UnreadMessages(ctx, "a"); return err }, "COVERING INDEX deliveries_unread", unbounded},
+		"waits":  {func() error { _, err := r.OpenWaits(ctx, []string{"1", "2", "3"}); return err }, `\(case_number=\?`, unbounded},
+		"overview": {func() error {
+			_, err := r.Overview(ctx, deputy, record.OverviewFilter{Now: storetest.Now, Lines: 3, Parts: []string{"XW-01"}, Ended: []procedure.Kind{"consent"}})
+			return err
+		}, `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, `^SCAN (cases|tasks|waits|case_areas|case_holders)\b`},
+	} {
+		steps := store.QueryPlans(t, s, func() { require.NoError(t, c.read(), name) })
+		wanted := false
+		for _, step := range steps {
+			require.NotRegexp(t, c.forbidden, step, name)
+			wanted = wanted || regexp.MustCompile(c.want).MatchString(step)
+		}
+		require.True(t, wanted, "%s: no step matches %s in %q", name, c.want, steps)
+	}
+}

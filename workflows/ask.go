@@ -165,6 +165,10 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if a.by != nil {
 		*a.by = r.decider()
 	}
+	left := procedure.Left{Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text}
+	if stage.Sign.Cosigned() && !r.settled() && r.answer != procedure.NoAnswer && c.since("cosigning-cut-short") {
+		left.Answer, left.Text = procedure.NoAnswer, "会签没有完成，不形成结论（已有的答复："+r.text+"）"
+	}
 	for _, t := range r.tasks {
 		if t.live() {
 			c.drop(c.ctx, t, r.why())
@@ -173,8 +177,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if r.clock != nil && stage.Clock == "" {
 		c.Stop(r.clock)
 	}
-	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
-		Stage: stage.Name, Title: stage.Title, Round: r.n, Answer: r.answer, Text: r.text})
+	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
 	return r
 }
 

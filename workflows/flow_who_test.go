@@ -104,6 +104,27 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 	})
 }
 
+// A refusal in another lane ends a 会签 after one of four has agreed. The record must not say that it has passed.
+func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
+	t.Parallel()
+	for _, sign := range []procedure.Sign{procedure.ByQuorum, procedure.All, procedure.InTurn} {
+		d := voted(procedure.Quorum{Count: 2})
+		if d.Stage("review").Sign = sign; sign != procedure.ByQuorum {
+			d.Stage("review").Quorum = nil
+		}
+		other := flow.Line{Name: "other", Ask: flow.Template("simple").Stage("review")}
+		d.Order[0] = flow.Line{Name: "lanes", Side: []flow.Lane{{Do: []flow.Line{d.Order[0]}}, {Do: []flow.Line{other}}}}
+		refuses := scene{acts: func(c *harness) []procedure.Command {
+			return []procedure.Command{{Action: procedure.ActAnswer, Task: c.task("other", "XW-01").Task, Actor: street("XW-01"), Answer: procedure.Object}}
+		}}
+		left := all[procedure.Left](playWho(t, d, procedure.Rejected, "", votesAs(member(bureaus[0]), bureaus[0], procedure.Agree), refuses), procedure.StageLeft)
+		require.Equal(t, []procedure.Left{
+			{Stage: "other", Title: "街道审核", Round: 1, Answer: procedure.Object, Text: "不同意"},
+			{Stage: "review", Title: "街道审核", Round: 1, Text: "会签没有完成，不形成结论（已有的答复：同意 1）"},
+		}, left, sign)
+	}
+}
+
 func TestFlow_ChosenPeopleAct(t *testing.T) {
 	t.Parallel()
 	d := flow.Template("simple")

@@ -111,8 +111,8 @@ type Cases interface {
 	Running(ctx context.Context, district string, kind Kind) ([]Filed, error)
 	// Concerning returns the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
 	Concerning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
-	// Mentioning returns the cases of some kinds that a unit, the one above it or a 区政府办 has filed with the unit's code in the application,
-	// ended ones too, the oldest first. The unit need not have had a task in them.
+	// Mentioning returns the cases of some kinds that a unit, one that is or was above it or a 区政府办 has filed with the unit's code in the
+	// application, ended ones too, the oldest first. The unit need not have had a task in them.
 	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
 }

@@ -219,11 +219,15 @@ func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure
 	return r.filed(ctx, "cases.kind IN ? AND EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", kinds, unit)
 }
 
-// Mentioning returns the cases of some kinds that a unit, its parent or a 区政府办 has filed with the unit's code in the application, oldest first.
+// Mentioning returns the cases of some kinds that a unit, its present or a former parent or a 区政府办 has filed with the unit's code in the
+// application, oldest first.
 func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	return r.filed(ctx, "cases.kind IN ? AND (cases.unit IN (?, (SELECT u.parent FROM units AS u WHERE u.code = ?))"+
-		" OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
-		kinds, unit, unit, string(procedure.GovernmentOffice), `%"`+unit+`"%`)
+	u, err := r.Unit(ctx, unit)
+	if err != nil && procedure.AsError(err) == nil { // an unknown unit has no parent
+		return nil, err
+	}
+	return r.filed(ctx, "cases.kind IN ? AND (cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
+		kinds, append(u.Parents(), unit), string(procedure.GovernmentOffice), `%"`+unit+`"%`)
 }
 
 func (r *Reader) filed(ctx context.Context, which string, args ...any) ([]procedure.Filed, error) {

@@ -2,6 +2,8 @@ package record
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/procedure"
@@ -64,6 +66,17 @@ func (u Unit) NameAt(at time.Time) string {
 		}
 	}
 	return u.Name
+}
+
+// Parents returns the codes of the unit's former parents and of its present one.
+func (u Unit) Parents() []string {
+	var codes []string
+	for _, f := range u.Former {
+		if path := strings.Split(strings.Trim(f.Path, "/"), "/"); len(path) > 1 {
+			codes = append(codes, path[len(path)-2])
+		}
+	}
+	return slices.Compact(append(codes, u.Parent))
 }
 
 // Reorganisation moves a unit below another, or merges it into another of its level.

@@ -152,6 +152,7 @@ func Run(t *testing.T, url func(testing.TB) string) {
 		"Scope/Move":                testScopeMove,
 		"Units/Names":               testUnitNames,
 		"Units/Move":                testUnitMove,
+		"Units/MentioningAfterMove": testMentioningAfterMove,
 		"Units/Merge":               testUnitMerge,
 		"Units/RenameInNotices":     testRenameInNotices,
 		"Units/MergedAskedOnce":     testMergedAskedOnce,

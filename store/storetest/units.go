@@ -182,6 +182,22 @@ func testUnitMove(t *testing.T, b Bundle) {
 	require.Len(t, running, 1, "the new district's checks see it")
 }
 
+// What a street has filed about a community, such as its election, stays in the community's record when it gets another street.
+func testMentioningAfterMove(t *testing.T, b Bundle) {
+	SaveTree(t, b)
+	addBelow(t, b, "XW", "XW-09", "新设街道", procedure.Street)
+	kase := File(t, b.Store, Kind, "XW", "XW-01", Now, `{"community":"0101"}`)
+	AppendAll(t, b, kase)
+	AppendAll(t, b, File(t, b.Store, Kind, "XW", "XW-CZ", Now, `{"community":"0101"}`))
+	for _, r := range []record.Reorganisation{{Unit: "0101", To: "XW-02"}, {Unit: "XW-02", To: "XW-09", Merge: true}} {
+		reorganise(t, b, r)
+		found, err := b.Mentioning(t.Context(), "0101", Kind)
+		require.NoError(t, err)
+		require.Len(t, found, 1, r)
+		require.Equal(t, kase.Number, found[0].Number)
+	}
+}
+
 func testUnitMerge(t *testing.T, b Bundle) {
 	SaveTree(t, b)
 	const day = "2026-10-01"

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -19,7 +20,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 		return nil, err
 	}
 	if signer := m.signerOf(t); signer != nil {
-		if form, err = s.withStoredHidden(ctx, m, form); err != nil {
+		if form, _, err = s.withStoredHidden(ctx, m, t, form); err != nil {
 			return nil, err
 		}
 		m.who = signer
@@ -28,7 +29,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 		return nil, no
 	}
 	if prefillOf(t) != nil {
-		_, check, err := s.checkLinked(ctx, t, m.as(t), form)
+		_, check, err := s.checkLinked(access.NewContext(ctx, m.who), t, m.as(t), form)
 		return &check, err
 	}
 	if !m.corrects(t) {

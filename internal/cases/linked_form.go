@@ -34,9 +34,12 @@ func prefillOf(t record.Task) *procedure.Prefill {
 // checkLinked completes what was typed of a child's form with what the parent gives, and validates it as a filing by the actor.
 func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
 	opens := prefillOf(t)
-	who, err := s.opener(ctx, by)
-	if err != nil {
-		return nil, procedure.Check{}, err
+	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which opener would refuse
+	if by.For != "" || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
+		var err error
+		if who, err = s.opener(ctx, by); err != nil {
+			return nil, procedure.Check{}, err
+		}
 	}
 	intake, filer, err := s.IntakeFor(access.NewContext(ctx, who), opens.Kind, procedure.Procedure.Opens)
 	if err != nil {

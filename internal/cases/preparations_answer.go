@@ -110,16 +110,20 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	return d, nil
 }
 
-// withStoredHidden is keepHidden with the form in force.
-func (s *Service) withStoredHidden(ctx context.Context, m Loaded, form json.RawMessage) (json.RawMessage, error) {
-	if len(form) == 0 {
-		return form, nil
+// withStoredHidden gives the form of a task the stored values of the fields that the session may not read, and names them. The form of a
+// child case has none of them.
+func (s *Service) withStoredHidden(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
+	if prefillOf(t) != nil {
+		return form, nil, nil
+	}
+	if hidden, err = m.hidden(); err != nil || len(form) == 0 {
+		return form, hidden, err
 	}
 	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		form, err = copyFields(current, form, hidden)
 	}
-	return m.keepHidden(current, form)
+	return form, hidden, err
 }
 
 // PrepareAnswer validates an answer as if the task's holder gave it, and hands it over.
@@ -138,13 +142,11 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	p := record.Preparation{ID: preparationID(task), Unit: t.Holder.Unit, Role: t.Holder.Role, Kind: t.Kind, Case: t.Case, Task: task,
 		Title:   t.CaseTitle + "：" + t.Title,
 		Content: record.PreparedContent{Answer: b.Answer, Opinion: b.Opinion, Files: b.Files, ReturnTo: b.ReturnTo, Mode: b.Mode, Disputed: b.Disputed}}
-	if p.Content.Hidden, err = m.hidden(); err != nil {
+	sent := b.Form
+	if b.Form, p.Content.Hidden, err = s.withStoredHidden(ctx, m, t, sent); err != nil {
 		return nil, err
 	}
-	if p.Content.Form, err = omit(b.Form, p.Content.Hidden); err != nil {
-		return nil, err
-	}
-	if b.Form, err = s.withStoredHidden(ctx, m, b.Form); err != nil {
+	if p.Content.Form, err = omit(sent, p.Content.Hidden); err != nil {
 		return nil, err
 	}
 	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -97,6 +98,32 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State, c.Case.Result)
 		require.Equal(t, fmt.Sprintf("通过：%d/%d/%d", poll.weight().Heads, poll.weight("yes", "no", "abstain").Heads, poll.weight("yes").Heads), c.Case.Result)
+	})
+}
+
+func TestAnAssistantPreparesTheFilingOfAChild(t *testing.T) {
+	story(t, hasMembers, func(w *World) {
+		// The assistant may not read the phone number, which must not get into the form of the child.
+		file := strings.NewReplacer("public: true\n", "", "form: [", "form: [{name: phone, title: 电话, type: phone, only: [review]}, ").Replace(liftByVote)
+		v, community := publishFile(t, w, file), w.Communities[0].Code
+		director, clerk := only(w, community, procedure.CommunityDirector), w.assistant(community)
+		parent, _ := w.File(director, v.Kind, Object{"matter": "3 号楼", "community": community, "phone": "13900000000"})
+		say(only(w, w.StreetOf(community), procedure.StreetOffice), parent.OpenTasks()[0].ID, "done").Must()
+		task, form := parent.OpenTasks()[0].ID, Object{"effect": "费用由业主分摊"}
+		body := Object{"action": "answer", "answer": flow.FileChild, "form": form}
+
+		clerk.Post("/tasks/"+task+"/check", Object{"form": form}).Must()
+		var prepared struct {
+			ID      string `json:"id"`
+			Version int    `json:"version"`
+		}
+		clerk.Do(http.MethodPut, "/tasks/"+task+"/preparation", body).Into(&prepared)
+		require.False(t, act(clerk, task, body).OK())
+		require.Len(t, w.Cases, 1, "only the signer files it")
+
+		body["preparation"] = prepared
+		act(director, task, body).Must()
+		require.Equal(t, []any{"费用由业主分摊", director.User}, []any{w.Cases[1].Form()["effect"], w.Cases[1].Case.Initiator})
 	})
 }
 

@@ -65,7 +65,9 @@ type workday struct {
 
 	mu       sync.Mutex
 	desks    []*desk
+	began    time.Time         // of the measurement
 	times    map[string]sample // by kind of request
+	quarters [4]sample         // all requests, by the quarter of the run in which they were answered
 	failures map[string]int
 	claimed  map[string]bool // tasks
 }
@@ -103,7 +105,11 @@ func (w *workday) note(kind string, took time.Duration, err error) {
 		w.failures[fmt.Sprintf("%s: %.200v", kind, err)]++
 		return
 	}
-	w.times[kind] = append(w.times[kind], took)
+	if w.began.IsZero() {
+		return
+	}
+	quarter := min(4*time.Since(w.began)/w.day, 3)
+	w.times[kind], w.quarters[quarter] = append(w.times[kind], took), append(w.quarters[quarter], took)
 }
 
 // usage is what the program holds at one moment.
@@ -115,6 +121,7 @@ func (w *workday) measure(ctx context.Context, up *program) error {
 	if err != nil {
 		return err
 	}
+	w.began = time.Now()
 	streams, leave := context.WithCancel(ctx)
 	defer leave()
 	working, stop := context.WithTimeout(ctx, w.day)
@@ -168,6 +175,8 @@ func (w *workday) printRequests() error {
 		rows = append(rows, []string{kind, strconv.Itoa(len(took)), ms(took.at(50)), ms(took.at(95)), ms(took.at(100)), verdict(took.at(95) < maxRequest)})
 	}
 	err := w.table(fmt.Sprintf("request|answered|p50 ms|p95 ms|max ms|p95 < %s", maxRequest), rows)
+	fmt.Fprintf(w.out, "p95 of all by quarter of the run: %s, %s, %s, %s ms\n",
+		ms(w.quarters[0].at(95)), ms(w.quarters[1].at(95)), ms(w.quarters[2].at(95)), ms(w.quarters[3].at(95)))
 	fmt.Fprintf(w.out, "no error: %s\n", verdict(len(w.failures) == 0))
 	failures := slices.Sorted(maps.Keys(w.failures))
 	for _, text := range failures[:min(len(failures), 10)] {

@@ -127,7 +127,6 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 	}
 	report, err := w.reporting(ctx)
 	err = errors.Join(err, crowd(ctx, 2, len(w.desks), func(ctx context.Context, _, i int) error { return w.desks[i].reload(ctx) }))
-	clear(w.times)
 	return []routine{
 		{filingEvery, func(ctx context.Context, n int) error { return file(ctx, w.open+n) }},
 		{decisionEvery, w.decide},
@@ -164,9 +163,10 @@ func (d *desk) follow(ctx context.Context) {
 			}
 		}
 	}()
+	var pace reloadPace
 	for range news {
 		select {
-		case <-time.After(400 * time.Millisecond):
+		case <-time.After(pace.delay()):
 		case <-ctx.Done():
 		}
 		select {
@@ -180,6 +180,16 @@ func (d *desk) follow(ctx context.Context) {
 	if ctx.Err() == nil {
 		d.day.note("stream", 0, fmt.Errorf("it ended early, with status %d", resp.StatusCode))
 	}
+}
+
+// reloadPace is the console's token bucket of the same name (web/src/app/stream.ts).
+type reloadPace struct{ fullAt time.Time }
+
+func (p *reloadPace) delay() time.Duration {
+	const gather, every, burst = 400 * time.Millisecond, 2 * time.Second, 10
+	refill := max(time.Until(p.fullAt), 0) + every/2 + rand.N(every)
+	p.fullAt = time.Now().Add(refill)
+	return max(gather, refill-burst*every)
 }
 
 // reload asks for what the desk shows.

@@ -2,15 +2,11 @@ import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { keys } from "../api/keys";
 import { withBase } from "../lib/base";
-import { keepOpen, whileVisible } from "./stream";
+import { keepOpen, reloadPace, whileVisible } from "./stream";
 
-const gather = 400;
 const pollEvery = 20_000;
 
-/**
- * Subscribes to the server's change stream. Changes are batched briefly, because one decision emits several events.
- * While the stream is down, it polls.
- */
+/** Subscribes to the server's change stream and reloads in batches. While the stream is down, it polls. */
 export function useLive(enabled: boolean): void {
   const client = useQueryClient();
   useEffect(() => {
@@ -18,6 +14,7 @@ export function useLive(enabled: boolean): void {
       return;
     }
     const cases = new Set<string>();
+    const delay = reloadPace();
     let timer: number | undefined;
     let polling: number | undefined;
 
@@ -27,7 +24,7 @@ export function useLive(enabled: boolean): void {
       cases.clear();
     };
     const later = () => {
-      timer ??= window.setTimeout(flush, gather);
+      timer ??= window.setTimeout(flush, delay());
     };
 
     const open = () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { keepOpen, whileVisible } from "./stream";
+import { keepOpen, reloadPace, whileVisible } from "./stream";
 
 /** A stream as far as keepOpen looks at it. */
 class Source {
@@ -107,4 +107,18 @@ test("a hidden tab holds no connection, and catches up when it is seen again", (
   end();
   show(true);
   expect(did).toEqual(["open", "close", "again", "close"]);
+});
+
+test("a page reloads at once after occasional news, and every two seconds while news keeps coming", () => {
+  const delay = reloadPace(() => 0.5);
+  const reloads = (n: number) =>
+    Array.from({ length: n }, () => {
+      const wait = delay();
+      vi.advanceTimersByTime(wait);
+      return wait;
+    });
+  expect(reloads(10)).toEqual(Array(10).fill(400));
+  expect(reloads(20).slice(-10)).toEqual(Array(10).fill(2_000));
+  vi.advanceTimersByTime(20_000);
+  expect(reloads(10)).toEqual(Array(10).fill(400));
 });

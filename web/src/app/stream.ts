@@ -61,3 +61,22 @@ export function whileVisible(page: Document, start: (again: boolean) => () => vo
     end?.();
   };
 }
+
+/** One decision emits several events, which arrive within this time. */
+const gather = 400;
+const reloadEvery = 2_000;
+const burst = 10;
+
+/**
+ * Returns a function that says how long to wait before the next reload. It is a token bucket: a page that gets news all
+ * the time, as in a district's office, reloads about every reloadEvery. The jitter keeps such pages from asking
+ * together. test/bench/day_work.go does the same.
+ */
+export function reloadPace(random = Math.random): () => number {
+  let fullAt = 0;
+  return () => {
+    const now = performance.now();
+    fullAt = Math.max(fullAt, now) + reloadEvery * (0.5 + random());
+    return Math.max(gather, fullAt - burst * reloadEvery - now);
+  };
+}

@@ -220,7 +220,8 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where(mine.sql, mine.args...)
 	}
 	if f.Unit != "" {
-		q = q.Where("unit IN (?)", below(q, f.Unit))
+		// CASE keeps it a filter. As a join, PostgreSQL expects one unit, and walks the cases once for each.
+		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", below(q, f.Unit))
 	}
 	if f.Phrase != "" {
 		q = q.Where(containingPhrase(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"testing"
 
@@ -44,10 +45,14 @@ func CountStatements(ctx context.Context, s *Store) *atomic.Int64 {
 // QueryPlans returns the steps of SQLite's plans for the queries that read sends through the store's reader.
 func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 	t.Helper()
-	var queries []condition
+	type query struct {
+		text string
+		args []any
+	}
+	var queries []query
 	note := func(tx *gorm.DB) {
 		if !tx.DryRun { // a subquery
-			queries = append(queries, condition{tx.Statement.SQL.String(), tx.Statement.Vars})
+			queries = append(queries, query{tx.Statement.SQL.String(), tx.Statement.Vars})
 		}
 	}
 	c := s.db.Read(t.Context()).Callback()
@@ -56,12 +61,18 @@ func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 	read()
 	require.NoError(t, c.Query().Remove("plan"))
 	require.NoError(t, c.Row().Remove("plan"))
+	pool, err := s.db.Read(t.Context()).DB()
+	require.NoError(t, err)
 	for _, q := range queries {
-		var plan []struct{ Detail string }
-		require.NoError(t, s.db.Read(t.Context()).Raw("EXPLAIN QUERY PLAN "+q.sql, q.args...).Scan(&plan).Error)
-		for _, step := range plan {
-			steps = append(steps, step.Detail)
+		rows, err := pool.QueryContext(t.Context(), "EXPLAIN QUERY PLAN "+q.text, q.args...)
+		require.NoError(t, err)
+		for rows.Next() {
+			var id, parent, unused int
+			var detail string
+			require.NoError(t, rows.Scan(&id, &parent, &unused, &detail))
+			steps = append(steps, detail)
 		}
+		require.NoError(t, errors.Join(rows.Err(), rows.Close()))
 	}
 	return steps
 }

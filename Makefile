@@ -7,9 +7,11 @@ SHELL := /bin/sh
 P ?= 2
 # Where `make run` listens.
 LISTEN ?= 127.0.0.1:8080
-# A checkout that belongs to another user, as in CI, must build too: git refuses to describe it. Without MessagePack, which nobody speaks
-# here, gin leaves out what takes longest of all to compile.
-export GOFLAGS := -buildvcs=false -tags=nomsgpack $(GOFLAGS)
+# -buildvcs=false: git refuses to describe a checkout that belongs to another user, as in CI.
+# -tags=nomsgpack: leaves out Gin's MessagePack codec, which is unused and is the slowest package to compile.
+# -trimpath: lets checkouts share the build cache.
+# -dwarf=false: the linker strips debug information anyway.
+export GOFLAGS := -buildvcs=false -tags=nomsgpack -trimpath -gcflags=all=-dwarf=false $(GOFLAGS)
 
 TOOLS := bin/tools
 PGSTART := $(TOOLS)/pgstart
@@ -21,8 +23,10 @@ GO_TEST := env GOGC=400 go test -vet=off -ldflags='-s -w' -p $(P) -timeout 30m
 # npm may place Go files in node_modules: they are not ours.
 LIST = go list -e -f '{{ if or .GoFiles .TestGoFiles .XTestGoFiles }}{{ .ImportPath }}{{ end }}' ./... | grep -v /node_modules/
 PACKAGES = $$($(LIST))
+PROGRAMS := ./cmd/gongzhi ./cmd/gongzhi-server ./cmd/gongzhi-worker
+SCHEMA := web/src/api/schema.d.ts
 GO_FILES = find . -name '*.go' -not -path '*/node_modules/*' -not -path '*/testdata/*'
-WEB_SOURCES := $(shell find web -type f -not -path '*/node_modules/*' -not -path 'web/dist/*' -not -path 'web/e2e/*' -not -name '*.go' 2>/dev/null)
+WEB_SOURCES := $(shell find web -type f -not -path '*/node_modules/*' -not -path 'web/dist/*' -not -path 'web/e2e/*' -not -name '*.go' -not -name schema.d.ts 2>/dev/null)
 
 ##@ Try it
 
@@ -33,16 +37,23 @@ help: ## list the targets
 		/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: need-go web ## build everything and start the demonstration (星梧区) in ./data/demo
-	@[ -e bin/gongzhi ] || echo 'Building gongzhi. The first time this compiles the embedded Temporal server and takes minutes, silently.'
+run: need-go ## build gongzhi and start the demonstration (星梧区) in ./data/demo
+	+@$(MAKE) --no-print-directory -j2 web libraries
+	@tools/scripts/compile gongzhi $$(go list -deps ./cmd/gongzhi | grep '^gongzhi/')
 	@$(GO_BUILD) -o bin/gongzhi ./cmd/gongzhi
 	@bin/gongzhi up --demo --past --data ./data/demo --log ./data/demo.log --listen $(LISTEN)
 
 ##@ Build
 
 .PHONY: build
-build: need-go web ## build the console and the three programs into ./bin
-	$(GO_BUILD) -o bin/ ./cmd/...
+build: need-go ## build the console and the three programs into ./bin
+	+@$(MAKE) --no-print-directory -j2 web $(SCHEMA) libraries
+	$(GO_BUILD) -o bin/ $(PROGRAMS)
+
+# Our own packages embed the console. The libraries do not, so they compile while it is built.
+.PHONY: libraries
+libraries:
+	@tools/scripts/compile libraries $$(go list -e -deps ./cmd/gongzhi | grep -v '^gongzhi/')
 
 # The tag of the commit, else its time and hash, which sort before every tag.
 VERSION ?= $(patsubst v%,%,$(shell git describe --tags --exact-match --match 'v[0-9]*' 2>/dev/null || TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=0~%cd.%h))
@@ -53,7 +64,7 @@ PREFIX ?= /usr/local
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
 	@$(OLDER_GO)
-	CGO_ENABLED=0 $(GO_BUILD) -trimpath -ldflags='-s -w -X gongzhi/app.version=$(VERSION)' -o bin/release/ ./cmd/gongzhi ./cmd/gongzhi-server ./cmd/gongzhi-worker
+	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/app.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
 	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
 		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output bin/release/$$name.cdx.json bin/release/$$name; \
 	done
@@ -80,11 +91,14 @@ web/dist/index.html: web/node_modules/.package-lock.json $(WEB_SOURCES)
 	npm --prefix web run build
 	@touch $@
 
+$(SCHEMA): web/node_modules/.package-lock.json web/src/api/openapi.json
+	npm --prefix web run generate
+
 .PHONY: generate
-generate: web/node_modules/.package-lock.json ## write the OpenAPI document and the console's client anew from the Go types
+generate: ## write the OpenAPI document and the console's types anew from the Go types
 	go run ./cmd/openapi >web/src/api/openapi.json.new
 	mv web/src/api/openapi.json.new web/src/api/openapi.json
-	npm --prefix web run generate
+	+@$(MAKE) --no-print-directory $(SCHEMA)
 
 ##@ Check
 
@@ -237,7 +251,7 @@ lint-tools: $(TOOLS)
 	cd tools && go vet ./... && $(GO_TEST) ./...
 
 .PHONY: lint-web
-lint-web: web/node_modules/.package-lock.json
+lint-web: $(SCHEMA)
 	npm --prefix web run lint
 	npm --prefix web run typecheck
 

@@ -29,7 +29,7 @@ func TestPlanted(t *testing.T) {
 }
 
 func TestStaleExcuse(t *testing.T) {
-	if _, err := withoutExempt([]check{{text: "Give: n < 0"}}, "testdata/planted/testdata/guards.txt"); err == nil {
+	if _, err := withoutExempt([]fault{{text: "Give: n < 0"}}, "testdata/planted/testdata/guards.txt"); err == nil {
 		t.Error("an excuse has outlived its check")
 	}
 }

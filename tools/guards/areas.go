@@ -1,0 +1,38 @@
+package main
+
+// area is a part of the product in which random faults are planted.
+type area struct {
+	name  string
+	model string // of the simulator
+	// layers are lists of file patterns. Each layer gets an equal share of the area's faults, however long its files are.
+	layers [][]string
+}
+
+// simulator is the folder of the simulator's tests.
+const simulator = "test/sim"
+
+var areas = []area{
+	{"admission", "admission", [][]string{
+		{"procedure/admission/*.go"},
+		{"workflows/admission*.go"},
+	}},
+	{"votes", "consent", [][]string{
+		{"rules/consent_*.go", "rules/ratio.go"},
+		{"procedure/consent/*.go"},
+		{"workflows/consent*.go", "workflows/vote.go", "workflows/paper_vote.go"},
+	}},
+	{"elections", "election", [][]string{
+		{"rules/election*.go"},
+		{"procedure/election/*.go"},
+		{"workflows/election.go", "workflows/election_boxes.go", "workflows/election_candidates.go", "workflows/election_day.go",
+			"workflows/election_repeat.go", "workflows/election_roll.go"},
+	}},
+	{"purchases", "purchase", [][]string{
+		{"rules/purchase*.go"},
+		{"procedure/purchase/*.go"},
+		{"workflows/purchase*.go"},
+	}},
+	{"reminders", "admission", [][]string{
+		{"workflows/clock.go", "workflows/overdue.go", "workflows/ask.go"},
+	}},
+}

@@ -1,0 +1,3 @@
+module slips
+
+go 1.26

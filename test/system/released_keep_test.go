@@ -43,6 +43,9 @@ type kept struct {
 	// Empty in the oldest release, which has no archive and no backup either.
 	Stories    map[string]string `json:"stories,omitempty"`     // numbers of the cases of releasedStories
 	ArchiveKey string            `json:"archive_key,omitempty"` // that archive.zip is signed with
+
+	// Nil in releases without service accounts. Cases["report"] is its report.
+	Hotline *hotline `json:"hotline,omitempty"`
 }
 
 // The people of the votes of 听雨花园.
@@ -64,7 +67,8 @@ func keep(t *testing.T, name, release string) {
 	require.NoError(t, os.MkdirAll(into, 0o755))
 	dir := t.TempDir()
 	data := filepath.Join(dir, "data")
-	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
+	receiver := newReceiver(t)
+	p := up(t, receiver.settings(), data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
 	w.script = releasedStories()
 	k := w.live(t, dir)
@@ -72,6 +76,9 @@ func keep(t *testing.T, name, release string) {
 	w.script.play(t, w, morning)
 	require.False(t, t.Failed())
 	w.jump(t, morning)
+	connected := w.connectHotline(t, receiver)
+	k.Hotline = &connected
+	k.Cases["report"] = connected.fileReport(t, w)
 	k.Stories = w.script.numbers
 	k.ArchiveKey = w.archive(t, k.Stories["election ended"], filepath.Join(dir, "archive.zip"))
 	lists := map[string][]string{offeredMeasures: measures(t, p), offeredPackages: exported(t, release), offeredCommands: commandsOf(t),

@@ -92,6 +92,24 @@ func files(login string, kind procedure.Kind, form fields) scriptAct {
 	return func(t *testing.T, c scriptCase) { c.numbers[c.story] = c.file(t, login, kind, form) }
 }
 
+// filesTemplate has the district publish a template, and files a case of it. papers are the form's file fields.
+func filesTemplate(login, template string, form fields, papers ...string) scriptAct {
+	return func(t *testing.T, c scriptCase) {
+		var draft struct {
+			Kind     procedure.Kind
+			Revision any
+		}
+		c.as(t, "admin.shui").post(t, "/definitions", fields{"template": template}, &draft)
+		path := "/definitions/" + string(draft.Kind)
+		c.as(t, "admin.shui").post(t, path+"/versions", fields{"revision": draft.Revision}, &draft)
+		c.as(t, "ops.bai").post(t, path+"/review", fields{"revision": draft.Revision, "agree": true}, nil)
+		for _, field := range papers {
+			form[field] = []string{c.attach(t, login)}
+		}
+		files(login, draft.Kind, form)(t, c)
+	}
+}
+
 // filesAbout files a case whose form names other cases: refs maps a field to a story.
 func filesAbout(login string, kind procedure.Kind, form fields, refs map[string]string) scriptAct {
 	return func(t *testing.T, c scriptCase) {

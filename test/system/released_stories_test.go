@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 )
 
@@ -29,6 +30,7 @@ func releasedStories() *script {
 	s.party()
 	s.purchases()
 	s.grants()
+	s.templates()
 
 	s.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{"title": "音响租赁", "item": "活动服务", "supplier": "示例-东风商行",
 		"amount": 3000_00, "budget_line": "社区工作经费", "from": "2026-12-21"}), says(buyerHead, "approval", "agree"))
@@ -46,6 +48,32 @@ func releasedStories() *script {
 		says("sq0101.jing", "review", "agree"), says("jd01.dang", "issue", "outside"))
 	s.on("definition", keptOn, says("sq0101.jing", "receipt", "received"), endsWith(procedure.Completed, "组织关系已转入示例公司党委"))
 	return s
+}
+
+// templates has definitions of format 2 under way: one between two yearly rounds, one on public display with a running clock, and one
+// at a post of the district's own. They have computed, private and file fields, rows, letters and register entries.
+func (s *script) templates() {
+	const director, office, bureau = "sq0101.tao", "jd01.jin", "mzj.min"
+	story := "allowance between two years"
+	s.on(story, civil("2026-11-30"), filesTemplate(director, "allowance", fields{"elder": "示例-寿康", "community": "0101",
+		"card": demo.PersonNumber("19440305", 1), "phone": "13900000002", "account": "示例银行 0001"}, "papers"), says(director, "verify", "submit"))
+	s.on(story, civil("2026-12-14"), says(office, "examine", "agree"), says(bureau, "grant", "agree"), says(bureau, "first_pay", "paid"))
+	s.on(story, civil("2027-12-20"), says(director, "alive", "gone"), endsWith(procedure.Completed, "津贴已停发"))
+
+	story = "subsistence on display"
+	card := demo.PersonNumber("19700412", 2)
+	s.on(story, civil("2026-12-21"), filesTemplate(director, "subsistence", fields{"applicant": "示例-何难", "community": "0101", "card": card,
+		"phone": "13900000003", "household": []fields{{"name": "示例-何难", "relation": "本人", "card": card, "income": 300_00}}, "hardship": "患病，不能工作。"},
+		"hukou", "mandate"), says(office, "intake", "accept"), fills(office, "means", "submit", fields{"standard": 800_00, "verified": 300_00}))
+	s.on(story, civil("2027-01-06"), says("jd01.shao", "confirm", "agree"))
+	s.on(story, civil("2027-07-12"), says(office, "periodic", "changed"), says("jd01.shao", "adjust", "stop"), endsWith(procedure.Completed, "已退出低保"))
+
+	story = "expenses at an own post"
+	s.on(story, civil("2026-12-21"), filesTemplate("sq0101.bao", "expenses", fields{"purpose": "冬至活动", "heading": "日常工作经费", "payee": "示例-包账 0002",
+		"receipts": []fields{{"day": "2026-12-18", "item": "食材", "amount": 1500_00}, {"day": "2026-12-19", "item": "桌椅", "amount": 600_00}}}, "vouchers"),
+		says("sq0101.jing", "secretary_signs", "agree"), says(director, "director_signs", "agree"), says(office, "office_checks", "agree"))
+	s.on(story, keptOn, says("jd01.zheng", "chief_approves", "agree"), says("jd01.cai", "recheck", "agree"), says("jd01.chu", "pay", "paid"),
+		endsWith(procedure.Completed, "已报销 2,100.00 元"))
 }
 
 const (

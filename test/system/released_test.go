@@ -78,8 +78,12 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	for _, text := range private {
 		require.Equal(t, filepath.Base(release) == "b10c125", inFolder(t, data, text), "the control: that release alone stored %s unencrypted", text)
 	}
+	if k.Hotline != nil {
+		renewTokens(t, data)
+	}
 	prepare(data)
-	p := up(t, nil, data, "--demo", "--metrics", "127.0.0.1:0")
+	receiver := newReceiver(t)
+	p := up(t, receiver.settings(), data, "--demo", "--metrics", "127.0.0.1:0")
 	w := newTown(p.url, demo.Password)
 	w.script = releasedStories()
 	w.script.resume(k.Stories, k.At)
@@ -94,6 +98,9 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	countsMatchLists(t, w)
 
 	// Each procedure takes its next step.
+	if k.Hotline != nil {
+		k.Hotline.finishReport(t, w, k.Cases["report"], receiver)
+	}
 	for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
 		w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
 	}

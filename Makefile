@@ -163,7 +163,7 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 		$(PGSTART) -- $(GO_TEST) ./test/system -run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
 	done
 
-# The last release. The upgrade drill stops its programs, as the handbook requires, and then tests a rolling upgrade with today's.
+# The last release from which an upgrade needs a stop. The upgrade drill makes that upgrade, and then a rolling one with today's programs.
 FORMER := b10c125
 DRILL ?= .
 KILLS ?= 40

@@ -36,7 +36,8 @@ type Parts struct {
 	Procedures []Procedure
 }
 
-// Demo configures a demonstration: virtual time and known passwords. A production program refuses its database.
+// Demo gives a program virtual time. A production program refuses its database. The demonstration also has a district with known
+// passwords; a training district sets only Now and Speed.
 type Demo struct {
 	Now      time.Time // where virtual time begins
 	Speed    int64
@@ -115,14 +116,16 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	}
 	k := &clock{mapping: procedure.RealClock(), store: s, tell: eng.Tell}
 	if p.Demo != nil {
-		if err := p.Demo.Seed(ctx, s); err != nil {
-			return fmt.Errorf("demo: %w", err)
+		if p.Demo.Seed != nil {
+			if err := p.Demo.Seed(ctx, s); err != nil {
+				return fmt.Errorf("demo: %w", err)
+			}
 		}
 		if err := k.restore(ctx, p.Demo.Now, p.Demo.Speed); err != nil {
 			return fmt.Errorf("demo clock: %w", err)
 		}
 	} else if _, known, err := s.Setting(ctx, clockSetting); err != nil || known {
-		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用"))
+		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
 	}
 	if p.Server {
 		if err := tellCalendar(ctx, s, k.tell); err != nil { // the next start, or the next year, tells them

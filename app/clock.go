@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store"
 )
 
 // clockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own time after a restart.
@@ -60,16 +61,12 @@ func (k *clock) engineNow() time.Time {
 // restore gives a demo the time it had, or starts it at the given moment. A changed speed changes the mapping, and open cases
 // are told.
 func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error {
-	text, known, err := k.store.Setting(ctx, clockSetting)
+	old, known, err := storedClock(ctx, k.store)
 	if err != nil {
 		return err
 	}
 	if !known {
 		return k.set(ctx, procedure.Clock{Since: time.Now(), At: start, Speed: speed})
-	}
-	var old procedure.Clock
-	if err := json.Unmarshal([]byte(text), &old); err != nil {
-		return fmt.Errorf("setting %s: %w", clockSetting, err)
 	}
 	if old.Speed == speed {
 		k.mu.Lock()
@@ -79,6 +76,24 @@ func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error
 	}
 	now := time.Now()
 	return k.set(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
+}
+
+// storedClock reads the clock of a demo. A production database has none, and gets the real clock.
+func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
+	text, known, err := s.Setting(ctx, clockSetting)
+	if err != nil || !known {
+		return procedure.RealClock(), false, err
+	}
+	if err := json.Unmarshal([]byte(text), &k); err != nil {
+		return k, true, fmt.Errorf("setting %s: %w", clockSetting, err)
+	}
+	return k, true, nil
+}
+
+// CaseTime returns the present time of a database's cases, which is virtual in a demo. Commands date what they store by it.
+func CaseTime(ctx context.Context, s *store.Store) (time.Time, error) {
+	k, _, err := storedClock(ctx, s)
+	return k.Case(time.Now()), err
 }
 
 // Jump moves the demo's time forward and wakes every open case.

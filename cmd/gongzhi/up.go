@@ -10,7 +10,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
-	"gongzhi/server/auth"
 	"gongzhi/store"
 )
 
@@ -29,6 +27,9 @@ type up struct {
 	metrics, log string
 	accounts     bool
 	demo, past   bool
+	empty        bool
+	use          demo.Use    // of the folder; empty in production
+	setUp        bool        // the folder has units
 	playing      atomic.Bool // the past
 	now          string
 	speed        int64
@@ -45,8 +46,9 @@ func upCommand() *cobra.Command {
 	f.StringVar(&u.log, "log", "", "把日志追加到这个文件；空则写到标准错误")
 	f.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，而不只是建议先用的五个（仅 --demo）")
 	f.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
+	f.BoolVar(&u.empty, "empty", false, "培训：不装入星梧区，用自己的单位和人员演练，时间可以快进（仅 --demo）")
 	f.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的办件（仅 --demo）")
-	f.StringVar(&u.now, "now", demo.Present, "演示的起始时间（仅 --demo）")
+	f.StringVar(&u.now, "now", demo.Present, "演示的起始时间；加 --empty 的默认是现在（仅 --demo）")
 	f.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
 	return c
 }
@@ -60,9 +62,11 @@ func (u *up) run(c *cobra.Command) error {
 	if err := app.CheckNotMoved(u.data); err != nil {
 		return err
 	}
-	if u.past {
+	switch {
+	case u.past:
 		u.now = demo.PastFrom
-		u.playing.Store(true)
+	case u.empty && !c.Flags().Changed("now"):
+		u.now = started.Format(time.RFC3339)
 	}
 	logTo := c.ErrOrStderr()
 	if u.log != "" {
@@ -90,7 +94,7 @@ func (u *up) run(c *cobra.Command) error {
 	}
 	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(out, a, time.Since(started)) }
-	if u.past {
+	if u.playing.Load() {
 		go u.playPast(ctx, out, a.Addr, a.Base, announce)
 	} else {
 		announce()
@@ -105,25 +109,6 @@ func openLog(name string) (*os.File, error) {
 	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 }
 
-// playPast fills the demonstration while it serves already, and announces it afterwards, so that the address is the last thing printed.
-func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
-	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
-		addr = net.JoinHostPort("127.0.0.1", port)
-	}
-	began := time.Now()
-	err := demo.Past(ctx, "http://"+addr+base, out)
-	u.playing.Store(false)
-	switch {
-	case ctx.Err() != nil:
-		return
-	case err != nil:
-		fmt.Fprintf(out, "前几个月的办件不全：%v\n演示照常可用；要完整的，换一个数据目录。\n", err)
-	default:
-		fmt.Fprintf(out, "演示已就绪（%d 秒）\n", int(time.Since(began).Seconds()))
-	}
-	announce()
-}
-
 // check refuses what can be judged from the command line.
 func (u *up) check(c *cobra.Command) error {
 	var errs []error
@@ -132,6 +117,9 @@ func (u *up) check(c *cobra.Command) error {
 	}
 	if u.past && (!u.demo || c.Flags().Changed("now") || c.Flags().Changed("speed")) {
 		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
+	}
+	if u.empty && (!u.demo || u.past || u.accounts) {
+		errs = append(errs, errors.New("--empty 要与 --demo 一起使用；培训的区没有演示的办件和账号，不能再加 --past 或 --accounts"))
 	}
 	if u.accounts && !u.demo {
 		errs = append(errs, errors.New("--accounts 要与 --demo 一起使用"))
@@ -173,17 +161,12 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 		return cfg, parts, err
 	}
 	if u.demo {
-		at, err := time.Parse(time.RFC3339, u.now)
-		if err != nil {
-			return cfg, parts, err
-		}
 		if cfg.SMSFile == "" { // a channel to choose, that reaches nobody
 			cfg.SMSFile = filepath.Join(dir, "sms.jsonl")
 		}
-		parts.Demo = &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load,
-			Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
+		parts.Demo, err = u.prepareDemo(ctx, cfg.DatabaseURL)
 	}
-	return cfg, parts, nil
+	return cfg, parts, err
 }
 
 // announce tells a newcomer where to go.
@@ -192,13 +175,10 @@ func (u *up) announce(out io.Writer, a *app.App, took time.Duration) {
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
 	}
-	if !u.demo {
-		return
-	}
-	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
-	for _, p := range demo.People() {
-		if try := demo.Tries()[p.Login]; try != "" || u.accounts {
-			fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
-		}
+	switch u.use {
+	case demo.Fictional:
+		u.announceAccounts(out)
+	case demo.Training:
+		u.announceTraining(out)
 	}
 }

@@ -44,8 +44,9 @@ type Deps struct {
 	// HashParams is the cost of a password hash; nil: the default. Only tests lower it.
 	HashParams *argon2id.Params
 
+	// Demo says that time is virtual.
 	Demo bool
-	// DemoPassword is printed on the login page of a demonstration.
+	// DemoPassword is printed on the login page of a demonstration. A training district has none.
 	DemoPassword string
 	// DemoTries maps the logins that the demo login page offers first to what to try as each of them.
 	DemoTries map[string]string

@@ -95,8 +95,11 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	return s.meOf(ctx, who)
 }
 
+// hasPublicPassword tells the demonstration from a training district, whose accounts are real people's.
+func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
+
 func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
-	if !s.Demo {
+	if !s.hasPublicPassword() {
 		return nil, rest.ErrNotFound
 	}
 	users, err := s.Reader.Users(ctx, record.UserFilter{InUse: true})

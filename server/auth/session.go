@@ -122,7 +122,7 @@ func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 // intercepted.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
-	if s.Proxies.OverTLS(r) || s.Demo || s.PlainHTTP || known && from.IsLoopback() {
+	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || known && from.IsLoopback() {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure", "当前连接未加密，不能登录。请改用 https:// 开头的地址。")

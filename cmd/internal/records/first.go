@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -123,7 +124,11 @@ func addUser(ctx context.Context, s *store.Store, u admin.NewUser, unit string, 
 	if err != nil {
 		return "", err
 	}
-	post := record.Post{ID: u.ID + "-1", User: u.ID, Unit: at.Code, Role: role, RoleName: role.Title(), From: calendar.DateOf(time.Now()).String()}
+	now, err := app.CaseTime(ctx, s)
+	if err != nil {
+		return "", err
+	}
+	post := record.Post{ID: u.ID + "-1", User: u.ID, Unit: at.Code, Role: role, RoleName: role.Title(), From: calendar.DateOf(now).String()}
 	if err := s.CreateAccount(ctx, record.User{ID: u.ID, Name: u.Name}, hash, post); err != nil {
 		return "", err
 	}

@@ -9,10 +9,10 @@ import (
 	"os/user"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
+	"gongzhi/app"
 	"gongzhi/internal/lists"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
@@ -108,8 +108,12 @@ func bring(ctx context.Context, out io.Writer, s *store.Store, f file, district,
 		fmt.Fprintln(out, "还没有保存。核对无误后加上 --yes 再执行一次。")
 		return nil
 	}
+	now, err := app.CaseTime(ctx, s)
+	if err != nil {
+		return err
+	}
 	v, err := s.BringList(record.WithAuditActor(ctx, atTheMachine()), record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
-		By: operator(), Published: time.Now(), Items: next})
+		By: operator(), Published: now, Items: next})
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))
 	}

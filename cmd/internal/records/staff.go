@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -72,7 +71,11 @@ func staffCommand(url string) *cobra.Command {
 
 // rehearse shows what a table would add.
 func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none record.Staffing, _ error) {
-	known, err := staff.Know(ctx, s, record.Everywhere, calendar.DateOf(time.Now()).String())
+	now, err := app.CaseTime(ctx, s)
+	if err != nil {
+		return none, err
+	}
+	known, err := staff.Know(ctx, s, record.Everywhere, calendar.DateOf(now).String())
 	if err != nil {
 		return none, err
 	}

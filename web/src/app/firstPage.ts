@@ -5,7 +5,7 @@ export function firstPage(me: Me): string {
   if (me.counts.todo > 0) {
     return "/desk";
   }
-  if (!me.demo && me.posts.every((p) => p.role === "admin")) {
+  if (me.posts.every((p) => p.role === "admin")) {
     return "/admin/setup";
   }
   if (me.may.operate && me.menu.includes("ops")) {

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"strings"
+	"time"
+
+	"gongzhi/app"
+	"gongzhi/internal/demo"
+	"gongzhi/server/auth"
+	"gongzhi/store"
+)
+
+// prepareDemo claims the database for the demonstration or for training, and returns the settings of that use. A folder keeps the use of
+// its first start, whatever the flags say later.
+func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, err error) {
+	at, err := time.Parse(time.RFC3339, u.now)
+	if err != nil {
+		return nil, err
+	}
+	s, err := store.Open(ctx, store.Options{URL: databaseURL})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, s.Close()) }()
+	wanted := demo.Fictional
+	if u.empty {
+		wanted = demo.Training
+	}
+	u.use, err = demo.Claim(ctx, s, wanted)
+	if err != nil {
+		return nil, err
+	}
+	if u.use == demo.Training {
+		units, err := s.Units(ctx)
+		u.setUp = len(units) > 0
+		return &app.Demo{Now: at, Speed: u.speed}, err
+	}
+	u.playing.Store(u.past)
+	seed := func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
+	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load, Seed: seed}, nil
+}
+
+// playPast fills the demonstration while it serves already, and announces it afterwards, so that the address is the last thing printed.
+func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
+	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
+		addr = net.JoinHostPort("127.0.0.1", port)
+	}
+	began := time.Now()
+	err := demo.Past(ctx, "http://"+addr+base, out)
+	u.playing.Store(false)
+	switch {
+	case ctx.Err() != nil:
+		return
+	case err != nil:
+		fmt.Fprintf(out, "前几个月的办件不全：%v\n演示照常可用；要完整的，换一个数据目录。\n", err)
+	default:
+		fmt.Fprintf(out, "演示已就绪（%d 秒）\n", int(time.Since(began).Seconds()))
+	}
+	announce()
+}
+
+// announceAccounts lists the accounts of the demonstration.
+func (u *up) announceAccounts(out io.Writer) {
+	if u.empty {
+		fmt.Fprintln(out, "这个目录里已经是演示的星梧区，--empty 不起作用；培训请换一个目录。")
+	}
+	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
+	for _, p := range demo.People() {
+		if try := demo.Tries()[p.Login]; try != "" || u.accounts {
+			fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
+		}
+	}
+}
+
+// announceTraining says what a training district is, and how to set up one that is still empty.
+func (u *up) announceTraining(out io.Writer) {
+	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
+	if u.setUp {
+		return
+	}
+	folder := "'" + strings.ReplaceAll(u.data, "'", `'\''`) + "'"
+	fmt.Fprintf(out, `还没有账号。在另一个终端里建立本区和第一个管理员，编码和名称换成自己的：
+  gongzhi unit add XW 星梧区 district --data %[1]s
+  gongzhi user add admin.one 张某 --unit XW --data %[1]s
+第二条命令等着输入密码，输完按回车，再按 Ctrl-D。然后登录，导入单位和人员。
+`, folder)
+}

@@ -1,0 +1,52 @@
+package system
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/record"
+)
+
+func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
+	t.Parallel()
+	const password = "Nine-Rivers-2026"
+	dir := t.TempDir()
+	p := up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02T09:00:00+08:00")
+	eventually(t, "it says how to make the first account", startLimit, func() bool { return strings.Contains(p.out.String(), "gongzhi user add") })
+	must(t, "unit", "add", "LH", "临河区", "district", "--data", dir)
+	out, code := runs(t, password+"\n", "user", "add", "boss", "示例-管", "--unit", "LH", "--data", dir)
+	require.Zero(t, code, out)
+
+	// The post begins on the district's day, which is earlier than the machine's.
+	boss, err := signIn(p.url, "boss", password)
+	require.NoError(t, err)
+	boss.post(t, "/clock/jump", fields{"to": "2026-07-01T09:00:00+08:00"}, nil)
+	code, _ = p.stop(t)
+	require.Zero(t, code)
+
+	// Without --empty the folder stays a training district.
+	p = up(t, nil, dir, "--demo", "--past")
+	boss, err = signIn(p.url, "boss", password)
+	require.NoError(t, err)
+	var clock struct{ Now time.Time }
+	boss.get(t, "/clock", &clock)
+	require.Equal(t, "2026-07-01", calendar.DateOf(clock.Now).String())
+	var units []record.Unit
+	boss.get(t, "/units", &units)
+	require.Len(t, units, 1)
+	accounts := stranger(p.url).do(t, request{method: "GET", path: "/demo/accounts"})
+	require.Equal(t, http.StatusNotFound, accounts.status, "real people are not listed to strangers")
+	p.stop(t)
+	require.NotContains(t, p.out.String(), demo.Password)
+	require.NotContains(t, p.out.String(), "gongzhi user add")
+
+	out, code = runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
+	require.NotZero(t, code)
+	require.Contains(t, out, "gongzhi up --demo")
+}

@@ -85,42 +85,56 @@ func chosenModels(t *testing.T) []Model {
 	return models
 }
 
+// exploreBatch plays n seeds, as many at once as there are cores. Results are in the order of their seeds, so that a report does not
+// depend on the machine.
+func exploreBatch(ctx context.Context, first uint64, n int, models []Model) ([]Result, error) {
+	results, errs := make([]Result, n), make([]error, n)
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, runtime.GOMAXPROCS(0))
+	for i := range n {
+		seed := first + uint64(i)
+		slots <- struct{}{}
+		wg.Go(func() {
+			results[i], errs[i] = explore(ctx, seed, ModelFor(seed, models))
+			<-slots
+		})
+	}
+	wg.Wait()
+	return results, errors.Join(errs...)
+}
+
 // progressInterval is the time between two progress lines of a long run.
 const progressInterval = 2 * time.Minute
 
-// TestExplore is make sim. Without a flag it plays one seed.
+// TestExplore is make sim. Without a flag it plays one seed. With -failfast it stops at the first seed that has a finding.
 func TestExplore(t *testing.T) {
 	models := chosenModels(t)
-	first, count, end := *fromFlag, *seedsFlag, time.Now().Add(*forFlag)
+	first, count, length := *fromFlag, *seedsFlag, *forFlag
 	switch {
 	case *seedFlag != 0:
 		first, count = *seedFlag, 1
-	case *forFlag == 0 && count == 0:
+	case length == 0 && count == 0:
 		first, count = 1, 1
 	case first == 0:
 		first = rand.Uint64N(1 << 40)
 	}
+	if count > 0 {
+		length = 0 // make sim passes -for also with a seed
+	}
+	failFast := flag.Lookup("test.failfast").Value.String() == "true"
+	batchSize := 4 * runtime.GOMAXPROCS(0)
+	if failFast {
+		batchSize = runtime.GOMAXPROCS(0)
+	}
 	t.Logf("seeds from %d", first)
-	report, logged := NewReport(models), time.Now()
-	for batch := uint64(0); count == 0 && time.Now().Before(end) || batch < uint64(count); {
-		// Results are added in the order of their seeds, so that «first after n cases» does not depend on the machine.
-		n := 4 * runtime.GOMAXPROCS(0)
+	report, logged, end := NewReport(models), time.Now(), time.Now().Add(length)
+	for report.Seeds < count || time.Now().Before(end) {
+		n := batchSize
 		if count > 0 {
-			n = min(n, count-int(batch))
+			n = min(n, count-report.Seeds)
 		}
-		results, errs := make([]Result, n), make([]error, n)
-		var wg sync.WaitGroup
-		slots := make(chan struct{}, runtime.GOMAXPROCS(0))
-		for i := range n {
-			seed := first + batch + uint64(i)
-			slots <- struct{}{}
-			wg.Go(func() {
-				results[i], errs[i] = explore(t.Context(), seed, ModelFor(seed, models))
-				<-slots
-			})
-		}
-		wg.Wait()
-		require.NoError(t, errors.Join(errs...))
+		results, err := exploreBatch(t.Context(), first+uint64(report.Seeds), n, models)
+		require.NoError(t, err)
 		for _, r := range results {
 			known := len(report.Findings)
 			report.Add(r)
@@ -130,8 +144,11 @@ func TestExplore(t *testing.T) {
 			if *seedFlag != 0 {
 				t.Log("\n" + strings.Join(r.Steps, "\n"))
 			}
+			if failFast && len(report.Findings) > 0 {
+				printReport(t, report)
+				return
+			}
 		}
-		batch += uint64(n)
 		if time.Since(logged) > progressInterval {
 			var mem runtime.MemStats
 			runtime.ReadMemStats(&mem)
@@ -139,6 +156,13 @@ func TestExplore(t *testing.T) {
 			logged = time.Now()
 		}
 	}
+	printReport(t, report)
+	require.NoError(t, report.CheckStages(length))
+}
+
+// printReport logs the report, and fails the test with each of its findings.
+func printReport(t *testing.T, report *Report) {
+	t.Helper()
 	for _, f := range report.Findings {
 		t.Error(f)
 	}

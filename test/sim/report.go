@@ -6,8 +6,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/flow"
 )
 
 // Report sums up the results of many seeds.
@@ -17,6 +20,8 @@ type Report struct {
 	Coverage Coverage
 	Reached  map[string]int // by how many seeds, for each key of Coverage
 	Findings []*Finding
+
+	stages []string // the keys of Coverage that a long run must reach
 }
 
 // Finding is a rule that was broken: the first time, and how often.
@@ -26,18 +31,46 @@ type Finding struct {
 	Count int
 }
 
-// NewReport expects the common actions, and the stages and answers of the built-in procedures that the models drive.
+// NewReport expects the common actions, and the stages and answers of the procedures and templates that the models drive.
 func NewReport(models []Model) *Report {
 	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}, Reached: map[string]int{}}
 	for _, action := range commonActions {
 		r.Coverage[action] = 0
 	}
-	for _, p := range catalog.All() {
-		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
-			r.Coverage.expect(string(p.Kind), p.Stages)
+	for _, p := range listProcedures() {
+		if !slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
+			continue
+		}
+		r.Coverage.expect(string(p.Kind), p.Stages)
+		for _, s := range p.Stages {
+			r.stages = append(r.stages, string(p.Kind)+"/"+s.Name)
 		}
 	}
 	return r
+}
+
+// listProcedures returns the built-in procedures, and the templates under the kinds that the simulated district gives them.
+func listProcedures() []procedure.Procedure {
+	all := catalog.All()
+	for _, name := range flow.Templates() {
+		p := flow.Template(name).Procedure()
+		p.Kind = templateKind(name)
+		all = append(all, p)
+	}
+	return all
+}
+
+// longRun is the length from which a run must reach every stage.
+const longRun = time.Hour
+
+// CheckStages returns an error that names each stage that no seed has entered, if the run was long. A shorter run misses stages by chance.
+// Cases of other models, which a model may open on its way, are not held to this.
+func (r *Report) CheckStages(length time.Duration) error {
+	missed := slices.DeleteFunc(slices.Clone(r.stages), func(key string) bool { return r.Coverage[key] > 0 })
+	if length < longRun || len(missed) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%d seeds in %s never reached these stages: %s", r.Seeds, length, strings.Join(missed, " "))
 }
 
 // Add takes up the result of a seed.

@@ -55,18 +55,14 @@ order:
 
 func TestRandomCasesWithComputedFields(t *testing.T) {
 	t.Parallel()
-	m := definitionsModel()
-	m.Rounds = 1
-	m.File = func(w *World) {
+	r := playRound(t, definitionsModel(), func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"file": allowance}).Into(&v)
 		require.True(t, w.publish(v))
 		for range 2 {
 			w.fileDefinition(v.Kind)
 		}
-	}
-	r, err := onSQLite(t.Context(), 1, m)
-	require.NoError(t, err)
+	})
 	require.Empty(t, r.Violations)
 }
 

@@ -60,9 +60,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := templatesModel()
-			m.Rounds = 1
-			m.File = func(w *World) {
+			r := playRound(t, templatesModel(), func(w *World) {
 				var v definitions.DefinitionView
 				w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
 				require.True(t, w.publish(v))
@@ -95,9 +93,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 				require.Equal(t, c.refusal == "", done.Cases[0].Moved, done.Cases[0].Refusal)
 				w.Admin.Get(path).Into(&v)
 				require.Equal(t, c.refusal == "", v.Versions[0].Running == 1)
-			}
-			r, err := onSQLite(t.Context(), 1, m)
-			require.NoError(t, err)
+			})
 			require.Empty(t, r.Violations)
 		})
 	}

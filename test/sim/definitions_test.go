@@ -14,9 +14,7 @@ import (
 // The control of the evaluator: it is given a definition with one approval more than the product runs.
 func TestASkippedApprovalIsReported(t *testing.T) {
 	t.Parallel()
-	m := templatesModel()
-	m.Rounds = 1
-	m.File = func(w *World) {
+	r := playRound(t, templatesModel(), func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
 		require.True(t, w.publish(v))
@@ -26,9 +24,7 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 			w.fileDefinition(v.Kind)
 			w.PlayOut()
 		}
-	}
-	r, err := onSQLite(t.Context(), 1, m)
-	require.NoError(t, err)
+	})
 	require.NotEmpty(t, r.Violations)
 	require.Equal(t, "definition.skipped", r.Violations[0].Rule)
 }

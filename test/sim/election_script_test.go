@@ -29,23 +29,14 @@ const scriptedCommunity = "0101"
 func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 	t.Helper()
 	t.Parallel()
-	finished := false
-	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}, Rounds: 1, File: func(w *World) {
-		w.Calm = true
+	model := Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}}
+	playScript(t, scriptSeed, model, func(w *World) {
 		e := &scriptedElection{t: t, Case: &Case{W: w}}
 		e.to("2026-09-23")
 		e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice), w.Appoint(scriptedCommunity, procedure.CommunityDirector)
 		e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee), w.Appoint(scriptedCommunity, procedure.Witness)
 		script(e)
-		finished = true
-		panic(abort{})
-	}}
-	r, err := onSQLite(t.Context(), 1, model)
-	require.NoError(t, err)
-	for _, v := range r.Violations {
-		t.Errorf("%s: %s", v.Rule, v.Message)
-	}
-	require.True(t, finished)
+	})
 }
 
 func (e *scriptedElection) file(kind procedure.Kind, form Object) {

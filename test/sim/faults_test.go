@@ -168,9 +168,7 @@ func TestInvariantsNoticeFaults(t *testing.T) {
 		for rule, f := range group.faults {
 			t.Run(name+"/"+rule, func(t *testing.T) {
 				t.Parallel()
-				m, finished := admissionModel(), false
-				m.File = func(w *World) {
-					w.Calm = true
+				r, finished := runScript(t, scriptSeed, admissionModel(), func(w *World) {
 					only(w, social, procedure.AdmissionOffice)
 					for _, unit := range departmentsWith(procedure.AdmissionMember) {
 						w.Actor(unit, procedure.AdmissionMember)
@@ -178,13 +176,9 @@ func TestInvariantsNoticeFaults(t *testing.T) {
 					c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))
 					f.plant(c)
 					group.script(c)
-					finished = true
-					panic(abort{})
-				}
-				r, err := onSQLite(t.Context(), 1, m)
-				require.NoError(t, err)
+				})
 				if rule == "no fault" {
-					requireSound(t, r, err)
+					requireSound(t, r, nil)
 					require.True(t, finished)
 				} else {
 					require.Contains(t, rulesOf(r.Violations), rule)

@@ -41,15 +41,9 @@ var scriptedFirms = []struct {
 
 func playTender(t *testing.T, script func(s *scriptedTender)) {
 	t.Helper()
-	finished := false
-	r, err := onSQLite(t.Context(), 1, Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}, Rounds: 1, File: func(w *World) {
-		w.Calm = true
-		script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code})
-		finished = true
-		panic(abort{})
-	}})
-	requireSound(t, r, err)
-	require.True(t, finished)
+	model := Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}}
+	r := playScript(t, scriptSeed, model, func(w *World) { script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code}) })
+	require.NotEmpty(t, r.Cases, "no case was filed")
 }
 
 func (s *scriptedTender) clerk() *Actor { return s.w.Actor(s.street, procedure.StreetOffice) }

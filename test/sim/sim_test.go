@@ -95,11 +95,11 @@ func TestPlantedFaultsAreReported(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()
 			m := admissionModel()
-			m.Rounds = 1
-			m.File = func(w *World) { fileAdmission(w); w.PlayOut() }
 			m.Drive = func(c *Case) (d Driver) { plant(c, &d); return d }
-			r, err := onSQLite(t.Context(), 1, m)
-			require.NoError(t, err)
+			r := playRound(t, m, func(w *World) {
+				fileAdmission(w)
+				w.PlayOut()
+			})
 			require.NotEmpty(t, r.Violations)
 			require.Equal(t, rule, r.Violations[0].Rule)
 		})

@@ -276,8 +276,7 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 // TestSmallPurchase_InvariantsReportFaults plays a lawful purchase against invariants that are told of a contract which the product lacks.
 func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 	t.Parallel()
-	r, err := onSQLite(t.Context(), 1, Model{Name: "small", Kinds: []procedure.Kind{"small-purchase"}, Rounds: 1, Drive: driveSmallPurchase, File: func(w *World) {
-		w.Calm = true
+	r, _ := runScript(t, scriptSeed, smallPurchaseModel(), func(w *World) {
 		s := scriptedSmall{&scriptedTender{T: t, w: w, street: w.Streets[0].Code}}
 		w.noteBought(bought{s.street, "活动服务", "below_limit", w.Today().Year, thirdTier})
 		w.Memory["vouchers "+s.street] = []voucher{{"P-1", w.Today().Year}}
@@ -288,12 +287,6 @@ func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 		s.pay(c, "P-1").Must()
 		w.noteBought(bought{s.street, "印刷", "below_limit", w.Today().Year, purchaseLimit})
 		s.file(100, Object{"item": "印刷"})
-		panic(abort{})
-	}})
-	require.NoError(t, err)
-	var broken []string
-	for _, v := range r.Violations {
-		broken = append(broken, v.Rule)
-	}
-	require.Equal(t, []string{"small.quotes", "small.unapproved", "small.no-contract", "contract.voucher-twice", "small.limit"}, broken)
+	})
+	require.Equal(t, []string{"small.quotes", "small.unapproved", "small.no-contract", "contract.voucher-twice", "small.limit"}, rulesOf(r.Violations))
 }

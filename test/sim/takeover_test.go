@@ -37,10 +37,8 @@ func TestOnePersonCompletesNoTwoPersonStep(t *testing.T) {
 		aloneResult:   {onPlatform, forgetControls},
 		aloneSupplier: {purchaseModel(), accept(`POST /supplier-resets/\S+ .*true`)},
 	} {
-		play := func(t *testing.T, fault func(*testing.T, *World)) (Result, error) {
-			m := tc.model
-			m.Rounds = 1
-			m.File = func(w *World) {
+		play := func(t *testing.T, fault func(*testing.T, *World)) Result {
+			return playRound(t, tc.model, func(w *World) {
 				w.Calm, w.alwaysSchemes = true, true
 				fault(t, w)
 				if step == aloneOfficers {
@@ -49,19 +47,17 @@ func TestOnePersonCompletesNoTwoPersonStep(t *testing.T) {
 				tc.model.File(w)
 				w.Observe()
 				w.PlayOut()
-			}
-			return onSQLite(t.Context(), 1, m)
+			})
 		}
 		t.Run(step, func(t *testing.T) {
 			t.Parallel()
-			r, err := play(t, func(*testing.T, *World) {})
-			requireSound(t, r, err)
+			r := play(t, func(*testing.T, *World) {})
+			requireSound(t, r, nil)
 			require.Positive(t, r.Coverage[step])
 		})
 		t.Run(step+"/fault", func(t *testing.T) {
 			t.Parallel()
-			r, err := play(t, tc.fault)
-			require.NoError(t, err)
+			r := play(t, tc.fault)
 			require.Contains(t, rulesOf(r.Violations), "two-person."+step)
 		})
 	}

@@ -1,0 +1,46 @@
+package sim
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// scriptSeed generates the district of the scripted tests.
+const scriptSeed = 1
+
+// runScript plays a script in a calm world, in place of the model's own cases. What the script leaves open stays open. finished is false
+// if a violation has ended the seed first.
+func runScript(t *testing.T, seed uint64, m Model, script func(*World)) (r Result, finished bool) {
+	t.Helper()
+	m.File = func(w *World) {
+		w.Calm = true
+		script(w)
+		finished = true
+		panic(abort{})
+	}
+	r, err := onSQLite(t.Context(), seed, m)
+	require.NoError(t, err)
+	return r, finished
+}
+
+// playScript is runScript for a script that must finish without a violation.
+func playScript(t *testing.T, seed uint64, m Model, script func(*World)) Result {
+	t.Helper()
+	r, finished := runScript(t, seed, m, script)
+	for _, v := range r.Violations {
+		t.Error(&Finding{Violation: v, Count: 1})
+	}
+	require.True(t, finished)
+	return r
+}
+
+// playRound plays one round of a model with other cases than its own, to their end.
+func playRound(t *testing.T, m Model, file func(*World)) Result {
+	t.Helper()
+	m.Rounds = 1
+	m.File = file
+	r, err := onSQLite(t.Context(), scriptSeed, m)
+	require.NoError(t, err)
+	return r
+}

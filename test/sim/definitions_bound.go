@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -11,10 +12,18 @@ import (
 	"gongzhi/server/definitions"
 )
 
+// templatesByBinding reads the library once: every seed needs the names.
+var templatesByBinding = sync.OnceValue(func() map[bool][]string {
+	names := map[bool][]string{}
+	for _, name := range flow.Templates() {
+		bound := flow.Template(name).NeedsBinding()
+		names[bound] = append(names[bound], name)
+	}
+	return names
+})
+
 // templateNames are the templates that a copy binds to the district, or the others.
-func templateNames(bound bool) []string {
-	return slices.DeleteFunc(slices.Clone(flow.Templates()), func(name string) bool { return flow.Template(name).NeedsBinding() != bound })
-}
+func templateNames(bound bool) []string { return slices.Clone(templatesByBinding()[bound]) }
 
 // boundTemplatesModel publishes a template that names departments or own posts, and drives its cases.
 func boundTemplatesModel() Model {

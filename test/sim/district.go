@@ -74,13 +74,8 @@ var departments = []struct {
 	{"SJJ", "区数据局", procedure.Separated()},
 }
 
-// generateDistrict writes the district as an import would.
+// generateDistrict draws the district and saves it.
 func (w *World) generateDistrict(ctx context.Context) error {
-	hash, err := passwordHash()
-	if err != nil {
-		return err
-	}
-	s := w.program.Store
 	city := record.Unit{Code: "JB", Name: "江滨市", Level: procedure.City, Path: "/JB/"}
 	below := func(parent record.Unit, code, name string, level procedure.Level) record.Unit {
 		return record.Unit{Code: code, Name: name, Level: level, Parent: parent.Code, Path: parent.Path + code + "/", District: DistrictCode}
@@ -123,7 +118,26 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			staff(w.Communities[len(w.Communities)-1], rolesAt(procedure.Community))
 		}
 	}
-	for _, u := range slices.Concat([]record.Unit{city, district}, w.Departments, w.Streets, w.Communities) {
+	for _, a := range w.Actors {
+		a.PostID = fmt.Sprintf("%s-%s", a.User, a.Role)
+	}
+	officers := DistrictCode + "-SJJ"
+	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator), w.Actor(officers, procedure.Auditor)
+	return w.saveDistrict(ctx, slices.Concat([]record.Unit{city, district}, w.Departments, w.Streets, w.Communities))
+}
+
+// saveDistrict writes the units and the actors as an import would, unless the database has them already.
+func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
+	s := w.program.Store
+	saved, err := s.Units(ctx)
+	if err != nil || len(saved) > 0 {
+		return err
+	}
+	hash, err := passwordHash()
+	if err != nil {
+		return err
+	}
+	for _, u := range units {
 		if err := s.SaveUnit(ctx, u); err != nil {
 			return err
 		}
@@ -135,13 +149,11 @@ func (w *World) generateDistrict(ctx context.Context) error {
 				return err
 			}
 		}
-		created[a.User], a.PostID = true, fmt.Sprintf("%s-%s", a.User, a.Role)
+		created[a.User] = true
 		if err := s.SavePost(ctx, record.Post{ID: a.PostID, User: a.User, Unit: a.Unit, Role: a.Role, RoleName: a.Role.Title(), From: "2025-01-01"}); err != nil {
 			return err
 		}
 	}
-	officers := DistrictCode + "-SJJ"
-	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator), w.Actor(officers, procedure.Auditor)
 	return nil
 }
 

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"flag"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"regexp"
 	"runtime"
 	"slices"
@@ -16,8 +14,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"gongzhi/store"
 )
 
 var (
@@ -29,38 +25,6 @@ var (
 	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
 	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
 )
-
-// emptyDatabase is the file of a migrated SQLite database.
-var emptyDatabase = sync.OnceValues(func() ([]byte, error) {
-	dir, err := os.MkdirTemp("", "sim")
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	file := filepath.Join(dir, "gongzhi.db")
-	if err := store.Migrate(context.Background(), "sqlite:"+file); err != nil {
-		return nil, err
-	}
-	return os.ReadFile(file)
-})
-
-// onSQLite plays a seed on a database that is removed at once: a long run has thousands.
-func onSQLite(ctx context.Context, seed uint64, model Model) (Result, error) {
-	empty, err := emptyDatabase()
-	if err != nil {
-		return Result{}, err
-	}
-	dir, err := os.MkdirTemp("", "sim")
-	if err != nil {
-		return Result{}, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	file := filepath.Join(dir, "gongzhi.db")
-	if err := os.WriteFile(file, empty, 0o600); err != nil {
-		return Result{}, err
-	}
-	return Run(ctx, seed, model, Models(), "sqlite:"+file, dir)
-}
 
 // explore plays a seed, and with -losses plays it again. What that changes is a finding.
 func explore(ctx context.Context, seed uint64, model Model) (Result, error) {

@@ -21,7 +21,7 @@ type Result struct {
 	Losses     int                 // of the engine's data
 }
 
-// Run plays one seed with one model, on a migrated and empty database. Files are kept in dir.
+// Run plays one seed with one model, on a migrated database that is empty or has only the district of that seed. Files are kept in dir.
 func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
 	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, model: model, coverage: Coverage{}}
 	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)

@@ -71,7 +71,7 @@ const startDays = 300
 // ballotKey is the secret of a simulated installation.
 var ballotKey = strings.Repeat("5a", 32)
 
-// open starts the program on a migrated, empty database, and generates the district.
+// open starts the program on a migrated database, and generates the district.
 func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	carriers := map[string]any{string(procedure.Interpreter): workflows.Func(workflows.Flow)}
 	for kind, fn := range workflows.Catalog() {

@@ -154,6 +154,9 @@ func rollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 			u.Owners = append(u.Owners, id)
 		}
 	}
+	if l.Developer && len(u.Owners) == 0 { // an unsold unit needs no name
+		u.Owners = []string{DeveloperName}
+	}
 	return u
 }
 

@@ -134,6 +134,15 @@ func TestDeveloperUnnamed(t *testing.T) {
 	assert.Empty(t, voters[0].Contact, "not that of a buyer who does not vote")
 }
 
+func TestUnsoldUnitsWithoutAnOwnerAreTheDevelopers(t *testing.T) {
+	t.Parallel()
+	unsold := func(l *ballot.Line) { l.Developer = true }
+	voters := built(t, byOwner(rules.ExactSet), with(unit("1-1-101"), unsold), with(unit("1-1-102"), unsold))
+	require.Len(t, voters, 1)
+	assert.Equal(t, []string{ballot.DeveloperName}, voters[0].Names)
+	assert.Equal(t, rules.Weight{Heads: 1, Area: 16000}, voters[0].Weight)
+}
+
 // TestSpeakers lets one buyer have one voter.
 func TestSpeakers(t *testing.T) {
 	t.Parallel()

@@ -175,8 +175,10 @@ func testPollDoor(t *testing.T, b bundle) {
 	require.Zero(t, exact(t, b, poll).Yes, "nobody votes alone for somebody else")
 	_, _, err = enter(reader2, "", "another")
 	storetest.Refused(t, err, ballot.CodeSheet)
-	_, receipt, err = enter(witness, "", "second")
-	require.NoError(t, err)
+	qualified := witness
+	qualified.Name += "（东关街道）"
+	_, receipt, err = enter(qualified, "", "second")
+	require.NoError(t, err, "the witness has a namesake in the district")
 	require.Equal(t, ballot.Door, receipt.Channel)
 	require.EqualValues(t, 1, exact(t, b, poll).Yes.Heads)
 	_, again, err := enter(witness, "", "second")

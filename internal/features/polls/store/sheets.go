@@ -111,6 +111,11 @@ func (doc *sheetDoc) replaceWitness(user, witness string) {
 	}
 }
 
+// byWitness reports whether an entry is the witness's. The name in an entry has a qualifier if the district has a namesake: 张伟（区财政局）.
+func (doc *sheetDoc) byWitness(e ballot.Entry) bool {
+	return e.Name == doc.Witness || strings.HasPrefix(e.Name, doc.Witness+"（")
+}
+
 // visitor returns the oldest reading of a sheet.
 func (doc *sheetDoc) visitor() ballot.Entry {
 	if len(doc.Past) > 0 {
@@ -144,7 +149,7 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
 		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
 	}
-	if doc.State == ballot.SheetOnce && doc.Witness != "" && doc.Witness != entry.Name && doc.Witness != doc.First.Name {
+	if doc.State == ballot.SheetOnce && doc.Witness != "" && !doc.byWitness(entry) && !doc.byWitness(*doc.First) {
 		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
 			c.Voter, doc.Witness, doc.visitor().Name)
 	}

@@ -1,0 +1,107 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+var (
+	voteCountings = []string{"owner", "household", "resident18"}
+	silentModes   = []string{silentAbsent, silentAbstains, silentFollows}
+)
+
+func fileConsent(w *World) {
+	w.coverage.expectVotes()
+	tryLostScheme(w)
+	// A residents' vote that passes has stages of its own, and few thresholds lead there.
+	residentsAgree := slices.DeleteFunc(voteAims(), func(a voteAim) bool {
+		return voteRules[a.rule].kind != residentsVote || a.side != justMet
+	})
+	fileVote(w, nextAim(w, slices.Concat(residentsAgree, voteAims(), residentsAgree)), nil)
+}
+
+// fileConsentWith files a vote under the rule that fixed names, in which the given fields are fixed.
+func fileConsentWith(w *World, fixed Object) {
+	fileVote(w, voteAim{rule: fixed["rule"].(string), threshold: consentHeads, side: justMet}, fixed)
+}
+
+// fileVote files a vote that is going to land on an aim. The fields that are not fixed are random.
+func fileVote(w *World, aim voteAim, fixed Object) *consentPoll {
+	kind := voteRules[aim.rule].kind
+	form := Object{"animal": kind, "rule": aim.rule, "estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1),
+		"question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。", "proposer": "residents_committee", "counting": "owner",
+		"buyer_key": Pick(w, []string{"exactSet", "anySharedOwner"}), "exclude_parking": w.Chance(50), "silent": Pick(w, silentModes),
+		"revisable": w.Chance(50), "proxy": w.Chance(20), "extension": Pick(w, []int{0, 10}), "vote_only": w.Chance(10)}
+	if isQuorum(aim.threshold) && form["silent"] == silentFollows { // consent needs a majority, and with one everybody takes part
+		form["silent"] = silentAbsent
+	}
+	role := Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
+	if kind == residentsVote {
+		role = procedure.CommunityDirector
+		form["counting"], form["affects_all"] = Pick(w, voteCountings), w.Chance(50)
+	}
+	if kind == ownersVote && w.Chance(25) {
+		form["platform"], form["extension"] = "市业主决策平台", 0
+	}
+	maps.Copy(form, fixed)
+	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
+		form["areas"] = "thresholds"
+	}
+	by := w.Actor(Pick(w, w.Communities).Code, role)
+	if kind == ownersVote && w.Chance(50) {
+		proposeByPetition(w, by, form)
+	}
+	c, r := w.File(by, "consent", form)
+	r.Must()
+	p := w.Memory[votePollKey+c.Number].(*consentPoll)
+	p.aim = aim
+	return p
+}
+
+// proposeByPetition has exactly a fifth of the owners, by heads and by area, propose the vote (业主大会和业主委员会指导规则). One head or
+// 0.01 m² less must be refused.
+func proposeByPetition(w *World, by *Actor, form Object) {
+	heads, area := int64(w.Between(2, 40)), int64(w.Between(200_00, 4000_00))
+	form["proposer"] = "owners_petition"
+	form["petition_heads"], form["petition_all_heads"] = heads, 5*heads
+	form["petition_area"], form["petition_all_area"] = squareMetres(area), squareMetres(5*area)
+	for _, less := range []Object{{"petition_heads": heads - 1}, {"petition_area": squareMetres(area - 1)}} {
+		short := maps.Clone(form)
+		maps.Copy(short, less)
+		if _, r := w.File(by, "consent", short); r.OK() {
+			w.Fatalf("consent.petition", "", "a petition of less than a fifth is accepted: %v", short)
+		}
+	}
+	w.coverage.reach(votePetition)
+}
+
+// lostVote is the last vote of a world that did not pass.
+type lostVote struct {
+	*Case
+	counted time.Time
+}
+
+// tryLostScheme files the scheme of a lost vote again within the cool-off, sometimes on its last day. That must be refused.
+func tryLostScheme(w *World) {
+	lost, ok := w.Memory[lostVoteKey].(lostVote)
+	if !ok {
+		return
+	}
+	delete(w.Memory, lostVoteKey)
+	unit, lastDay := lost.Case.Case.Unit, calendar.DateOf(lost.counted).AddDays(coolOffDays)
+	if w.successor(unit) != unit || !w.Today().Before(lastDay) {
+		return
+	}
+	if w.Chance(30) && !lastDay.After(lastFilingDay) {
+		w.Advance(lastDay.Start().Add(17 * time.Hour))
+	}
+	w.coverage.reach(voteCoolOff)
+	if _, r := w.File(w.Actor(unit, lost.Case.Case.InitiatorRole), "consent", lost.Form()); r.OK() {
+		w.Fatalf("consent.cool-off", lost.Number, "the scheme that was lost at %s is filed again on %s", lost.counted, w.Today())
+	}
+}

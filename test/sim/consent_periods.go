@@ -1,0 +1,141 @@
+package sim
+
+import (
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// The periods of a vote, in days. The day of the notice is not counted (民法典 art. 201).
+const (
+	rollDisplayDays     = 15 // 业主大会和业主委员会指导规则
+	ownersNoticeDays    = 15 // 物业管理条例 art. 14; the scheme of a lift is shown as long
+	residentsNoticeDays = 7
+	votingDays          = 30
+	resultOpinionDays   = 7
+	ownersResultDays    = 30
+	disclosureDays      = 15 // 居务公开: 城市居民委员会组织法 art. 34
+	coolOffDays         = 90
+)
+
+// noticeDisplays holds that notices name a long enough display, and that the case waits for its end.
+type noticeDisplays struct {
+	c     *Case
+	least map[string]int           // days, by the kind of notice
+	until map[string]calendar.Date // of the last notice of each kind
+}
+
+func newNoticeDisplays(c *Case, least map[string]int) noticeDisplays {
+	return noticeDisplays{c: c, least: least, until: map[string]calendar.Date{}}
+}
+
+// read takes up a notice, and returns its kind. It is empty for any other event, and for a notice that an operator displays again.
+func (d noticeDisplays) read(e cases.EventView) (what string) {
+	if e.Type != procedure.NoticePosted || !e.Actor.System() {
+		return ""
+	}
+	var n struct {
+		What  string
+		Until calendar.Date
+	}
+	d.c.Decode(e.Data, &n)
+	d.until[n.What] = n.Until
+	posted := calendar.DateOf(e.At)
+	if days := d.least[n.What]; days > 0 && n.Until.Before(posted.AddDays(days)) {
+		d.c.Failf(string(d.c.Case.Kind)+".display."+n.What, "posted on %s until %s, which is less than %d days", posted, n.Until, days)
+	}
+	return n.What
+}
+
+// requireOver holds that a notice was posted, and that its last day had ended, when an event happened.
+func (d noticeDisplays) requireOver(what string, e cases.EventView) {
+	if until := d.until[what]; until.IsZero() || !calendar.DateOf(e.At).After(until) {
+		d.c.Failf(string(d.c.Case.Kind)+".cut."+what, "event %d happens on %s, and the notice runs until %s", e.Seq, calendar.DateOf(e.At), until)
+	}
+}
+
+// stageEntered is the stage that an event enters; empty: it enters none.
+func stageEntered(c *Case, e cases.EventView) string {
+	var entered struct{ Stage string }
+	if e.Type == procedure.StageEntered {
+		c.Decode(e.Data, &entered)
+	}
+	return entered.Stage
+}
+
+// voteWindow is when the voters were told to vote. It is zero before the notice, and for a vote on an official platform.
+type voteWindow struct {
+	opens, closes time.Time
+	firstCloses   time.Time // before an extension
+	extended      bool
+}
+
+// window reads the voting window from the texts of the notices.
+func (p *consentPoll) window() (window voteWindow) {
+	for _, n := range EventsOf[procedure.Posted](p.Case, procedure.NoticePosted) {
+		switch {
+		case !n.Actor.System():
+		case n.Value.What == "vote" && p.form.Platform == "":
+			_, when, _ := strings.Cut(n.Value.Text, "什么时候表决")
+			days := datesInNotice(when)
+			window = voteWindow{opens: days[0].Start(), closes: days[1].End(), firstCloses: days[1].End()}
+		case n.Value.What == "corrected": // the announced days had passed before the vote could be opened
+			closes := datesInNotice(n.Value.Text)[0].End()
+			window = voteWindow{opens: n.At, closes: closes, firstCloses: closes}
+		case n.Value.What == "extended":
+			window.closes, window.extended = datesInNotice(n.Value.Text)[0].End(), true
+		}
+	}
+	return window
+}
+
+// checkPeriods holds that no display of a vote is cut short.
+func (p *consentPoll) checkPeriods() {
+	least := map[string]int{"roll": rollDisplayDays, "vote": ownersNoticeDays, "provisional": resultOpinionDays, "result": ownersResultDays}
+	residents := p.rule().kind == residentsVote
+	if residents {
+		least["vote"] = residentsNoticeDays
+		least["result"], least["meeting"], least["accounts"] = disclosureDays, disclosureDays, disclosureDays
+	}
+	displays := newNoticeDisplays(p.Case, least)
+	for _, e := range p.Events {
+		what, stage := displays.read(e), stageEntered(p.Case, e)
+		switch {
+		case stage == "roll-objections":
+			displays.requireOver("roll", e)
+		case what == "frozen" && !calendar.DateOf(e.At).After(calendar.DateOf(p.imported).AddDays(rollDisplayDays)):
+			p.Failf("consent.cut.correction", "the roll of %s is frozen on %s", calendar.DateOf(p.imported), calendar.DateOf(e.At))
+		case stage == "certify":
+			displays.requireOver("vote", e)
+		case stage == "count" && p.form.Platform == "":
+			p.checkWindow(displays.until["vote"], e.At)
+		case stage == "settle", what == "result":
+			displays.requireOver("provisional", e)
+		case residents && (stage == "permit" || e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed):
+			displays.requireOver("result", e)
+		}
+	}
+}
+
+// checkWindow holds that the vote was open for its whole period after the notice, and was extended exactly if too few took part.
+func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) {
+	window := p.window()
+	if window.opens.Before(noticeUntil.End()) {
+		p.Failf("consent.cut.vote", "the vote opens at %s, and its notice runs until %s", window.opens, noticeUntil)
+	}
+	if window.firstCloses.Before(window.opens.AddDate(0, 0, votingDays)) || counted.Before(window.closes) {
+		p.Failf("consent.cut.window", "the window %+v is counted at %s", window, counted)
+	}
+	due := p.heldBack || p.extensionDue()
+	if window.extended != due || due && window.closes.Before(window.firstCloses.AddDate(0, 0, p.form.Extension)) {
+		p.Failf("consent.extension", "the window is %+v; an extension of %d days is due: %t", window, p.form.Extension, due)
+	}
+}
+
+// extensionDue tells whether the notice promises an extension, and too few have taken part so far.
+func (p *consentPoll) extensionDue() bool {
+	return p.form.Extension > 0 && p.recount().outcome() == voteInvalid
+}

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -19,7 +19,7 @@ type player struct {
 	ctx     context.Context
 	base    string
 	out     io.Writer
-	clients map[string]*Client
+	clients map[string]*apiclient.Client
 	number  string
 	wrong   []error
 	// meanwhile plays what other stories do before the time goes on to a moment; nil: there are none.
@@ -29,14 +29,14 @@ type player struct {
 // Admission plays the sample application from filing to exit and the counter-example that is refused. It returns an error for
 // every date or state that is not what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	if err := p.admission(); err != nil {
 		return errors.Join(append(p.wrong, err)...)
 	}
 	return errors.Join(p.wrong...)
 }
 
-func (p *player) as(login string) (*Client, error) {
+func (p *player) as(login string) (*apiclient.Client, error) {
 	if c := p.clients[login]; c != nil {
 		return c, nil
 	}
@@ -73,7 +73,7 @@ func (p *player) at(moment string) error {
 		}
 		return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Now.In(calendar.Zone).Format("2006-01-02 15:04"), moment)
 	}
-	return c.Do(p.ctx, "POST", "/clock/jump", map[string]any{"to": to.Format(time.RFC3339)}, nil)
+	return c.Post(p.ctx, "/clock/jump", map[string]any{"to": to.Format(time.RFC3339)}, nil)
 }
 
 func (p *player) now() (time.Time, error) {
@@ -115,22 +115,12 @@ func (p *player) expect(what string, got, want any) {
 	p.wrong = append(p.wrong, fmt.Errorf("%s是 %v，应为 %v", what, got, want))
 }
 
-type detail struct {
-	Case      record.Case           `json:"case"`
-	Tasks     []record.Task         `json:"tasks"`
-	Waits     []record.Wait         `json:"waits"`
-	Deadlines []record.Deadline     `json:"deadlines"`
-	Sentence  struct{ Text string } `json:"sentence"`
-}
-
-func (p *player) look() (detail, error) {
+func (p *player) look() (apiclient.CaseDetail, error) {
 	c, err := p.as("ops.bai")
 	if err != nil {
-		return detail{}, err
+		return apiclient.CaseDetail{}, err
 	}
-	var d detail
-	err = c.Get(p.ctx, "/cases/"+p.number, &d)
-	return d, err
+	return c.Case(p.ctx, p.number)
 }
 
 // task waits for the task of a stage that is in the court of a person's post.
@@ -141,18 +131,11 @@ func (p *player) task(login, stage string) (task record.Task, err error) {
 			seat = person.Posts[0]
 		}
 	}
-	err = until(p.ctx, stage+"的待办", func() (bool, error) {
+	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
 		d, err := p.look()
-		if err != nil {
-			return false, err
-		}
-		i := slices.IndexFunc(d.Tasks, func(t record.Task) bool {
-			return t.Stage == stage && t.State == record.TaskOpen && t.Holder.Unit == seat.Unit && t.Holder.Role == seat.Role
-		})
-		if i >= 0 {
-			task = d.Tasks[i]
-		}
-		return i >= 0, nil
+		var open bool
+		task, open = d.OpenTask(stage, seat.Unit, seat.Role)
+		return open, err
 	})
 	return task, err
 }
@@ -199,10 +182,8 @@ func (p *player) due(stage string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, t := range d.Tasks {
-		if t.Stage == stage && t.State == record.TaskOpen {
-			return t.Day, nil
-		}
+	if t, open := d.OpenTask(stage, "", ""); open {
+		return t.Day, nil
 	}
 	return "", fmt.Errorf("%s没有待办", stage)
 }

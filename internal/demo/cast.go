@@ -8,6 +8,7 @@ import (
 	"image/png"
 	"net/http"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
 )
 
@@ -21,7 +22,7 @@ func (v *vote) cast() error {
 		return err
 	}
 	choices := v.choices(letters)
-	resident := Anonymous(v.base)
+	resident := apiclient.New(v.base)
 	paper, receipts := v.paper, 0
 	var last ballot.Receipt
 	for _, l := range letters {
@@ -36,7 +37,7 @@ func (v *vote) cast() error {
 			err = v.atDoor(l, choice)
 		default:
 			receipts++
-			err = resident.Do(v.ctx, http.MethodPost, "/vote/cast", map[string]any{"code": l.Code, "choice": choice}, &last)
+			err = resident.Post(v.ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": choice}, &last)
 		}
 		if err != nil {
 			return fmt.Errorf("表决票 %s：%w", l.No, err)
@@ -52,7 +53,7 @@ func (v *vote) open() error {
 	if err != nil {
 		return err
 	}
-	return until(v.ctx, "表决开始", func() (bool, error) {
+	return apiclient.WaitUntil(v.ctx, "表决开始", func() (bool, error) {
 		var b struct{ Poll ballot.Poll }
 		err := c.Get(v.ctx, "/polls/"+v.number, &b)
 		return b.Poll.State == ballot.Open, err
@@ -69,7 +70,7 @@ func (v *vote) letters() (all []letter, err error) {
 			Items []letter
 			Next  string
 		}
-		if err := c.Do(v.ctx, http.MethodPost, "/polls/"+v.number+"/letters", map[string]any{"after": after, "limit": 200}, &page); err != nil {
+		if err := c.Post(v.ctx, "/polls/"+v.number+"/letters", map[string]any{"after": after, "limit": 200}, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Items...)
@@ -86,7 +87,7 @@ func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 		if err != nil {
 			return err
 		}
-		if err := c.Do(v.ctx, http.MethodPost, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
+		if err := c.Post(v.ctx, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
 			return err
 		}
 	}
@@ -111,20 +112,20 @@ func (v *vote) atDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
-	err = c.Do(v.ctx, http.MethodPost, "/polls/"+v.number+"/door",
+	err = c.Post(v.ctx, "/polls/"+v.number+"/door",
 		map[string]any{"voter": l.No, "choice": choice, "files": []string{photo}, "witness": witness.Name}, nil)
 	if err != nil {
 		return err
 	}
-	return witness.Do(v.ctx, http.MethodPost, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
+	return witness.Post(v.ctx, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
 }
 
 // checkReceipt has a resident check that the ballot is in the ledger.
-func (v *vote) checkReceipt(resident *Client, r ballot.Receipt) error {
+func (v *vote) checkReceipt(resident *apiclient.Client, r ballot.Receipt) error {
 	var proof ballot.Proof
-	err := until(v.ctx, "回执的证明", func() (bool, error) {
+	err := apiclient.WaitUntil(v.ctx, "回执的证明", func() (bool, error) {
 		err := resident.Get(v.ctx, "/public/polls/"+v.number+"/receipts/"+r.Tracker, &proof)
-		var problem *Problem
+		var problem *apiclient.Problem
 		if errors.As(err, &problem) && problem.Status == http.StatusConflict { // the next checkpoint has it
 			return false, nil
 		}

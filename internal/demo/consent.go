@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"strings"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -46,7 +46,7 @@ type letter struct {
 // Consent plays three votes side by side: 听雨花园 passes once and fails once by one head, and 1,230 of 1,640 households of 槐荫 are
 // exactly three quarters, which is carried on to the appraisal by residents. It returns an error for everything that is not as the law and the arithmetic have it.
 func Consent(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	votes := stories(p)
 	for _, act := range []func(*vote) error{(*vote).propose, (*vote).showRoll} {
 		if err := each(votes, act); err != nil {
@@ -73,7 +73,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 // OpenVote plays the poll of households until its window is open, and returns its number and the personal codes of all voters. Whoever
 // counts along reads its running result.
 func OpenVote(ctx context.Context, base string, out io.Writer) (number string, codes []string, err error) {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	votes := stories(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
@@ -223,7 +223,7 @@ func (v *vote) announce() error {
 func (v *vote) pass(clock string) error {
 	v.player.number = v.number
 	var due time.Time
-	err := until(v.ctx, "期限 "+clock, func() (bool, error) {
+	err := apiclient.WaitUntil(v.ctx, "期限 "+clock, func() (bool, error) {
 		d, err := v.look()
 		for _, k := range d.Deadlines {
 			if k.Clock == clock {
@@ -238,7 +238,7 @@ func (v *vote) pass(clock string) error {
 	if err := v.after(due.Add(time.Minute)); err != nil {
 		return err
 	}
-	return until(v.ctx, clock+"届满", func() (bool, error) {
+	return apiclient.WaitUntil(v.ctx, clock+"届满", func() (bool, error) {
 		d, err := v.look()
 		for _, k := range d.Deadlines {
 			if k.Clock == clock && k.State == "stopped" {
@@ -259,7 +259,7 @@ func (v *vote) after(to time.Time) error {
 	if err := c.Get(v.ctx, "/clock", &now); err != nil || now.Now.After(to) {
 		return err
 	}
-	return c.Do(v.ctx, http.MethodPost, "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
+	return c.Post(v.ctx, "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
 func (v *vote) count() error {
@@ -306,7 +306,7 @@ func (v *vote) settle() error {
 
 // recount verifies the public export with the independent program.
 func (v *vote) recount(verdict rules.Verdict) error {
-	content, err := Anonymous(v.base).Fetch(v.ctx, "/public/polls/"+v.number+"/export")
+	content, err := apiclient.New(v.base).Download(v.ctx, "/public/polls/"+v.number+"/export")
 	if err != nil {
 		return err
 	}
@@ -338,8 +338,8 @@ func (v *vote) gate() error {
 
 // reaches waits until the case is in a state.
 func (v *vote) reaches(want procedure.CaseState) error {
-	var d detail
-	err := until(v.ctx, "办件的去向", func() (bool, error) {
+	var d apiclient.CaseDetail
+	err := apiclient.WaitUntil(v.ctx, "办件的去向", func() (bool, error) {
 		var err error
 		d, err = v.look()
 		return d.Case.State == want, err

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -65,7 +66,7 @@ func (e *editor) edits(what string, change func(d *flow.Definition)) func() erro
 		if err != nil {
 			return err
 		}
-		return c.Do(e.ctx, http.MethodPost, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
+		return c.Post(e.ctx, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
 	}
 }
 
@@ -133,8 +134,8 @@ func lendRoom(d *flow.Definition) {
 // closes is the act of waiting until the case has ended, with a result.
 func (p *player) closes(result string) func() error {
 	return func() error {
-		var d detail
-		err := until(p.ctx, "办结", func() (ended bool, err error) {
+		var d apiclient.CaseDetail
+		err := apiclient.WaitUntil(p.ctx, "办结", func() (ended bool, err error) {
 			d, err = p.look()
 			return !d.Case.State.Open(), err
 		})

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -38,7 +38,7 @@ type race struct {
 // 潮声 may vote, and one seat is left to a second ballot, because exactly half is not a majority; in 石榴巷 one of each household; in 灯塔
 // the residents' representatives, of whom exactly two thirds come, which is one too few: they elect on another day. It returns an error for everything that is not as the law and the arithmetic have it.
 func Election(ctx context.Context, base string, out io.Writer) error {
-	all := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	all := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	if err := all.party(); err != nil {
 		return errors.Join(append(all.wrong, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
 	}
@@ -165,7 +165,7 @@ func deploy(p *player, races []*race) error {
 			return err
 		}
 		p.note("%s部署 %d 个社区换届，编号 %s", c.Name, len(form.Communities), number)
-		err = until(p.ctx, "各社区的办件", func() (bool, error) {
+		err = apiclient.WaitUntil(p.ctx, "各社区的办件", func() (bool, error) {
 			var d struct {
 				Family struct{ Children []record.Case } `json:"family"`
 			}
@@ -225,9 +225,8 @@ func (r *race) organise() error {
 		return err
 	}
 	r.form.Mode, r.form.Chairs, r.form.Members = r.mode, 1, 3
-	var problem *Problem
 	err := r.fill(r.organiser, election.Method.Name)
-	r.expect("只设 4 个名额：被拦下", errors.As(err, &problem) && problem.Says("election.seats"), true)
+	r.expect("只设 4 个名额：被拦下", apiclient.IsRefusal(err, "election.seats"), true)
 	return r.adoptMethod()
 }
 
@@ -299,7 +298,7 @@ func (r *race) meet() error {
 
 // count: two people enter the sheet apart. The first has misread a number, and both are told which.
 func (r *race) count() error {
-	err := until(r.ctx, "计票单", func() (bool, error) {
+	err := apiclient.WaitUntil(r.ctx, "计票单", func() (bool, error) {
 		b, err := r.board()
 		return len(b.Ballots) == r.ballot, err
 	})
@@ -328,7 +327,7 @@ func (r *race) count() error {
 			Differences []struct{ What string }
 		}
 		body := map[string]any{"station": r.form.Stations[0].Name, "count": e.sheet}
-		if err := c.Do(r.ctx, http.MethodPost, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet); err != nil {
+		if err := c.Post(r.ctx, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet); err != nil {
 			return fmt.Errorf("%s 录入计票单：%w", c.Name, err)
 		}
 		r.expect(c.Name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
@@ -382,7 +381,7 @@ func (r *race) certify() error {
 	if err := r.fill(r.chair, election.Leaders.Name); err != nil {
 		return err
 	}
-	return until(r.ctx, "办结", func() (bool, error) {
+	return apiclient.WaitUntil(r.ctx, "办结", func() (bool, error) {
 		d, err := r.look()
 		if err == nil && !d.Case.State.Open() {
 			seats := 2 + r.members

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/csv"
 	"fmt"
-	"net/http"
 
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
@@ -92,7 +91,7 @@ func (r *race) settleRoll() error {
 	correction := map[string]any{"strike": []string{electorate.No(1)}, "why": "在潮声社区登记，本社区除名，补登一人",
 		"add": []electorate.Enrolment{{Name: name, ID: number, Group: "1组", Kind: electorate.Local}}}
 	var v electorate.Edition
-	err = c.Do(r.ctx, http.MethodPost, "/elections/"+r.number+"/roll/corrections", correction, &v)
+	err = c.Post(r.ctx, "/elections/"+r.number+"/roll/corrections", correction, &v)
 	r.expect("更正以后名单上的人", int64(v.Voters), r.voters)
 	return err
 }

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -47,7 +47,7 @@ func samples() []sample {
 
 // Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	for _, s := range samples() {
 		w := p.walking(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
@@ -144,7 +144,7 @@ func (w *walk) file() error {
 }
 
 // next answers the first open task that the way comes to. It tells whether there was one.
-func (w *walk) next(d detail) (bool, error) {
+func (w *walk) next(d apiclient.CaseDetail) (bool, error) {
 	for _, t := range d.Tasks {
 		round := fmt.Sprint(t.Stage, "#", t.Round)
 		i := slices.IndexFunc(w.way.Steps, func(s flow.Step) bool { return s.Line == t.Stage })
@@ -238,7 +238,7 @@ func (w *walk) toTheEnd() error {
 }
 
 // waits lets the time pass for which a case waits, and then waits for the case.
-func (w *walk) waits(d detail) error {
+func (w *walk) waits(d apiclient.CaseDetail) error {
 	c, err := w.as("ops.bai")
 	if err != nil {
 		return err
@@ -252,12 +252,12 @@ func (w *walk) waits(d detail) error {
 		first := slices.MinFunc(open, func(a, b record.Wait) int { return a.Until.Compare(*b.Until) })
 		if first.Until.After(now) {
 			w.note("等%s", first.For)
-			if err := c.Do(w.ctx, http.MethodPost, "/clock/jump", map[string]any{"to": first.Until.Add(9 * time.Hour)}, nil); err != nil {
+			if err := c.Post(w.ctx, "/clock/jump", map[string]any{"to": first.Until.Add(9 * time.Hour)}, nil); err != nil {
 				return err
 			}
 		}
 	}
-	return until(w.ctx, "下一步", func() (bool, error) {
+	return apiclient.WaitUntil(w.ctx, "下一步", func() (bool, error) {
 		later, err := w.look()
 		return later.Case.Seq > d.Case.Seq, err
 	})
@@ -269,7 +269,7 @@ func (w *walk) advance() error {
 	if err != nil {
 		return err
 	}
-	return until(w.ctx, "今天的待办", func() (bool, error) {
+	return apiclient.WaitUntil(w.ctx, "今天的待办", func() (bool, error) {
 		for {
 			d, err := w.look()
 			if err != nil {
@@ -313,7 +313,7 @@ func (a *agenda) library() {
 		{"停车、占道", "消防通道上天天停着车。", "2 号楼和 3 号楼之间"},
 	} {
 		p := a.story()
-		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, nil, new(Reported)),
+		a.in(lastWeek-2+min(2*i, 2), p.reports(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, new(apiclient.ReportReceipt)),
 			p.says("grid", "up", "网格上处理不了。", "wg0101.gu"))
 		switch i {
 		case 0:

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/party"
 )
@@ -75,7 +76,7 @@ func (p *player) party() error {
 	if err := p.answer(secretary, party.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
-	return until(p.ctx, "办结", func() (bool, error) {
+	return apiclient.WaitUntil(p.ctx, "办结", func() (bool, error) {
 		d, err := p.look()
 		if err == nil && !d.Case.State.Open() {
 			p.expect("槐荫社区党组织", d.Case.Result, "新一届党组织已产生：应选 5 人，当选 5 人")

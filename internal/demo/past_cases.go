@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -26,7 +27,7 @@ func (p *player) files(login string, kind procedure.Kind, form any) func() error
 		if err == nil {
 			p.number, err = c.File(p.ctx, kind, form)
 		}
-		if problem := (*Problem)(nil); errors.As(err, &problem) {
+		if problem := (*apiclient.Problem)(nil); errors.As(err, &problem) {
 			return fmt.Errorf("%s：%w %v", kind, err, problem.Errors)
 		}
 		return err
@@ -63,7 +64,7 @@ func (p *player) opens(kind procedure.Kind) func() error {
 		if err != nil {
 			return err
 		}
-		return until(p.ctx, "子办件", func() (bool, error) {
+		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
 			var opened struct{ Items []struct{} }
 			err := c.Get(p.ctx, "/cases?kind="+string(kind), &opened)
 			return len(opened.Items) > 0, err

@@ -1,8 +1,6 @@
 package demo
 
 import (
-	"net/http"
-
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/rules"
 )
@@ -25,7 +23,7 @@ func (a *agenda) contract() {
 		if err != nil {
 			return err
 		}
-		if err := c.Do(b.ctx, http.MethodPost, "/contracts", terms, &b.contract); err != nil {
+		if err := c.Post(b.ctx, "/contracts", terms, &b.contract); err != nil {
 			return err
 		}
 		return b.writes(deciding, "review", contracts.Review{Seq: contracts.Registration, Approved: true})

@@ -3,10 +3,9 @@ package demo
 import (
 	"fmt"
 	"net/http"
-	"net/http/cookiejar"
 	"net/url"
-	"strings"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 )
@@ -20,7 +19,7 @@ var (
 // registers is the act of opening a supplier's account.
 func (p *player) registers(who contracts.Provider) func() error {
 	return func() error {
-		return p.supplierPost(nil, "/register", url.Values{
+		return p.supplierPost(apiclient.New(p.base), "/register", url.Values{
 			"code": {who.Code}, "name": {who.Name}, "contact": {who.Name + "联系人"}, "phone": {"13900" + who.Code[11:17]}, "password": {Password}, "again": {Password},
 		})
 	}
@@ -29,28 +28,18 @@ func (p *player) registers(who contracts.Provider) func() error {
 // inquires is the act of sending a question about the player's purchase. It puts the supplier on the buyer's list.
 func (p *player) inquires(who contracts.Provider, question string) func() error {
 	return func() error {
-		jar, err := cookiejar.New(nil)
-		if err != nil {
+		c := apiclient.New(p.base)
+		if err := p.supplierPost(c, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {
 			return err
 		}
-		if err := p.supplierPost(jar, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {
-			return err
-		}
-		return p.supplierPost(jar, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(procedure.AboutQuestion)}, "points": {question}})
+		return p.supplierPost(c, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(procedure.AboutQuestion)}, "points": {question}})
 	}
 }
 
-// supplierPost submits a form on the suppliers' pages. jar holds the session and may be nil.
-func (p *player) supplierPost(jar http.CookieJar, path string, form url.Values) error {
-	r, err := http.NewRequestWithContext(p.ctx, http.MethodPost, p.base+"/gys"+path, strings.NewReader(form.Encode()))
-	if err != nil {
-		return err
-	}
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	c := Anonymous(p.base)
-	c.http.Jar = jar
-	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	if err := c.send(r, nil); err != nil {
+// supplierPost submits a form on the suppliers' pages, and does not load the page that follows.
+func (p *player) supplierPost(c *apiclient.Client, path string, form url.Values) error {
+	c.HTTP.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	if err := c.Post(p.ctx, "//gys"+path, apiclient.Form(form), nil); err != nil {
 		return fmt.Errorf("供应商网页 %s：%w", path, err)
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/remedy"
@@ -43,7 +44,7 @@ func civil(s string) calendar.Date {
 // Purchase plays the purchase of 居家养老 for three communities, by 竞争性磋商 across the National Day break of 2026: a 质疑 stops the signing,
 // an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	b := homeCare(p)
 	if err := p.at("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
@@ -127,11 +128,11 @@ func (b *buyer) overlong() error {
 	long := b.form
 	long.Steady, long.Until = true, civil("2029-12-31")
 	_, err = c.File(b.ctx, purchase.Kind, long)
-	var problem *Problem
+	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("37 个月的服务没有被拦下：%w", err)
 	}
-	b.expect("服务 37 个月：被拦下", problem.Says(rules.CodeTerm), true)
+	b.expect("服务 37 个月：被拦下", problem.HasCode(rules.CodeTerm), true)
 	return nil
 }
 
@@ -319,7 +320,7 @@ func (b *buyer) late() error {
 	}
 	letter := remedy.Form{Purchase: b.number, Challenge: b.letter, By: b.form.Asked[1], Received: civil("2026-12-03"), Points: "不服质疑答复。"}
 	_, err = c.File(b.ctx, purchase.Complaint, letter)
-	var problem *Problem
+	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)
 	}

@@ -3,9 +3,9 @@ package demo
 import (
 	"errors"
 	"fmt"
-	"net/http"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -46,7 +46,7 @@ func (b *buyer) registered() error {
 	for i := range terms.Milestones {
 		terms.Milestones[i].Items = parts
 	}
-	if err := c.Do(b.ctx, http.MethodPost, "/contracts", terms, &b.contract); err != nil {
+	if err := c.Post(b.ctx, "/contracts", terms, &b.contract); err != nil {
 		return fmt.Errorf("登记合同：%w", err)
 	}
 	b.note("梧桐里街道（%s）登记合同 %s，分 %d 期", c.Name, terms.Number, len(terms.Milestones))
@@ -61,7 +61,7 @@ func (b *buyer) writes(login, part string, entry any) error {
 	}
 	body := map[string]any{part: entry}
 	var now booked // what an answer leaves out must not stay from the one before
-	if err := c.Do(b.ctx, http.MethodPost, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
+	if err := c.Post(b.ctx, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
 		return err
 	}
 	b.contract = now
@@ -108,7 +108,7 @@ func (b *buyer) paid(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)
 	p := contracts.Payment{Milestone: part, Fen: s.Accepted + 1, Day: day, Voucher: fmt.Sprintf("WTL-%d", part)}
-	var problem *Problem
+	var problem *apiclient.Problem
 	err := b.writes(buying, "payment", p)
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("多付一分钱没有被拦下：%w", err)

@@ -3,52 +3,23 @@ package demo
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"image"
 	"image/color"
 	"image/jpeg"
 	"io"
-	"net/http"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/internal/apiclient"
 )
 
 // Report plays 我要报事 from a resident's phone to the call back, and then a procedure that an administrator makes himself. It returns an
 // error for every date that is not what the district's matrix and the calendar say.
 func Report(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}
+	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 	err := inTurn(p.lampIsOut, p.ownProcedure)
 	return errors.Join(append(p.wrong, err)...)
-}
-
-// Reported is what a resident keeps of his report.
-type Reported struct{ Number, Code string }
-
-// Report files a public procedure as a resident does; picture may be nil.
-func (c *Client) Report(ctx context.Context, kind procedure.Kind, form any, picture []byte) (r Reported, err error) {
-	text, err := json.Marshal(form)
-	if err != nil {
-		return r, err
-	}
-	err = c.upload(ctx, "/public/cases", "pictures", "照片.jpg", picture, map[string]string{"kind": string(kind), "form": string(text), "notice": "1"}, &r)
-	return r, err
-}
-
-// Followed is what a resident reads under his code.
-type Followed struct {
-	Open          bool
-	Sentence, Due string
-	Steps         []struct{ Text, Note string }
-	Asks          []struct{ Task, Answer, Label string }
-}
-
-// Follow asks for a report by its code.
-func (c *Client) Follow(ctx context.Context, code string) (f Followed, err error) {
-	err = c.Do(ctx, http.MethodPost, "/public/cases/follow", map[string]string{"code": code}, &f)
-	return f, err
 }
 
 // nightPicture is a dark street with one lamp that burns.
@@ -65,9 +36,9 @@ func nightPicture() []byte {
 }
 
 // reports is the act of a resident who reports something.
-func (p *player) reports(form map[string]any, picture []byte, kept *Reported) func() error {
+func (p *player) reports(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
 	return func() (err error) {
-		*kept, err = Anonymous(p.base).Report(p.ctx, kindOf("report"), form, picture)
+		*kept, err = apiclient.New(p.base).FileReport(p.ctx, kindOf("report"), form, pictures...)
 		p.number = kept.Number
 		return err
 	}
@@ -76,15 +47,15 @@ func (p *player) reports(form map[string]any, picture []byte, kept *Reported) fu
 // lampIsOut is the worked example: 路灯不亮 on a Friday evening.
 func (p *player) lampIsOut() error {
 	const phone = "13900000731"
-	var r Reported
-	resident := Anonymous(p.base)
+	var r apiclient.ReportReceipt
+	resident := apiclient.New(p.base)
 	reads := func(login string, wanted bool) func() error {
 		return func() error {
 			c, err := p.as(login)
 			if err != nil {
 				return err
 			}
-			page, err := c.Fetch(p.ctx, "/cases/"+p.number)
+			page, err := c.Download(p.ctx, "/cases/"+p.number)
 			p.expect(c.Name+"看得到居民的电话", bytes.Contains(page, []byte(phone)), wanted)
 			return err
 		}
@@ -92,7 +63,7 @@ func (p *player) lampIsOut() error {
 	return inTurn(
 		func() error { return p.at("2026-11-20 19:40") },
 		p.reports(map[string]any{"topic": "路灯、楼道灯不亮", "what": "楼前的路灯两个晚上没有亮了。", "community": "0101", "place": "3-1 楼前", "phone": phone},
-			nightPicture(), &r),
+			&r, nightPicture()),
 		func() error {
 			p.note("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
 			t, err := p.task("wg0101.gu", "grid")
@@ -115,7 +86,7 @@ func (p *player) lampIsOut() error {
 		reads("cy.ye", true),
 		func() error { return p.at("2026-11-23 19:00") },
 		func() error {
-			f, err := resident.Follow(p.ctx, r.Code)
+			f, err := resident.FollowReport(p.ctx, r.Code)
 			if err != nil || len(f.Asks) == 0 {
 				return fmt.Errorf("居民没有被问到是否满意：%w", err)
 			}
@@ -123,7 +94,7 @@ func (p *player) lampIsOut() error {
 			p.expect("给居民的答复", f.Steps[len(f.Steps)-1].Note, "已换好线路，今晚起照常亮灯。")
 			p.expect("居民看得到上报的理由", strings.Contains(fmt.Sprint(f), "电工"), false)
 			ask := f.Asks[0]
-			err = resident.Do(p.ctx, http.MethodPost, "/public/cases/answer", map[string]string{"code": r.Code, "task": ask.Task, "answer": ask.Answer}, &f)
+			f, err = resident.AnswerReport(p.ctx, r.Code, ask.Task, ask.Answer)
 			p.note("居民答复回访：%s", ask.Label)
 			p.expect("结果", f.Sentence, "已答复居民，回访：满意。")
 			return err

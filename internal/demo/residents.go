@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 )
@@ -52,7 +53,7 @@ func (v *vote) evening(days int) error {
 // shown holds 居务公开 to the 15 days of the law, of which the first does not count.
 func (v *vote) shown() error {
 	v.player.number = v.number
-	return until(v.ctx, "居务公开", func() (bool, error) {
+	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {
 		d, err := v.look()
 		for _, k := range d.Deadlines {
 			if k.Clock == "display" {

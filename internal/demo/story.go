@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -36,12 +37,12 @@ func (p *player) refused() error {
 		return err
 	}
 	_, err = c.File(p.ctx, admission.Kind, CounterExample())
-	var problem *Problem
+	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("负面清单没有拦住「商户扫码率 95%%」：%w", err)
 	}
 	p.note("区商务局（%s）申请「商户扫码率 95%%」：被拦下", c.Name)
-	p.expect("负面清单拦截", problem.Says("admission.negative_list"), true)
+	p.expect("负面清单拦截", problem.HasCode("admission.negative_list"), true)
 	for _, e := range problem.Errors {
 		if e.Code == "admission.negative_list" {
 			fmt.Fprintf(p.out, "                    %s\n", e.Message)
@@ -229,8 +230,8 @@ func (p *player) carriedOut() error {
 	if err := p.at("2026-12-21 00:01"); err != nil {
 		return err
 	}
-	var d detail
-	err = until(p.ctx, "到期退出", func() (bool, error) {
+	var d apiclient.CaseDetail
+	err = apiclient.WaitUntil(p.ctx, "到期退出", func() (bool, error) {
 		var err error
 		d, err = p.look()
 		return err == nil && !d.Case.State.Open(), err

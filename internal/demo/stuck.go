@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
 	"gongzhi/rules"
@@ -29,7 +30,7 @@ type left struct{ login, number string }
 // Stuck makes one case of each kind of standstill on a running demonstration, prints the list, mends each through the API and shows
 // that nothing of it is left. It returns an error for every kind that is not found or not mended.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
-	s := &stuck{player: &player{ctx: ctx, base: base, out: out, clients: map[string]*Client{}}}
+	s := &stuck{player: &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}}
 	now, err := s.now()
 	if err != nil {
 		return err
@@ -50,7 +51,7 @@ func (s *stuck) jump(to time.Time) error {
 	if err != nil {
 		return err
 	}
-	return c.Do(s.ctx, "POST", "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
+	return c.Post(s.ctx, "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
 func (s *stuck) pass(d time.Duration) error {
@@ -140,7 +141,7 @@ func (s *stuck) failing(number string) (failing bool, err error) {
 		return false, err
 	}
 	tries := 0
-	err = until(s.ctx, number+" 的重试", func() (bool, error) {
+	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {
 		var in struct{ Pending []struct{ Attempt int32 } }
 		err := c.Get(s.ctx, "/cases/"+number+"/inside", &in)
 		tries++

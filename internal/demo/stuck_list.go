@@ -3,7 +3,6 @@ package demo
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"net/url"
 	"strings"
 	"time"
@@ -43,7 +42,7 @@ func (s *stuck) sweep() error {
 	if err != nil {
 		return err
 	}
-	return c.Do(s.ctx, http.MethodPost, "/incidents/sweep", map[string]any{}, nil)
+	return c.Post(s.ctx, "/incidents/sweep", map[string]any{}, nil)
 }
 
 // listed are the incidents of the list that a query chooses.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 )
 
@@ -104,9 +105,8 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 			return err
 		}
 		order["version"] = t.Version
-		err := c.Do(s.ctx, http.MethodPost, "/incidents/"+t.ID+"/remedies", order, &r)
-		var problem *Problem
-		if errors.As(err, &problem) && problem.Says("incident.stale") && tries < 5 {
+		err := c.Post(s.ctx, "/incidents/"+t.ID+"/remedies", order, &r)
+		if apiclient.IsRefusal(err, "incident.stale") && tries < 5 {
 			continue
 		}
 		if err != nil {
@@ -120,14 +120,14 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 			return err
 		}
 		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n", c.Name, second.Name)
-		if err := second.Do(s.ctx, http.MethodPost, "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r); err != nil {
+		if err := second.Post(s.ctx, "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r); err != nil {
 			return err
 		}
 	}
 	for _, one := range r.Results {
 		fmt.Fprintf(s.out, "                  %s %s\n", one.Case, one.Text)
 		if !one.Done {
-			return &Problem{Status: http.StatusConflict, Detail: one.Text}
+			return &apiclient.Problem{Status: http.StatusConflict, Detail: one.Text}
 		}
 		s.expect("办成", one.Done, true)
 	}
@@ -139,7 +139,7 @@ func (s *stuck) remedy(t *trouble, order map[string]any) error {
 // refusal of the remedy is then correct, provided that nothing of the case is failing.
 func (s *stuck) repair(t *trouble, order map[string]any) error {
 	refusal := s.remedy(t, order)
-	var problem *Problem
+	var problem *apiclient.Problem
 	if !errors.As(refusal, &problem) || problem.Status != http.StatusConflict {
 		return refusal
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/apiclient"
 )
 
 // listing is a program whose list never changes.
@@ -25,8 +27,8 @@ func listing(t *testing.T, items string) *stuck {
 		}
 	}))
 	t.Cleanup(s.Close)
-	who := Anonymous(s.URL)
-	clients := map[string]*Client{"ops.bai": who, "audit.dou": who}
+	who := apiclient.New(s.URL)
+	clients := map[string]*apiclient.Client{"ops.bai": who, "audit.dou": who}
 	return &stuck{player: &player{ctx: t.Context(), base: s.URL, out: io.Discard, clients: clients}}
 }
 
@@ -76,7 +78,7 @@ func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 			_, _ = io.WriteString(w, body)
 		}))
 		t.Cleanup(server.Close)
-		s := &stuck{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*Client{"ops.bai": Anonymous(server.URL)}}}
+		s := &stuck{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)}}}
 		err := s.repair(&trouble{number: "1"}, map[string]any{"remedy": "rewind"})
 		require.Equal(t, c.accepted, err == nil, "%+v: %v", c, err)
 	}

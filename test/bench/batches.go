@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
 	"time"
 
 	"gongzhi/internal/ops"
@@ -119,7 +118,7 @@ func (u *user) rehearse(ctx context.Context, order map[string]any, all int, quic
 	for range repeat {
 		var b opsapi.BatchView
 		began := time.Now()
-		if _, err := u.call(ctx, http.MethodPost, "/batches", body, &b); err != nil {
+		if err := u.Post(ctx, "/batches", body, &b); err != nil {
 			return nil, err
 		}
 		took = append(took, time.Since(began))

@@ -80,7 +80,7 @@ func (w *workday) seed(ctx context.Context) error {
 		organiser, err := signIn(ctx, s.base, organiserLogin)
 		if err == nil {
 			defer organiser.close()
-			w.poll, err = organiser.file(ctx, refusal.Kind, refusalForm(0))
+			w.poll, err = organiser.File(ctx, refusal.Kind, refusalForm(0))
 		}
 		return err
 	})

@@ -9,7 +9,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"net/http/cookiejar"
 	"net/url"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -68,12 +68,10 @@ func requestKind(r *http.Request) string {
 // client is somebody with an address of his own, whose requests are timed. Without a login he stays anonymous.
 func (w *workday) client(ctx context.Context, address int, login string) (u *user, err error) {
 	u = phone(w.base, address)
-	if u.login = login; login != "" {
-		if u.http.Jar, err = cookiejar.New(nil); err == nil {
-			_, err = u.call(ctx, http.MethodPost, "/session", map[string]string{"login": login, "password": demo.Password}, nil)
-		}
+	if login != "" {
+		err = u.SignIn(ctx, login, demo.Password)
 	}
-	u.http.Transport = timedTransport{u.http.Transport, w}
+	u.HTTP.Transport = timedTransport{u.HTTP.Transport, w}
 	return u, err
 }
 
@@ -101,7 +99,7 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 			return nil, err
 		}
 		w.desks[i] = &desk{user: u, day: w}
-		byLogin[u.login] = w.desks[i]
+		byLogin[u.Login] = w.desks[i]
 	}
 	present := func(holders []procedure.Holder) (list []procedure.Holder) {
 		return slices.DeleteFunc(slices.Clone(holders), func(h procedure.Holder) bool { return byLogin[w.area.actors[h].User] == nil })
@@ -112,14 +110,14 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 		if n%4 > 0 {
 			form := refusalForm(n)
 			form.Department = department.Unit
-			_, err := byLogin[w.area.actors[community].User].file(ctx, refusal.Kind, form)
+			_, err := byLogin[w.area.actors[community].User].File(ctx, refusal.Kind, form)
 			return err
 		}
 		form := demo.Sample()
 		form.Title, form.Communities = fmt.Sprintf("协助%s（第 %d 批）", matters[n%len(matters)], n), []string{community.Unit}
 		form.Start = calendar.DateOf(time.Now()).AddDays(70)
 		form.End = form.Start.AddDays(30)
-		_, err := byLogin[w.area.actors[department].User].file(ctx, admission.Kind, form)
+		_, err := byLogin[w.area.actors[department].User].File(ctx, admission.Kind, form)
 		return err
 	}
 	if err := w.together(ctx, w.open/2, func(ctx context.Context, _, n int) error { return file(ctx, n) }); err != nil {
@@ -138,14 +136,7 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 
 // follow reads the event stream until ctx ends, and reloads the desk shortly after news, as the console does.
 func (d *desk) follow(ctx context.Context) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, d.base+"/stream", nil)
-	if err != nil {
-		d.day.note("stream", 0, err)
-		return
-	}
-	stream := *d.http
-	stream.Timeout = 0
-	resp, err := stream.Do(r)
+	resp, err := d.Stream(ctx, apiclient.Request{Method: http.MethodGet, Path: "/stream"})
 	if err != nil {
 		d.day.note("stream", 0, err)
 		return
@@ -194,9 +185,8 @@ func (p *reloadPace) delay() time.Duration {
 
 // reload asks for what the desk shows.
 func (d *desk) reload(ctx context.Context) error {
-	ctx = context.WithValue(ctx, unattended{}, true)
 	var list record.Page[struct{ Task struct{ ID string } }]
-	if err := errors.Join(d.get(ctx, "/tasks/counts", nil), d.get(ctx, "/tasks?box=todo", &list)); err != nil {
+	if err := errors.Join(d.getUnattended(ctx, "/tasks/counts", nil), d.getUnattended(ctx, "/tasks?box=todo", &list)); err != nil {
 		return err
 	}
 	d.mu.Lock()
@@ -208,12 +198,21 @@ func (d *desk) reload(ctx context.Context) error {
 	return nil
 }
 
+// getUnattended reads as a page does by itself, which does not keep the session alive.
+func (d *desk) getUnattended(ctx context.Context, path string, into any) error {
+	r, err := d.Send(ctx, apiclient.Request{Method: http.MethodGet, Path: path, Header: map[string]string{auth.Unattended: "yes"}})
+	if err != nil {
+		return err
+	}
+	return r.Decode(into)
+}
+
 func (d *desk) browseOnce(ctx context.Context) error {
 	paths := append(searching("/cases?", matters[rand.IntN(len(matters))]), "/cases", "/cases?sort=changed", "/tasks?box=done", "/copies", "/me/messages")
-	if strings.HasSuffix(d.login, "street-head") {
+	if strings.HasSuffix(d.Login, "street-head") {
 		paths = []string{"/overview"}
 	}
-	return d.get(ctx, paths[rand.IntN(len(paths))], nil)
+	return d.Get(ctx, paths[rand.IntN(len(paths))], nil)
 }
 
 // decide has somebody open one of the tasks on all desks, and give its first answer.
@@ -232,7 +231,7 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 			Needs   struct{ Target, Attachment bool }
 		}
 	}
-	if err := errors.Join(d.get(ctx, "/cases/"+number, &detail), d.get(ctx, "/cases/"+number+"/events?limit=200", nil)); err != nil {
+	if err := errors.Join(d.Get(ctx, "/cases/"+number, &detail), d.Get(ctx, "/cases/"+number+"/events?limit=200", nil)); err != nil {
 		return err
 	}
 	for _, a := range detail.Actions {
@@ -240,11 +239,11 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 			continue
 		}
 		for _, body := range []map[string]any{{"action": procedure.ActRead}, {"action": a.Action, "answer": a.Answer, "opinion": "情况属实。"}} {
-			var r result
-			if _, err := d.call(ctx, http.MethodPost, "/tasks/"+url.PathEscape(task)+"/actions", body, &r); err != nil {
+			var r apiclient.Result
+			if err := d.Post(ctx, "/tasks/"+url.PathEscape(task)+"/actions", body, &r); err != nil {
 				return err
 			}
-			if r.State == string(record.CommandPending) {
+			if r.State == record.CommandPending {
 				return errors.New("an action was not confirmed in time")
 			}
 		}
@@ -279,8 +278,7 @@ func (w *workday) vote(ctx context.Context, n int) error {
 	voter, _ := w.client(ctx, len(w.desks)+n, "")
 	defer voter.close()
 	body := map[string]any{"code": w.secret.Code(w.poll, voterNo(n+1, w.voters())), "choice": choice(n + 1)}
-	_, err := voter.call(ctx, http.MethodPost, "/vote/cast", body, nil)
-	return err
+	return voter.Post(ctx, "/vote/cast", body, nil)
 }
 
 // reporting returns the work of one report. It is filed in 星梧区, which has the procedure.

@@ -14,7 +14,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 )
 
@@ -72,14 +71,7 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	}
 	defer closeAll(office)
 
-	decide := func(ctx context.Context, client, i int) (bool, error) {
-		var r result
-		status, err := office[client].decide(ctx, tasks[i], procedure.Known, &r)
-		if err == nil && status == http.StatusOK && r.Case == nil {
-			err = errors.New("a decision was answered without its case")
-		}
-		return status == http.StatusOK, err
-	}
+	decide := func(ctx context.Context, client, i int) (bool, error) { return office[client].decide(ctx, tasks[i]) }
 	update := func(ctx context.Context, _, i int) (bool, error) { return true, plain.update(ctx, ids[i], "decide") }
 	commit := func(ctx context.Context, id string) error {
 		_, err := raw.ExecContext(ctx, "INSERT INTO bare_commits VALUES ("+raw.mark+"1)", id)
@@ -126,8 +118,7 @@ func overHTTP(clients int, work act) (asked act, stop func()) {
 		users[i] = visitor(server.URL)
 	}
 	asked = func(ctx context.Context, client, i int) (bool, error) {
-		_, _, err := users[client].send(ctx, http.MethodPost, "/", i)
-		return true, err
+		return true, users[client].Post(ctx, "/", i, nil)
 	}
 	return asked, func() { closeAll(users); server.Close() }
 }
@@ -154,7 +145,7 @@ func (b *bench) fileRefusals(ctx context.Context, base string, n int) ([]string,
 	defer closeAll(directors)
 	tasks := make([]string, n)
 	err = b.together(ctx, n, func(ctx context.Context, client, i int) error {
-		number, err := directors[client].file(ctx, refusal.Kind, refusalForm(i))
+		number, err := directors[client].File(ctx, refusal.Kind, refusalForm(i))
 		if err != nil {
 			return err
 		}
@@ -177,7 +168,7 @@ func (b *bench) decided(ctx context.Context, u *user, tasks []string) error {
 		var d struct {
 			Task record.Task `json:"task"`
 		}
-		if err := u.get(ctx, "/tasks/"+url.PathEscape(tasks[i]), &d); err != nil {
+		if err := u.Get(ctx, "/tasks/"+url.PathEscape(tasks[i]), &d); err != nil {
 			return err
 		}
 		if d.Task.State != record.TaskDone {

@@ -59,7 +59,7 @@ func elections(ctx context.Context, b *bench) error {
 					Parts []json.RawMessage `json:"parts"`
 				}]
 				began := time.Now()
-				if err := u.get(ctx, "/elections", &page); err != nil {
+				if err := u.Get(ctx, "/elections", &page); err != nil {
 					return err
 				}
 				all = append(all, time.Since(began))
@@ -87,10 +87,11 @@ func bringRoll(ctx context.Context, base, number string, n int) (checked, stored
 		name := strings.Map(func(r rune) rune { return []rune("甲乙丙丁戊己庚辛壬癸")[r-'0'] }, strconv.Itoa(i)) // figures would be no name
 		file = fmt.Appendf(file, "示例-%s,%s,%d组,%d,%d,%d,本地户籍,是,否\n", name, id, 1+i/60, 1+i/60, 1+i/30%2, 101+i%30/5*100+i%5)
 	}
-	c, err := demo.SignIn(ctx, base, "jd01.jin", demo.Password)
+	c, err := signIn(ctx, base, "jd01.jin")
 	if err != nil {
 		return 0, 0, err
 	}
+	defer c.close()
 	path := "/elections/" + number + "/roll"
 	var report struct{ Good int }
 	began := time.Now()

@@ -174,7 +174,7 @@ func (x *breaker) wait(ctx context.Context, all []broken) error {
 	defer tick.Stop()
 	for time.Now().Before(limit) {
 		if x.quick {
-			if _, err := x.operator.call(ctx, "POST", "/incidents/sweep", map[string]any{}, nil); err != nil {
+			if err := x.operator.Post(ctx, "/incidents/sweep", map[string]any{}, nil); err != nil {
 				return err
 			}
 		}
@@ -212,7 +212,7 @@ func (x *breaker) listed(ctx context.Context, f *broken) (bool, error) {
 		path += "&case=" + url.QueryEscape(f.number)
 	}
 	var list record.Page[opsapi.IncidentView]
-	if err := x.operator.get(ctx, path, &list); err != nil || len(list.Items) == 0 {
+	if err := x.operator.Get(ctx, path, &list); err != nil || len(list.Items) == 0 {
 		return false, err
 	}
 	f.took = time.Since(f.at)
@@ -251,15 +251,14 @@ func (x *breaker) manned(ctx context.Context) (string, error) {
 	if err := a.man(ctx, x.store, func(procedure.Holder) bool { return true }); err != nil {
 		return "", err
 	}
-	number, err := x.director.file(ctx, refusal.Kind, refusal.Form{Matter: "替网点张贴海报", Department: code,
+	number, err := x.director.File(ctx, refusal.Kind, refusal.Form{Matter: "替网点张贴海报", Department: code,
 		Demanded: calendar.DateOf(time.Now()).String(), Reason: refusal.OffList})
 	x.posts[number] = clerk // of the same name
 	return number, err
 }
 
 func (x *breaker) leave(ctx context.Context, number string) error {
-	_, err := x.admin.call(ctx, "DELETE", "/posts/"+x.posts[number], nil, nil)
-	return err
+	return x.admin.Do(ctx, "DELETE", "/posts/"+x.posts[number], nil, nil)
 }
 
 // unknown puts a workflow in the place of a case's that no worker knows: a deployment without one of its procedures.

@@ -4,20 +4,19 @@ import (
 	"bytes"
 	"context"
 	crand "crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"image"
 	"image/jpeg"
 	"image/png"
 	"io"
-	"mime/multipart"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/procedure/admission"
 )
@@ -98,32 +97,18 @@ func (u *user) fileWithAttachments(ctx context.Context, size int) (string, error
 		content := make([]byte, size)
 		_, _ = crand.Read(content) // never fails
 		copy(content, "%PDF-1.7\n")
-		var body bytes.Buffer
-		form := multipart.NewWriter(&body)
-		part, _ := form.CreateFormFile("file", "材料.pdf") // memory takes all of it
-		_, _ = part.Write(content)
-		_ = form.Close()
-		var file struct{ ID string }
-		if _, err := u.call(ctx, http.MethodPost, "/attachments", parts{body.Bytes(), form.FormDataContentType()}, &file); err != nil {
+		id, err := u.Attach(ctx, "材料.pdf", content)
+		if err != nil {
 			return "", err
 		}
-		ids = append(ids, file.ID)
+		ids = append(ids, id)
 	}
-	var r result
-	if _, err := u.call(ctx, http.MethodPost, "/cases", map[string]any{"kind": admission.Kind, "form": demo.Sample(), "files": ids}, &r); err != nil {
-		return "", err
-	}
-	return r.Number, u.settled(ctx, r)
+	return u.File(ctx, admission.Kind, demo.Sample(), ids...)
 }
 
 // download posts an empty object, and saves the response.
 func (u *user) download(ctx context.Context, path, name string) error {
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, u.base+path, bytes.NewReader(json.RawMessage("{}")))
-	if err != nil {
-		return err
-	}
-	r.Header.Set("Content-Type", "application/json")
-	resp, err := u.http.Do(r)
+	resp, err := u.Stream(ctx, apiclient.Request{Method: http.MethodPost, Path: path, Body: struct{}{}, Key: apiclient.NoKey})
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -10,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/store"
 )
@@ -140,13 +140,13 @@ func (u *user) browse(ctx context.Context, path string) ([]look, error) {
 	var out []look
 	for range 2 {
 		began := time.Now()
-		status, raw, err := u.send(ctx, http.MethodGet, path, nil)
-		out = append(out, look{who: u.login, path: path, took: time.Since(began), failed: err})
-		if status == 0 || ctx.Err() != nil {
+		r, err := u.Send(ctx, apiclient.Request{Method: http.MethodGet, Path: path})
+		if err != nil {
 			return nil, err
 		}
+		out = append(out, look{who: u.Login, path: path, took: time.Since(began), failed: r.Err()})
 		var list struct{ Next string }
-		if err != nil || json.Unmarshal(raw, &list) != nil || list.Next == "" { // an array, or the last page
+		if r.Decode(&list) != nil || list.Next == "" { // an array, or the last page
 			break
 		}
 		mark := "?"
@@ -165,7 +165,7 @@ func findThings(ctx context.Context, u *user) (things, error) {
 	t := things{"{case}": nil, "{ledger}": nil, "{task}": nil}
 	for _, sort := range []string{"due", "changed", "started"} {
 		var list record.Page[record.Case]
-		if err := u.get(ctx, "/cases?limit=200&sort="+sort, &list); err != nil {
+		if err := u.Get(ctx, "/cases?limit=200&sort="+sort, &list); err != nil {
 			return t, err
 		}
 		for _, c := range list.Items {
@@ -178,7 +178,7 @@ func findThings(ctx context.Context, u *user) (things, error) {
 			Tasks     []record.Task     `json:"tasks"`
 			Deadlines []record.Deadline `json:"deadlines"`
 		}
-		if err := u.get(ctx, "/cases/"+cases[i], &d); err != nil {
+		if err := u.Get(ctx, "/cases/"+cases[i], &d); err != nil {
 			return t, err
 		}
 		for _, task := range d.Tasks {

@@ -45,7 +45,7 @@ func people(ctx context.Context, b *bench) error {
 						More   int
 					}
 					began := time.Now()
-					if err := u.get(ctx, "/people?text="+url.QueryEscape(text), &page); err != nil {
+					if err := u.Get(ctx, "/people?text="+url.QueryEscape(text), &page); err != nil {
 						return err
 					}
 					found = append(found, time.Since(began))
@@ -57,7 +57,7 @@ func people(ctx context.Context, b *bench) error {
 			began := time.Now()
 			for after, all := "", 0; all < n; {
 				var page []struct{ User string }
-				if err := u.get(ctx, "/users?after="+url.QueryEscape(after), &page); err != nil {
+				if err := u.Get(ctx, "/users?after="+url.QueryEscape(after), &page); err != nil {
 					return err
 				}
 				if len(page) == 0 {

@@ -29,7 +29,7 @@ func recovery(ctx context.Context, b *bench) error {
 	filing, err := b.onProgram(ctx, binary, dir, "tjj.sun", b.lost, func(ctx context.Context, u *user, i int) (err error) {
 		form := demo.Sample()
 		form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
-		numbers[i], err = u.file(ctx, admission.Kind, form)
+		numbers[i], err = u.File(ctx, admission.Kind, form)
 		return err
 	})
 	if err != nil {
@@ -38,11 +38,7 @@ func recovery(ctx context.Context, b *bench) error {
 	// review answers the first task of every other case.
 	review := func(first int) (time.Duration, error) {
 		return b.onProgram(ctx, binary, dir, "office.qian", (b.lost+1-first)/2, func(ctx context.Context, u *user, i int) error {
-			task, err := u.task(ctx, numbers[first+2*i], admission.FormalReview.Name, "")
-			if err != nil {
-				return err
-			}
-			return u.answer(ctx, task, procedure.Accept)
+			return u.answer(ctx, numbers[first+2*i], admission.FormalReview.Name, "", procedure.Accept, "")
 		})
 	}
 	before, err := review(0)

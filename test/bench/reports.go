@@ -3,20 +3,16 @@ package main
 import (
 	"bytes"
 	"context"
-	crand "crypto/rand"
-	"encoding/json"
 	"fmt"
 	"image"
 	"image/jpeg"
 	"math/rand/v2"
-	"mime/multipart"
 	"net"
 	"net/http"
 	"sync"
 	"time"
 
-	"gongzhi/internal/demo"
-	"gongzhi/procedure"
+	"gongzhi/internal/apiclient"
 )
 
 // reports measures a day of 我要报事: every report is filed with a picture, handed up once, solved, read and answered by its resident.
@@ -72,51 +68,28 @@ func photo() []byte {
 // phone is a resident with an address of his own on this machine: one address may file only so many.
 func phone(base string, i int) *user {
 	u := visitor(base)
-	u.http.Transport = &http.Transport{DialContext: (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(1+i%250))}}).DialContext}
+	u.HTTP.Transport = &http.Transport{DialContext: (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(1+i%250))}}).DialContext}
 	return u
 }
 
-func (u *user) report(ctx context.Context, i int, pictures ...[]byte) (r demo.Reported, err error) {
-	var body bytes.Buffer
-	form := multipart.NewWriter(&body)
-	_ = form.WriteField("kind", "xw-report") // memory takes all of it
-	_ = form.WriteField("form", fmt.Sprintf(`{"topic":"路灯、楼道灯不亮","what":"不亮了","community":"0101","place":"%d 号灯"}`, i))
-	for _, picture := range pictures {
-		part, _ := form.CreateFormFile("pictures", "照片.jpg")
-		_, _ = part.Write(picture)
-	}
-	_ = form.Close()
-	_, answer, err := u.sendAs(ctx, http.MethodPost, "/public/cases", crand.Text(), parts{body.Bytes(), form.FormDataContentType()})
-	if err != nil {
-		return r, err
-	}
-	return r, json.Unmarshal(answer, &r)
+func (u *user) report(ctx context.Context, i int, pictures ...[]byte) (apiclient.ReportReceipt, error) {
+	form := map[string]any{"topic": "路灯、楼道灯不亮", "what": "不亮了", "community": "0101", "place": fmt.Sprintf("%d 号灯", i)}
+	return u.FileReport(ctx, "xw-report", form, pictures...)
 }
 
-func settle(ctx context.Context, r demo.Reported, resident, grid, director *user) error {
-	for _, step := range []struct {
-		by     *user
-		stage  string
-		answer procedure.Answer
-	}{{grid, "grid", "up"}, {director, "local", "solved"}} {
-		task, err := step.by.task(ctx, r.Number, step.stage, "0101")
-		if err != nil {
-			return err
-		}
-		var done result
-		if _, err = step.by.call(ctx, http.MethodPost, "/tasks/"+task+"/actions", map[string]any{"action": "answer", "answer": step.answer, "opinion": "已处理"}, &done); err == nil {
-			err = step.by.settled(ctx, done)
-		}
-		if err != nil {
-			return err
-		}
+func settle(ctx context.Context, r apiclient.ReportReceipt, resident, grid, director *user) error {
+	if err := grid.answer(ctx, r.Number, "grid", "0101", "up", "已处理"); err != nil {
+		return err
 	}
-	var f demo.Followed
-	if _, err := resident.call(ctx, http.MethodPost, "/public/cases/follow", map[string]string{"code": r.Code}, &f); err != nil || len(f.Asks) == 0 {
+	if err := director.answer(ctx, r.Number, "local", "0101", "solved", "已处理"); err != nil {
+		return err
+	}
+	status, err := resident.FollowReport(ctx, r.Code)
+	if err != nil || len(status.Asks) == 0 {
 		return fmt.Errorf("%s is not called back: %w", r.Number, err)
 	}
-	_, err := resident.call(ctx, http.MethodPost, "/public/cases/answer", map[string]string{"code": r.Code, "task": f.Asks[0].Task, "answer": f.Asks[0].Answer}, &f)
-	if err == nil && f.Open {
+	status, err = resident.AnswerReport(ctx, r.Code, status.Asks[0].Task, status.Asks[0].Answer)
+	if err == nil && status.Open {
 		return fmt.Errorf("%s has not ended", r.Number)
 	}
 	return err

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/http"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -17,7 +16,6 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/embedded"
-	"gongzhi/procedure"
 )
 
 // size is how many a cluster has of each.
@@ -143,8 +141,7 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 	}
 	before := c.ticks()
 	done, err := c.stretch(ctx, 0, len(tasks), func(ctx context.Context, client, i int) (bool, error) {
-		status, err := office[client].decide(ctx, tasks[i], procedure.Known, &result{})
-		return status == http.StatusOK, err
+		return office[client].decide(ctx, tasks[i])
 	})
 	if err != nil {
 		return nil, err

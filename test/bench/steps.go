@@ -100,11 +100,7 @@ func (h *histories) answer(ctx context.Context, login, number, stage, unit strin
 	if err != nil {
 		return err
 	}
-	task, err := u.task(ctx, number, stage, unit)
-	if err != nil {
-		return err
-	}
-	return u.answer(ctx, task, a)
+	return u.answer(ctx, number, stage, unit, a, "")
 }
 
 // revision counts from the end of the hearing to the end of the joint meeting's decision, which opens the publication: each step
@@ -114,7 +110,7 @@ func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, er
 	if err != nil {
 		return nil, err
 	}
-	number, err := office.file(ctx, revision.Kind, revision.Form{Title: "增加一项", Why: "协助事项有变化", Changes: []procedure.ListChange{
+	number, err := office.File(ctx, revision.Kind, revision.Form{Title: "增加一项", Why: "协助事项有变化", Changes: []procedure.ListChange{
 		{Op: "add", Item: procedure.ListItem{Title: "协助张贴防汛通知", Kind: "assist", Department: "区应急局", Part: "张贴", Frequency: "按次", Basis: "示例"}}}})
 	if err != nil {
 		return nil, err
@@ -135,7 +131,7 @@ func (h *histories) refusal(ctx context.Context) (map[enumspb.EventType]int, err
 	if err != nil {
 		return nil, err
 	}
-	number, err := director.file(ctx, refusal.Kind, refusalForm(0))
+	number, err := director.File(ctx, refusal.Kind, refusalForm(0))
 	if err != nil {
 		return nil, err
 	}

@@ -55,7 +55,7 @@ func (x *standstill) pages(ctx context.Context, s *shape) error {
 		measured = append(measured, seen...)
 	}
 	var counts ops.Counts
-	if err := x.operator.get(ctx, "/incidents/counts", &counts); err != nil {
+	if err := x.operator.Get(ctx, "/incidents/counts", &counts); err != nil {
 		return err
 	}
 	var kinds []string
@@ -81,7 +81,7 @@ func (x *standstill) find(ctx context.Context, u *user) (things, error) {
 	}
 	for _, kind := range ops.Kinds() {
 		var list record.Page[opsapi.IncidentView]
-		if err := u.get(ctx, "/incidents?limit=20&kind="+string(kind), &list); err != nil {
+		if err := u.Get(ctx, "/incidents?limit=20&kind="+string(kind), &list); err != nil {
 			return t, err
 		}
 		for _, i := range list.Items {

@@ -3,13 +3,13 @@ package main
 import (
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
 	"gongzhi/store"
@@ -52,7 +52,7 @@ func (x *standstill) sweeps(ctx context.Context, closed int) (swept, error) {
 		out.took = append(out.took, took)
 	}
 	var runs opsapi.RunsView
-	if err := x.operator.get(ctx, "/incidents/runs", &runs); err != nil {
+	if err := x.operator.Get(ctx, "/incidents/runs", &runs); err != nil {
 		return out, err
 	}
 	var parts []string
@@ -76,11 +76,11 @@ func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 	began, key := time.Now(), rand.Text()
 	var s opsapi.Swept
 	for !s.Done {
-		_, answer, err := x.operator.sendAs(ctx, http.MethodPost, "/incidents/sweep", key, map[string]any{})
-		if err == nil {
-			err = json.Unmarshal(answer, &s)
-		}
+		r, err := x.operator.Send(ctx, apiclient.Request{Method: http.MethodPost, Path: "/incidents/sweep", Key: key, Body: map[string]any{}})
 		if err != nil {
+			return 0, err
+		}
+		if err := r.Decode(&s); err != nil {
 			return 0, err
 		}
 	}

@@ -118,7 +118,7 @@ func (b *bench) fill(ctx context.Context, base string) error {
 	return b.together(ctx, b.open, func(ctx context.Context, client, i int) error {
 		form := demo.Sample()
 		form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
-		_, err := users[client].file(ctx, admission.Kind, form)
+		_, err := users[client].File(ctx, admission.Kind, form)
 		return err
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"net/http"
 	"time"
 
 	"gongzhi/internal/features/elections/electorate"
@@ -42,7 +41,7 @@ func voterCards(ctx context.Context, b *bench) error {
 			defer u.close()
 			for _, format := range []string{"docx", "html"} {
 				began := time.Now()
-				_, file, err := u.send(ctx, http.MethodGet, "/documents/election.voter_cards/"+format+"?case="+number, nil)
+				file, err := u.Download(ctx, "/documents/election.voter_cards/"+format+"?case="+number)
 				took := time.Since(began)
 				if err != nil {
 					return err

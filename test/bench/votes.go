@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	pollstore "gongzhi/internal/features/polls/store"
 	"strconv"
 	"time"
 
 	"gongzhi/internal/demo"
 	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/procedure/refusal"
 	"gongzhi/rules"
 	"gongzhi/store"
@@ -53,7 +53,7 @@ func (v *voting) file(ctx context.Context) error {
 		}
 		defer organiser.close()
 		for i := range 2 {
-			number, err := organiser.file(ctx, refusal.Kind, refusalForm(i))
+			number, err := organiser.File(ctx, refusal.Kind, refusalForm(i))
 			if err != nil {
 				return err
 			}

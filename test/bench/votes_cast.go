@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"strconv"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -96,7 +95,7 @@ func (c *casters) cast(ctx context.Context, first, n int) (pace, error) {
 		voter := first + i + 1
 		var r ballot.Receipt
 		body := map[string]any{"code": c.codes[voter-1], "choice": choice(voter)}
-		if _, err := c.users[client].call(ctx, http.MethodPost, "/vote/cast", body, &r); err != nil {
+		if err := c.users[client].Post(ctx, "/vote/cast", body, &r); err != nil {
 			return err
 		}
 		if r.Choice != choice(voter) || r.N != 1 || r.Tracker != ballot.Tracker(r.Leaf) {

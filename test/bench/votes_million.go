@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	pollstore "gongzhi/internal/features/polls/store"
 	"io"
 	"net/http"
 	"net/url"
@@ -18,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/store"
 	"gongzhi/verify"
 )
@@ -159,7 +159,7 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 			Cells   []ballot.Cell
 		}
 		began := time.Now()
-		if err := organiser.get(ctx, "/polls/"+url.PathEscape(number), &board); err != nil {
+		if err := organiser.Get(ctx, "/polls/"+url.PathEscape(number), &board); err != nil {
 			return nil, err
 		}
 		took = append(took, time.Since(began))

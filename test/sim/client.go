@@ -1,11 +1,10 @@
 package sim
 
 import (
-	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
-	"mime/multipart"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -13,41 +12,80 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/server/rest"
+	"gongzhi/internal/apiclient"
 )
 
 // Client is a browser with its cookies. Paths are those of the API without its prefix; a path that begins with "//" is a page: "//gys".
 type Client struct {
 	w       *World
 	name    string
-	address string
-	cookies map[string]string
+	api     *apiclient.Client
+	cookies cookieJar
 	token   string // of a service account
 	signIn  func() // opens a session when there is none; nil: a stranger
 }
 
 // Response is what a request was answered.
 type Response struct {
-	Status  int
-	Header  http.Header
-	Body    []byte
-	Problem rest.Problem // of a refusal
+	apiclient.Response
+	Problem apiclient.Problem // of a refusal
 	w       *World
 	request string
 	repeat  func() *Response // sends the request again, with its idempotency key
 }
 
 // File is a file of a multipart request.
-type File struct {
-	Field, Name string
-	Content     []byte
+type File apiclient.File
+
+// transport hands requests to the world's program, without a network.
+type transport struct {
+	w       *World
+	address string // of the client
+}
+
+// RoundTrip implements http.RoundTripper.
+func (t transport) RoundTrip(sent *http.Request) (*http.Response, error) {
+	r := *sent
+	r.Host, r.RemoteAddr, r.RequestURI = "example.com", t.address, r.URL.RequestURI()
+	recorder := httptest.NewRecorder()
+	t.w.program.Handler.ServeHTTP(recorder, &r)
+	body := recorder.Body
+	return &http.Response{StatusCode: recorder.Code, Header: recorder.Header(), Body: io.NopCloser(body), ContentLength: int64(body.Len())}, nil
+}
+
+// cookieJar keeps cookies by name. Unlike the standard jar it ignores their expiry, which would need the wall clock.
+type cookieJar map[string]string
+
+// SetCookies implements http.CookieJar.
+func (j cookieJar) SetCookies(_ *url.URL, cookies []*http.Cookie) {
+	for _, cookie := range cookies {
+		j[cookie.Name] = cookie.Value
+		if cookie.Value == "" {
+			delete(j, cookie.Name)
+		}
+	}
+}
+
+// Cookies implements http.CookieJar.
+func (j cookieJar) Cookies(*url.URL) []*http.Cookie {
+	var cookies []*http.Cookie
+	for name, value := range j {
+		cookies = append(cookies, &http.Cookie{Name: name, Value: value})
+	}
+	return cookies
 }
 
 // Stranger is a client without an account, at an address of its own. name stands in the trace.
 func (w *World) Stranger(name string) *Client {
 	w.requests++
 	n := w.requests
-	return &Client{w: w, name: name, address: fmt.Sprintf("127.%d.%d.%d:1", n>>16&255, n>>8&255, n&255), cookies: map[string]string{}}
+	cookies := cookieJar{}
+	browser := &http.Client{
+		Transport:     transport{w: w, address: fmt.Sprintf("127.%d.%d.%d:1", n>>16&255, n>>8&255, n&255)},
+		Jar:           cookies,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+	return &Client{w: w, name: name, api: &apiclient.Client{HTTP: browser}, cookies: cookies}
 }
 
 // Get reads.
@@ -70,22 +108,18 @@ func (c *Client) Do(method, path string, body any) *Response {
 
 // PostForm sends the form of a page.
 func (c *Client) PostForm(path string, values url.Values) *Response {
-	return c.send(http.MethodPost, path, "application/x-www-form-urlencoded", []byte(values.Encode()), fmt.Sprint(values))
+	form := apiclient.Form(values)
+	return c.send(http.MethodPost, path, form.Type, form.Data, fmt.Sprint(values))
 }
 
 // Upload sends a multipart form.
 func (c *Client) Upload(path string, fields map[string]string, files ...File) *Response {
-	var body bytes.Buffer // writing to it cannot fail
-	form := multipart.NewWriter(&body)
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		_ = form.WriteField(name, fields[name])
-	}
+	var parts []apiclient.File
 	for _, f := range files {
-		part, _ := form.CreateFormFile(f.Field, f.Name)
-		_, _ = part.Write(f.Content)
+		parts = append(parts, apiclient.File(f))
 	}
-	_ = form.Close()
-	return c.send(http.MethodPost, path, form.FormDataContentType(), body.Bytes(), fmt.Sprint(fields))
+	form := apiclient.Multipart(fields, parts...)
+	return c.send(http.MethodPost, path, form.Type, form.Data, fmt.Sprint(fields))
 }
 
 // Attach uploads a small file and returns its id.
@@ -104,47 +138,27 @@ func (c *Client) send(method, path, contentType string, body []byte, summary str
 		c.tryAsLeader(method, path, contentType, body, summary)
 		c.w.requests++
 	}
-	return c.sendAs(fmt.Sprintf("sim-%020d-%08d", c.w.Seed, c.w.requests), method, path, contentType, body, summary)
+	key := fmt.Sprintf("sim-%020d-%08d", c.w.Seed, c.w.requests)
+	return c.sendWithKey(apiclient.Request{Method: method, Path: path, Key: key, Body: apiclient.Content{Type: contentType, Data: body}}, summary)
 }
 
-func (c *Client) sendAs(key, method, path, contentType string, body []byte, summary string) *Response {
+func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	w := c.w
-	if c.signIn != nil && len(c.cookies) == 0 && path != "/session" {
+	if c.signIn != nil && len(c.cookies) == 0 && q.Path != "/session" {
 		c.signIn()
 	}
-	target, page := strings.CutPrefix(path, "//")
-	if target = "/" + target; !page {
-		target = rest.Prefix + path
+	c.api.Token = c.token
+	response, err := c.api.Send(context.Background(), q)
+	if err != nil {
+		w.Fatalf("sim.request", "", "%s %s: %v", q.Method, q.Path, err)
 	}
-	req := httptest.NewRequest(method, target, bytes.NewReader(body))
-	req.RemoteAddr = c.address
-	if method != http.MethodGet {
-		req.Header.Set("Content-Type", contentType)
-		req.Header.Set("Idempotency-Key", key)
-	}
-	if c.token != "" {
-		req.Header.Set("Authorization", "Bearer "+c.token)
-	}
-	for name, value := range c.cookies {
-		req.AddCookie(&http.Cookie{Name: name, Value: value})
-	}
-	recorder := httptest.NewRecorder()
-	w.program.Handler.ServeHTTP(recorder, req)
-	for _, cookie := range recorder.Result().Cookies() {
-		if c.cookies[cookie.Name] = cookie.Value; cookie.Value == "" {
-			delete(c.cookies, cookie.Name)
-		}
-	}
-	r := &Response{Status: recorder.Code, Header: recorder.Header(), Body: recorder.Body.Bytes(), w: w, request: method + " " + path}
-	r.repeat = func() *Response { return c.sendAs(key, method, path, contentType, body, summary) }
-	if r.Status >= 400 {
-		_ = json.Unmarshal(r.Body, &r.Problem) // a page refuses in HTML
-	}
-	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(unlogged[:2], path) { // the session has ended
+	r := &Response{Response: response, Problem: response.Refusal(), w: w, request: q.Method + " " + q.Path}
+	r.repeat = func() *Response { return c.sendWithKey(q, summary) }
+	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(unlogged[:2], q.Path) { // the session has ended
 		c.signIn()
 		return r.repeat()
 	}
-	if method != http.MethodGet && !slices.Contains(unlogged, path) {
+	if q.Method != http.MethodGet && !slices.Contains(unlogged, q.Path) {
 		w.Logf("%s  %s %s → %s", c.name, r.request, summary, r)
 		if !w.racing {
 			w.advance(w.Now().Add(time.Second))
@@ -158,9 +172,7 @@ func (c *Client) sendAs(key, method, path, contentType string, body []byte, summ
 func (r *Response) OK() bool { return r.Status < 400 }
 
 // Says tells whether a refusal, or one of its parts, has a code.
-func (r *Response) Says(code string) bool {
-	return r.Problem.Code == code || slices.ContainsFunc(r.Problem.Errors, func(e rest.ProblemError) bool { return e.Code == code })
-}
+func (r *Response) Says(code string) bool { return r.Problem.HasCode(code) }
 
 // Must ends the seed unless the request was accepted.
 func (r *Response) Must() *Response {

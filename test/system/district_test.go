@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -70,18 +70,7 @@ func demonstration(t *testing.T, flags ...string) (*program, *town) {
 }
 
 // detail is the page of a case.
-type detail struct {
-	Case      record.Case        `json:"case"`
-	Tasks     []record.Task      `json:"tasks"`
-	Copies    []record.Copy      `json:"copies"`
-	Deadlines []record.Deadline  `json:"deadlines"`
-	Waits     []record.Wait      `json:"waits"`
-	Sentence  procedure.Sentence `json:"sentence"`
-	Head      struct {
-		Seq  int64  `json:"seq"`
-		Hash string `json:"hash"`
-	} `json:"head"`
-}
+type detail = apiclient.CaseDetail
 
 // look reads a case as the operator, who sees the whole district.
 func (w *town) look(t *testing.T, number string) detail {
@@ -99,13 +88,7 @@ func (w *town) events(t *testing.T, number string) []procedure.Event {
 }
 
 // result is what a write is answered with.
-type result struct {
-	Command string              `json:"command"`
-	State   record.CommandState `json:"state"`
-	Number  string              `json:"number"`
-	Seq     int64               `json:"seq"`
-	Where   string              `json:"where"`
-}
+type result = apiclient.Result
 
 // file files an application that has to be taken at once, and returns its number.
 func (w *town) file(t *testing.T, login string, kind procedure.Kind, form any) string {
@@ -125,16 +108,12 @@ func filing(kind procedure.Kind, form any) map[string]any {
 func (w *town) task(t *testing.T, number, stage, login string) record.Task {
 	t.Helper()
 	seat := w.as(t, login).seat
+	require.NotZero(t, seat, "%s has no post in the demo", login)
 	var found record.Task
 	eventually(t, "a task of "+stage+" for "+login+" in "+number, settleLimit, func() bool {
-		d := w.look(t, number)
-		i := slices.IndexFunc(d.Tasks, func(x record.Task) bool {
-			return x.Stage == stage && x.State == record.TaskOpen && x.Holder.Unit == seat.Unit && x.Holder.Role == seat.Role
-		})
-		if i >= 0 {
-			found = d.Tasks[i]
-		}
-		return i >= 0
+		var open bool
+		found, open = w.look(t, number).OpenTask(stage, seat.Unit, seat.Role)
+		return open
 	})
 	return found
 }

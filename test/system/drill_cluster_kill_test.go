@@ -104,7 +104,7 @@ func (c *crowd) repeat(t *testing.T) (written []acknowledged) {
 		case r.status == http.StatusConflict && r.says("task.closed"):
 		default:
 			require.Less(t, r.status, 300, "%s", r)
-			written = append(written, acknowledged{u.q.key, u.person.login, r.status, ""})
+			written = append(written, acknowledged{u.q.key, u.person.Login, r.status, ""})
 		}
 	}
 	return written

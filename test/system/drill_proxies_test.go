@@ -52,14 +52,14 @@ func TestDrillProxies(t *testing.T) {
 			}
 			launch(t, []string{"HOME=" + dir}, program, strings.Fields(here.Replace(c.args))...)
 			clerk := stranger("https://" + address)
-			clerk.http.Transport = lender.Client().Transport
+			clerk.HTTP.Transport = lender.Client().Transport
 			eventually(t, "it answers in HTTP/2", settleLimit, func() bool {
-				r, err := clerk.http.Get(clerk.base + "/readyz")
+				r, err := clerk.HTTP.Get(clerk.Site + "/readyz")
 				return err == nil && r.Body.Close() == nil && r.ProtoMajor == 2
 			})
 
 			in := clerk.do(t, request{method: "POST", path: "/session", body: map[string]string{"login": "tjj.sun", "password": demo.Password},
-				header: map[string]string{"Origin": clerk.base, "X-Forwarded-For": "192.0.2.66"}})
+				header: map[string]string{"Origin": clerk.Site, "X-Forwarded-For": "192.0.2.66"}})
 			require.Contains(t, in.header.Get("Set-Cookie"), "__Host-gongzhi=", "%s", in)
 			var sessions []struct{ From string }
 			clerk.get(t, "/me/sessions", &sessions)

@@ -152,7 +152,7 @@ func (c *crowd) write(p *person, path string, body any) bool {
 	case json.Unmarshal(r.body, &done) != nil:
 		c.failures = append(c.failures, "not readable: "+r.String())
 	default:
-		c.written = append(c.written, acknowledged{q.key, p.login, r.status, done.Number})
+		c.written = append(c.written, acknowledged{q.key, p.Login, r.status, done.Number})
 	}
 	return true
 }
@@ -253,7 +253,7 @@ func goOn(t *testing.T, w *town) {
 	}
 	// The engine gives a dead worker's work to the next one after some seconds; until then an action is a promise.
 	for command, p := range promised {
-		eventually(t, p.login+"'s action "+command+" is done", sweepLimit, func() bool {
+		eventually(t, p.Login+"'s action "+command+" is done", sweepLimit, func() bool {
 			v := state(t, p, command)
 			if v.State == record.CommandRefused {
 				require.Contains(t, []string{"task.closed"}, v.Code, "%+v", v)

@@ -116,8 +116,7 @@ func TestMove(t *testing.T) {
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", file)
 	task := w.task(t, number, "street-hearing", "jd01.jin")
 	register := "?register=" + url.QueryEscape("驻区单位")
-	clerk, err := demo.SignIn(t.Context(), p.url, "sq0101.jing", password)
-	require.NoError(t, err)
+	clerk := w.as(t, "sq0101.jing")
 	rows, answers := []byte("单位名称,单位类别\n示例小学,事业单位\n示例银行,国有企业\n"), map[string]string{}
 	var report struct{ Questions []table.Question }
 	require.NoError(t, clerk.Upload(t.Context(), "/registers/check"+register, "旧账.csv", rows, nil, &report))

@@ -1,16 +1,10 @@
 package system
 
 import (
-	"bytes"
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"fmt"
-	"io"
-	"mime/multipart"
 	"net/http"
-	"net/http/cookiejar"
-	"net/textproto"
 	"regexp"
 	"strings"
 	"testing"
@@ -19,18 +13,19 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 )
 
-// person is a signed-in official who sends whatever a test wants to send.
+// person is a client with assertions.
 type person struct {
-	base  string // of the program one speaks to
-	login string
-	seat  demo.Seat
-	http  *http.Client
+	*apiclient.Client
+	seat demo.Seat
+	base string
+	http *http.Client
 }
 
-// request is one call. Without a key a write gets a fresh one; NoKey sends none.
+// request is one call. A write without a key gets a random one.
 type request struct {
 	method, path string
 	body         any // []byte and string go as they are, everything else as JSON
@@ -39,7 +34,7 @@ type request struct {
 }
 
 // noKey as a request's key leaves the header out.
-const noKey = "-"
+const noKey = apiclient.NoKey
 
 // reply is an answer.
 type reply struct {
@@ -48,91 +43,44 @@ type reply struct {
 	body   []byte
 }
 
-// problem is the body of a refusal.
-type problem struct {
-	Type   string `json:"type"`
-	Title  string `json:"title"`
-	Status int    `json:"status"`
-	Code   string `json:"code"`
-	Detail string `json:"detail"`
-	Errors []struct {
-		Path, Code, Message string
-	} `json:"errors"`
-}
-
 // stranger is somebody without a session.
 func stranger(base string) *person {
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		panic(err) // never: there are no options
-	}
-	return &person{base: base, http: &http.Client{Jar: jar, Timeout: 60 * time.Second}}
+	c := apiclient.New(base)
+	c.HTTP.Timeout = time.Minute
+	return &person{Client: c, base: base, http: c.HTTP}
 }
 
 // signIn opens a session.
 func signIn(base, login, password string) (*person, error) {
 	p := stranger(base)
-	p.login = login
 	for _, known := range demo.People() {
 		if known.Login == login {
 			p.seat = known.Posts[0]
 		}
 	}
-	r, err := p.send(request{method: "POST", path: "/session", body: map[string]string{"login": login, "password": password}})
-	if err == nil && r.status != http.StatusOK {
-		err = fmt.Errorf("sign in %s: %s", login, r)
+	if err := p.SignIn(context.Background(), login, password); err != nil {
+		return nil, fmt.Errorf("sign in %s: %w", login, err)
 	}
-	return p, err
+	return p, nil
 }
 
 // at is the same person, with the same session, at another server.
 func (p *person) at(base string) *person {
-	q := *p
-	q.base = base
-	return &q
+	client := *p.Client
+	client.Site = base
+	return &person{Client: &client, seat: p.seat, base: base, http: p.http}
 }
 
 // send makes a call. Its error means that no answer came.
-func (p *person) send(q request) (reply, error) { return p.sendWithin(context.Background(), q) }
-
-func (p *person) sendWithin(ctx context.Context, q request) (reply, error) {
-	var content []byte
-	switch b := q.body.(type) {
-	case nil:
+func (p *person) send(q request) (reply, error) {
+	switch body := q.body.(type) {
 	case []byte:
-		content = b
+		q.body = apiclient.Content{Type: "application/json", Data: body}
 	case string:
-		content = []byte(b)
-	default:
-		var err error
-		if content, err = json.Marshal(b); err != nil {
-			return reply{}, err
-		}
+		q.body = apiclient.Content{Type: "application/json", Data: []byte(body)}
 	}
-	r, err := http.NewRequestWithContext(ctx, q.method, p.base+"/api/v1"+q.path, bytes.NewReader(content))
-	if err != nil {
-		return reply{}, err
-	}
-	if q.body != nil {
-		r.Header.Set("Content-Type", "application/json")
-	}
-	switch {
-	case q.key == noKey || q.method == http.MethodGet:
-	case q.key == "":
-		r.Header.Set("Idempotency-Key", rand.Text())
-	default:
-		r.Header.Set("Idempotency-Key", q.key)
-	}
-	for name, value := range q.header {
-		r.Header.Set(name, value)
-	}
-	resp, err := p.http.Do(r)
-	if err != nil {
-		return reply{}, err
-	}
-	defer func() { _ = resp.Body.Close() }()
-	b, err := io.ReadAll(io.LimitReader(resp.Body, 16<<20))
-	return reply{resp.StatusCode, resp.Header, b}, err
+	r, err := p.Send(context.Background(), apiclient.Request{Method: q.method, Path: q.path, Body: q.body, Key: q.key, Header: q.header})
+	return reply{r.Status, r.Header, r.Body}, err
 }
 
 // do makes a call that has to be answered, and checks what holds for every answer.
@@ -173,11 +121,8 @@ func (r reply) read(t *testing.T, into any) {
 func (r reply) String() string { return fmt.Sprintf("%d %.1000s", r.status, r.body) }
 
 // refusal is the problem of an answer; a zero one when it is none.
-func (r reply) refusal() (p problem) {
-	if json.Unmarshal(r.body, &p) != nil {
-		return problem{}
-	}
-	return p
+func (r reply) refusal() apiclient.Problem {
+	return apiclient.Response{Status: r.status, Body: r.body}.Refusal()
 }
 
 var stableCode = regexp.MustCompile(`^[a-z][a-z0-9_]*(\.[a-z0-9_]+)*$`)
@@ -211,35 +156,9 @@ func chinese(s string) bool {
 }
 
 // says tells whether a refusal, or a part of it, has a code.
-func (r reply) says(code string) bool {
-	p := r.refusal()
-	if p.Code == code {
-		return true
-	}
-	for _, e := range p.Errors {
-		if e.Code == code {
-			return true
-		}
-	}
-	return false
-}
+func (r reply) says(code string) bool { return r.refusal().HasCode(code) }
 
-// upload is a request that carries a file, as a browser's form does.
+// upload is the request that uploads an attachment.
 func upload(name string, content []byte) request {
-	var body bytes.Buffer
-	w := multipart.NewWriter(&body)
-	h := textproto.MIMEHeader{}
-	h.Set("Content-Disposition", `form-data; name="file"; filename="`+strings.ReplaceAll(name, `"`, `\"`)+`"`)
-	h.Set("Content-Type", "application/octet-stream")
-	part, err := w.CreatePart(h)
-	if err == nil {
-		_, err = part.Write(content)
-	}
-	if err == nil {
-		err = w.Close()
-	}
-	if err != nil {
-		panic(err) // never: it is written to memory
-	}
-	return request{method: "POST", path: "/attachments", body: body.Bytes(), header: map[string]string{"Content-Type": w.FormDataContentType()}}
+	return request{method: "POST", path: "/attachments", body: apiclient.Multipart(nil, apiclient.File{Field: "file", Name: name, Content: content})}
 }

@@ -39,7 +39,7 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	p := up(t, env, dir, "--demo")
 	w := newTown(p.url, demo.Password)
 	form := map[string]any{"topic": "投诉单位或工作人员", "what": "态度差", "community": "0101", "place": place, "phone": phone}
-	r, err := demo.Anonymous(p.url).Report(t.Context(), "xw-report", form, nil)
+	r, err := stranger(p.url).FileReport(t.Context(), "xw-report", form)
 	require.NoError(t, err)
 	form["phone"] = drafted
 	w.as(t, "sq0101.tao").post(t, "/drafts", map[string]any{"kind": "xw-report", "title": drafted, "form": form}, nil)

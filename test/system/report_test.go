@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 )
@@ -24,9 +25,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	dir := t.TempDir()
 	p := up(t, nil, dir, "--demo")
 	w := newTown(p.url, demo.Password)
-	report := func(form map[string]any) demo.Reported {
+	report := func(form map[string]any) apiclient.ReportReceipt {
 		form["what"], form["community"], form["place"], form["phone"] = "请处理", "0101", "服务大厅", phone
-		r, err := demo.Anonymous(p.url).Report(t.Context(), "xw-report", form, nil)
+		r, err := stranger(p.url).FileReport(t.Context(), "xw-report", form)
 		require.NoError(t, err)
 		return r
 	}
@@ -102,7 +103,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	var found record.Page[record.Case]
 	w.as(t, "jd01.jin").get(t, "/cases?text="+phone, &found)
 	require.Empty(t, found.Items, "nor can he try numbers")
-	followed, err := demo.Anonymous(p.url).Follow(t.Context(), complaint.Code)
+	followed, err := stranger(p.url).FollowReport(t.Context(), complaint.Code)
 	require.NoError(t, err)
 	require.Contains(t, fmt.Sprint(followed), "梧桐里街道：已签收")
 

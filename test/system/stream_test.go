@@ -2,7 +2,6 @@ package system
 
 import (
 	"bufio"
-	"context"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -11,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/apiclient"
 )
 
 // live is an open stream of changes; it remembers what arrived.
@@ -24,14 +25,11 @@ type live struct {
 // listen opens somebody's stream and waits until it flows.
 func listen(t *testing.T, p *person, lastEventID string) *live {
 	t.Helper()
-	ctx, cancel := context.WithCancel(context.Background())
-	t.Cleanup(cancel)
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, p.base+"/api/v1/stream", nil)
-	require.NoError(t, err)
+	q := apiclient.Request{Method: http.MethodGet, Path: "/stream"}
 	if lastEventID != "" {
-		r.Header.Set("Last-Event-ID", lastEventID)
+		q.Header = map[string]string{"Last-Event-ID": lastEventID}
 	}
-	resp, err := (&http.Client{Jar: p.http.Jar, Transport: p.http.Transport}).Do(r)
+	resp, err := p.Stream(t.Context(), q)
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, resp.StatusCode)
 	require.Equal(t, "text/event-stream", resp.Header.Get("Content-Type"))

@@ -29,31 +29,19 @@ type player struct {
 // Admission plays the sample application from filing to exit and the counter-example that is refused. It returns an error for
 // every date or state that is not what the law and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	if err := p.admission(); err != nil {
 		return errors.Join(append(p.wrong, err)...)
 	}
 	return errors.Join(p.wrong...)
 }
 
-func (p *player) as(login string) (*apiclient.Client, error) {
-	if c := p.clients[login]; c != nil {
-		return c, nil
-	}
-	c, err := SignIn(p.ctx, p.base, login, Password)
-	if err != nil {
-		return nil, fmt.Errorf("登录 %s：%w", login, err)
-	}
-	p.clients[login] = c
-	return c, nil
+func newPlayer(ctx context.Context, base string, out io.Writer) *player {
+	return &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 }
 
 // at moves the demo's time to a moment; time only goes forward.
 func (p *player) at(moment string) error {
-	c, err := p.as("ops.bai")
-	if err != nil {
-		return err
-	}
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
 	if err != nil {
 		return err
@@ -63,29 +51,30 @@ func (p *player) at(moment string) error {
 			return err
 		}
 	}
-	var now struct{ Now time.Time }
-	if err := c.Get(p.ctx, "/clock", &now); err != nil {
+	now, err := p.now()
+	if err != nil {
 		return err
 	}
-	if now.Now.After(to) {
-		if calendar.DateOf(now.Now) == calendar.DateOf(to) { // later on the same day: every date still holds
-			return nil
-		}
-		return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Now.In(calendar.Zone).Format("2006-01-02 15:04"), moment)
+	if !now.After(to) {
+		return p.jump(to)
 	}
-	return c.Post(p.ctx, "/clock/jump", map[string]any{"to": to.Format(time.RFC3339)}, nil)
+	if calendar.DateOf(now) == calendar.DateOf(to) { // later on the same day: every date still holds
+		return nil
+	}
+	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Format("2006-01-02 15:04"), moment)
+}
+
+// jump sets the demo's time.
+func (p *player) jump(to time.Time) error {
+	return p.post("ops.bai", "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
 func (p *player) now() (time.Time, error) {
-	c, err := p.as("ops.bai")
-	if err != nil {
-		return time.Time{}, err
-	}
 	var clock struct {
 		Now     time.Time
 		Virtual bool
 	}
-	if err := c.Get(p.ctx, "/clock", &clock); err != nil {
+	if err := p.get("ops.bai", "/clock", &clock); err != nil {
 		return time.Time{}, err
 	}
 	if !clock.Virtual {
@@ -98,9 +87,8 @@ func (p *player) note(format string, args ...any) {
 	if p.out == io.Discard {
 		return
 	}
-	var clock struct{ Now time.Time }
-	if c, err := p.as("ops.bai"); err == nil && c.Get(p.ctx, "/clock", &clock) == nil {
-		fmt.Fprintf(p.out, "%s  ", clock.Now.In(calendar.Zone).Format("2006-01-02 15:04"))
+	if now, err := p.now(); err == nil {
+		fmt.Fprintf(p.out, "%s  ", now.Format("2006-01-02 15:04"))
 	}
 	fmt.Fprintf(p.out, format+"\n", args...)
 }
@@ -123,6 +111,25 @@ func (p *player) look() (apiclient.CaseDetail, error) {
 	return c.Case(p.ctx, p.number)
 }
 
+// waitForEnd waits until the case has ended. what names that in the error of a timeout.
+func (p *player) waitForEnd(what string) (d apiclient.CaseDetail, err error) {
+	err = apiclient.WaitUntil(p.ctx, what, func() (bool, error) {
+		d, err = p.look()
+		return !d.Case.State.Open(), err
+	})
+	return d, err
+}
+
+// expectResult waits until the case has ended, and checks its result.
+func (p *player) expectResult(what, want string) error {
+	d, err := p.waitForEnd("办结")
+	if err != nil {
+		return err
+	}
+	p.expect(what, d.Case.Result, want)
+	return nil
+}
+
 // task waits for the task of a stage that is in the court of a person's post.
 func (p *player) task(login, stage string) (task record.Task, err error) {
 	var seat Seat
@@ -141,13 +148,19 @@ func (p *player) task(login, stage string) (task record.Task, err error) {
 }
 
 // answer has a person answer the task of a stage that is in the court of one of his posts.
-func (p *player) answer(login, stage string, answer procedure.Answer, opinion string, files ...string) error {
-	body := map[string]any{}
-	if opinion != "" {
-		body["opinion"] = opinion
+func (p *player) answer(login, stage string, answer procedure.Answer, opinion string) error {
+	return p.do(login, stage, answer, map[string]any{"opinion": opinion})
+}
+
+// answerWithFile uploads a sample PDF under a name, and answers a task with it. The opinion may be empty, and the form nil.
+func (p *player) answerWithFile(login, stage string, answer procedure.Answer, name, opinion string, form any) error {
+	file, err := p.attach(login, name)
+	if err != nil {
+		return err
 	}
-	if len(files) > 0 {
-		body["files"] = files
+	body := map[string]any{"files": []string{file}, "opinion": opinion}
+	if form != nil {
+		body["form"] = form
 	}
 	return p.do(login, stage, answer, body)
 }

@@ -49,28 +49,20 @@ func (v *vote) cast() error {
 
 // open waits until the window is open.
 func (v *vote) open() error {
-	c, err := v.as(v.organiser)
-	if err != nil {
-		return err
-	}
 	return apiclient.WaitUntil(v.ctx, "表决开始", func() (bool, error) {
 		var b struct{ Poll ballot.Poll }
-		err := c.Get(v.ctx, "/polls/"+v.number, &b)
+		err := v.get(v.organiser, "/polls/"+v.number, &b)
 		return b.Poll.State == ballot.Open, err
 	})
 }
 
 func (v *vote) letters() (all []letter, err error) {
-	c, err := v.as(v.organiser)
-	if err != nil {
-		return nil, err
-	}
 	for after := ""; ; {
 		var page struct {
 			Items []letter
 			Next  string
 		}
-		if err := c.Post(v.ctx, "/polls/"+v.number+"/letters", map[string]any{"after": after, "limit": 200}, &page); err != nil {
+		if err := v.post(v.organiser, "/polls/"+v.number+"/letters", map[string]any{"after": after, "limit": 200}, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Items...)
@@ -83,11 +75,7 @@ func (v *vote) letters() (all []letter, err error) {
 // paperVote: two people read the sheet.
 func (v *vote) onPaper(l letter, choice ballot.Choice) error {
 	for _, login := range []string{v.organiser, v.witness} {
-		c, err := v.as(login)
-		if err != nil {
-			return err
-		}
-		if err := c.Post(v.ctx, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
+		if err := v.post(login, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
 			return err
 		}
 	}

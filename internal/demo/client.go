@@ -2,6 +2,7 @@ package demo
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"net/url"
 
@@ -13,6 +14,49 @@ func SignIn(ctx context.Context, base, login, password string) (*apiclient.Clien
 	c := apiclient.New(base)
 	c.HTTP.Jar = wholeHost{c.HTTP.Jar}
 	return c, c.SignIn(ctx, login, password)
+}
+
+// as returns the client of an account, which signs in on first use.
+func (p *player) as(login string) (*apiclient.Client, error) {
+	if c := p.clients[login]; c != nil {
+		return c, nil
+	}
+	c, err := SignIn(p.ctx, p.base, login, Password)
+	if err != nil {
+		return nil, fmt.Errorf("登录 %s：%w", login, err)
+	}
+	p.clients[login] = c
+	return c, nil
+}
+
+// send sends a request as an account, and decodes the response; into may be nil.
+func (p *player) send(login, method, path string, body, into any) error {
+	c, err := p.as(login)
+	if err != nil {
+		return err
+	}
+	return c.Do(p.ctx, method, path, body, into)
+}
+
+func (p *player) get(login, path string, into any) error {
+	return p.send(login, http.MethodGet, path, nil, into)
+}
+
+func (p *player) post(login, path string, body, into any) error {
+	return p.send(login, http.MethodPost, path, body, into)
+}
+
+// attach uploads a sample PDF under a name, and returns its id.
+func (p *player) attach(login, name string) (string, error) {
+	c, err := p.as(login)
+	if err != nil {
+		return "", err
+	}
+	id, err := c.Attach(p.ctx, name, voucher)
+	if err != nil {
+		return "", fmt.Errorf("上传%s：%w", name, err)
+	}
+	return id, nil
 }
 
 // wholeHost keeps cookies for the whole host, so that a server with a base path can be addressed without it.

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
@@ -46,7 +45,7 @@ type letter struct {
 // Consent plays three votes side by side: 听雨花园 passes once and fails once by one head, and 1,230 of 1,640 households of 槐荫 are
 // exactly three quarters, which is carried on to the appraisal by residents. It returns an error for everything that is not as the law and the arithmetic have it.
 func Consent(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	votes := stories(p)
 	for _, act := range []func(*vote) error{(*vote).propose, (*vote).showRoll} {
 		if err := each(votes, act); err != nil {
@@ -73,7 +72,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 // OpenVote plays the poll of households until its window is open, and returns its number and the personal codes of all voters. Whoever
 // counts along reads its running result.
 func OpenVote(ctx context.Context, base string, out io.Writer) (number string, codes []string, err error) {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	votes := stories(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
@@ -154,9 +153,9 @@ func fiftyNine(yes int) func([]letter) map[string]ballot.Choice {
 	}
 }
 
-func (v *vote) answer(login, stage string, a procedure.Answer, opinion string, files ...string) error {
+func (v *vote) answer(login, stage string, a procedure.Answer, opinion string) error {
 	v.player.number = v.number
-	return v.player.answer(login, stage, a, opinion, files...)
+	return v.player.answer(login, stage, a, opinion)
 }
 
 func (v *vote) propose() error {
@@ -184,15 +183,8 @@ func (v *vote) propose() error {
 
 // with answers a task with a file.
 func (v *vote) with(login, stage string, a procedure.Answer, opinion, file string) error {
-	c, err := v.as(login)
-	if err != nil {
-		return err
-	}
-	id, err := c.Attach(v.ctx, file, voucher)
-	if err != nil {
-		return fmt.Errorf("上传%s：%w", file, err)
-	}
-	return v.answer(login, stage, a, opinion, id)
+	v.player.number = v.number
+	return v.answerWithFile(login, stage, a, file, opinion, nil)
 }
 
 func (v *vote) showRoll() error {
@@ -251,15 +243,11 @@ func (v *vote) pass(clock string) error {
 
 // after moves the demo's time to a moment, unless it is later already.
 func (v *vote) after(to time.Time) error {
-	c, err := v.as("ops.bai")
-	if err != nil {
+	now, err := v.now()
+	if err != nil || now.After(to) {
 		return err
 	}
-	var now struct{ Now time.Time }
-	if err := c.Get(v.ctx, "/clock", &now); err != nil || now.Now.After(to) {
-		return err
-	}
-	return c.Post(v.ctx, "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
+	return v.jump(to)
 }
 
 func (v *vote) count() error {
@@ -274,12 +262,8 @@ func (v *vote) settle() error {
 	if err := v.answer(v.organiser, "settle", procedure.Submit, ""); err != nil {
 		return err
 	}
-	c, err := v.as(v.organiser)
-	if err != nil {
-		return err
-	}
 	var b struct{ Poll ballot.Poll }
-	if err := c.Get(v.ctx, "/polls/"+v.number, &b); err != nil {
+	if err := v.get(v.organiser, "/polls/"+v.number, &b); err != nil {
 		return err
 	}
 	if b.Poll.Result == nil {

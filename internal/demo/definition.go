@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -37,16 +36,12 @@ const designer = "admin.shui"
 // asks is the act of a request about the definition, whose answer is the definition as it is then.
 func (e *editor) asks(login, method, path string, body map[string]any) func() error {
 	return func() error {
-		c, err := e.as(login)
-		if err != nil {
-			return err
-		}
 		if e.open.Kind == "" {
-			return c.Do(e.ctx, method, "/definitions", body, &e.open)
+			return e.send(login, method, "/definitions", body, &e.open)
 		}
 		body["revision"] = e.open.Revision
 		var next editor
-		if err := c.Do(e.ctx, method, "/definitions/"+string(e.open.Kind)+path, body, &next.open); err != nil {
+		if err := e.send(login, method, "/definitions/"+string(e.open.Kind)+path, body, &next.open); err != nil {
 			return err
 		}
 		e.open = next.open
@@ -62,11 +57,7 @@ func (e *editor) edits(what string, change func(d *flow.Definition)) func() erro
 		if err := e.asks(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})(); err != nil {
 			return err
 		}
-		c, err := e.as(designer)
-		if err != nil {
-			return err
-		}
-		return c.Post(e.ctx, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
+		return e.post(designer, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
 	}
 }
 
@@ -114,7 +105,7 @@ func (p *player) ownProcedure() error {
 		p.says("approval", procedure.Agree, "", "jd01.shao"),
 		p.clockEnds("display:hanging", "公示的最后一天（5 日）", "2026-11-30"),
 		func() error { return p.at("2026-12-01 00:01") },
-		p.closes("街道已同意"),
+		func() error { return p.expectResult("结果", "街道已同意") },
 		p.verified)
 }
 
@@ -129,17 +120,4 @@ func lendRoom(d *flow.Definition) {
 			Who: flow.Who{Role: procedure.StreetHead, At: "streets"}, Within: []flow.Period{{N: 3, Unit: calendar.Workday}},
 			Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意并公示"}}}},
 		flow.Line{Name: "hanging", Show: &flow.Notice{Title: "场地借用公示", Text: "{day}：{matter}。", For: &flow.Period{N: 5, Unit: calendar.Day}, Basis: own}})
-}
-
-// closes is the act of waiting until the case has ended, with a result.
-func (p *player) closes(result string) func() error {
-	return func() error {
-		var d apiclient.CaseDetail
-		err := apiclient.WaitUntil(p.ctx, "办结", func() (ended bool, err error) {
-			d, err = p.look()
-			return !d.Case.State.Open(), err
-		})
-		p.expect("结果", d.Case.Result, result)
-		return err
-	}
 }

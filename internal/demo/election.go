@@ -38,7 +38,7 @@ type race struct {
 // 潮声 may vote, and one seat is left to a second ballot, because exactly half is not a majority; in 石榴巷 one of each household; in 灯塔
 // the residents' representatives, of whom exactly two thirds come, which is one too few: they elect on another day. It returns an error for everything that is not as the law and the arithmetic have it.
 func Election(ctx context.Context, base string, out io.Writer) error {
-	all := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	all := newPlayer(ctx, base, out)
 	if err := all.party(); err != nil {
 		return errors.Join(append(all.wrong, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
 	}
@@ -136,11 +136,8 @@ type electionBoard struct {
 }
 
 func (r *race) board() (b electionBoard, err error) {
-	c, err := r.as(r.organiser)
-	if err != nil {
-		return b, err
-	}
-	return b, c.Get(r.ctx, "/elections/"+r.number, &b)
+	err = r.get(r.organiser, "/elections/"+r.number, &b)
+	return b, err
 }
 
 // deploy has each street open the elections of its communities in one step.
@@ -381,12 +378,5 @@ func (r *race) certify() error {
 	if err := r.fill(r.chair, election.Leaders.Name); err != nil {
 		return err
 	}
-	return apiclient.WaitUntil(r.ctx, "办结", func() (bool, error) {
-		d, err := r.look()
-		if err == nil && !d.Case.State.Open() {
-			seats := 2 + r.members
-			r.expect(r.name, d.Case.Result, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %[1]d 人", seats))
-		}
-		return !d.Case.State.Open(), err
-	})
+	return r.expectResult(r.name, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %[1]d 人", 2+r.members))
 }

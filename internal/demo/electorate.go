@@ -83,15 +83,11 @@ func (r *race) settleRoll() error {
 	}
 	refused := r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 	r.expect("有人在两个社区的名单上：名单不能确定", refused != nil, true)
-	c, err := r.as(r.organiser)
-	if err != nil {
-		return err
-	}
 	name, number := somebody(r.form.Community, int(r.voters)+1)
 	correction := map[string]any{"strike": []string{electorate.No(1)}, "why": "在潮声社区登记，本社区除名，补登一人",
 		"add": []electorate.Enrolment{{Name: name, ID: number, Group: "1组", Kind: electorate.Local}}}
 	var v electorate.Edition
-	err = c.Post(r.ctx, "/elections/"+r.number+"/roll/corrections", correction, &v)
+	err := r.post(r.organiser, "/elections/"+r.number+"/roll/corrections", correction, &v)
 	r.expect("更正以后名单上的人", int64(v.Voters), r.voters)
 	return err
 }

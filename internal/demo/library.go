@@ -47,7 +47,7 @@ func samples() []sample {
 
 // Library plays every template but 我要报事 on its usual way, each stage by whoever holds it, and prints the transcripts.
 func Library(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	for _, s := range samples() {
 		w := p.walking(s)
 		fmt.Fprintf(out, "\n%s\n", w.def.Name)
@@ -118,7 +118,7 @@ func (w *walk) fill(values flow.Values, stage, login string) error {
 		case f.Type == procedure.FieldID || f.Type == procedure.FieldRows:
 			form[f.Name] = w.def.SampleFor(*f, values, w.filed)
 		case f.Type == procedure.FieldFile:
-			file, failed := w.attach(login, f.Title)
+			file, failed := w.attachTitled(login, f.Title)
 			form[f.Name], err = []string{file}, errors.Join(err, failed)
 		case f.Type == procedure.FieldPhone:
 			form[f.Name] = "13900000000"
@@ -184,7 +184,7 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 		body["form"] = w.form
 	}
 	if a.Attachment {
-		file, err := w.attach(login, t.Title)
+		file, err := w.attachTitled(login, t.Title)
 		if body["files"] = []string{file}; err != nil {
 			return err
 		}
@@ -192,13 +192,9 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 	return w.do(login, t.Stage, step.Answer, body)
 }
 
-// attach uploads a sample file and returns its id.
-func (w *walk) attach(login, title string) (string, error) {
-	c, err := w.as(login)
-	if err != nil {
-		return "", err
-	}
-	return c.Attach(w.ctx, strings.ReplaceAll(title, "/", "／")+".pdf", voucher)
+// attachTitled uploads a sample file that is named after a title, and returns its id.
+func (w *walk) attachTitled(login, title string) (string, error) {
+	return w.attach(login, strings.ReplaceAll(title, "/", "／")+".pdf")
 }
 
 // goesOn is the act of answering what is open.
@@ -239,10 +235,6 @@ func (w *walk) toTheEnd() error {
 
 // waits lets the time pass for which a case waits, and then waits for the case.
 func (w *walk) waits(d apiclient.CaseDetail) error {
-	c, err := w.as("ops.bai")
-	if err != nil {
-		return err
-	}
 	now, err := w.now()
 	if err != nil {
 		return err
@@ -252,7 +244,7 @@ func (w *walk) waits(d apiclient.CaseDetail) error {
 		first := slices.MinFunc(open, func(a, b record.Wait) int { return a.Until.Compare(*b.Until) })
 		if first.Until.After(now) {
 			w.note("等%s", first.For)
-			if err := c.Post(w.ctx, "/clock/jump", map[string]any{"to": first.Until.Add(9 * time.Hour)}, nil); err != nil {
+			if err := w.jump(first.Until.Add(9 * time.Hour)); err != nil {
 				return err
 			}
 		}

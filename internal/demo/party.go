@@ -2,7 +2,6 @@ package demo
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/party"
 )
@@ -24,8 +23,8 @@ func (p *player) party() error {
 		return err
 	}
 	p.note("槐荫社区党组织（%s）请示换届，编号 %s", c.Name, p.number)
-	fill := func(login, stage string, answer procedure.Answer, files ...string) error {
-		return p.do(login, stage, answer, map[string]any{"form": form, "files": files})
+	fill := func(login, stage string, answer procedure.Answer) error {
+		return p.do(login, stage, answer, map[string]any{"form": form})
 	}
 
 	form.Departments = []string{"XW-ZZB", "XW-JW"}
@@ -52,22 +51,14 @@ func (p *player) party() error {
 	for i, votes := range []int64{36, 33, 30, 24, 23, 18} {
 		form.Votes = append(form.Votes, party.Vote{Name: form.People[i], For: new(votes)})
 	}
-	sheet, err := c.Attach(p.ctx, "党员大会计票单.pdf", voucher)
-	if err != nil {
-		return err
-	}
-	if err := fill(secretary, party.Assembly.Name, procedure.Submit, sheet); err != nil {
+	if err := p.answerWithFile(secretary, party.Assembly.Name, procedure.Submit, "党员大会计票单.pdf", "", form); err != nil {
 		return err
 	}
 	if err := p.answer(office, party.Base.Name, procedure.Agree, "到会 37 人，得 23 票，过到会的半数。"); err != nil {
 		return err
 	}
 	form.Secretary = form.People[0]
-	minutes, err := c.Attach(p.ctx, "委员会第一次会议记录.pdf", voucher)
-	if err != nil {
-		return err
-	}
-	if err := fill(secretary, party.Session.Name, procedure.Submit, minutes); err != nil {
+	if err := p.answerWithFile(secretary, party.Session.Name, procedure.Submit, "委员会第一次会议记录.pdf", "", form); err != nil {
 		return err
 	}
 	if err := p.answer(office, party.Approval.Name, procedure.Agree, ""); err != nil {
@@ -76,11 +67,5 @@ func (p *player) party() error {
 	if err := p.answer(secretary, party.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
-	return apiclient.WaitUntil(p.ctx, "办结", func() (bool, error) {
-		d, err := p.look()
-		if err == nil && !d.Case.State.Open() {
-			p.expect("槐荫社区党组织", d.Case.Result, "新一届党组织已产生：应选 5 人，当选 5 人")
-		}
-		return !d.Case.State.Open(), err
-	})
+	return p.expectResult("槐荫社区党组织", "新一届党组织已产生：应选 5 人，当选 5 人")
 }

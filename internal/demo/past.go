@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/apiclient"
 )
 
 // PastFrom is when a demonstration with a past begins, and Present where that past ends and all other stories begin.
@@ -40,7 +39,7 @@ type entry struct {
 // Past plays five months of work on a demonstration that has just begun at PastFrom, and leaves it at Present with cases in all
 // states, and writes its progress. One that was ended on the way keeps what it has; one that is at Present or later is left alone.
 func Past(ctx context.Context, base string, progress io.Writer) error {
-	a := &agenda{progress: progress, player: &player{ctx: ctx, base: base, out: io.Discard, clients: map[string]*apiclient.Client{}}}
+	a := &agenda{progress: progress, player: newPlayer(ctx, base, io.Discard)}
 	now, err := a.now()
 	if err != nil || now.Format(time.RFC3339) >= Present {
 		return err
@@ -53,11 +52,7 @@ func Past(ctx context.Context, base string, progress io.Writer) error {
 	if err := errors.Join(err, a.at("2026-09-07 09:00")); err != nil {
 		return err
 	}
-	c, err := a.as("ops.bai")
-	if err != nil {
-		return err
-	}
-	return c.Post(ctx, "/incidents/sweep", nil, nil)
+	return a.post("ops.bai", "/incidents/sweep", nil, nil)
 }
 
 func (a *agenda) play() error {

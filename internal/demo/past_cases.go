@@ -36,13 +36,7 @@ func (p *player) files(login string, kind procedure.Kind, form any) func() error
 
 // requests is the act of sending a request whose answer does not matter.
 func (p *player) requests(login, method, path string, body map[string]any) func() error {
-	return func() error {
-		c, err := p.as(login)
-		if err != nil {
-			return err
-		}
-		return c.Do(p.ctx, method, path, body, nil)
-	}
+	return func() error { return p.send(login, method, path, body, nil) }
 }
 
 // says is the act of some people who give the same answer.
@@ -60,13 +54,9 @@ func (p *player) says(stage string, answer procedure.Answer, opinion string, log
 // opens is the act of waiting for a case that another one opens, before the clock goes on.
 func (p *player) opens(kind procedure.Kind) func() error {
 	return func() error {
-		c, err := p.as("ops.bai")
-		if err != nil {
-			return err
-		}
 		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
 			var opened struct{ Items []struct{} }
-			err := c.Get(p.ctx, "/cases?kind="+string(kind), &opened)
+			err := p.get("ops.bai", "/cases?kind="+string(kind), &opened)
 			return len(opened.Items) > 0, err
 		})
 	}

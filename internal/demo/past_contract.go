@@ -19,11 +19,7 @@ func (a *agenda) contract() {
 		},
 	}
 	a.in(10, func() error {
-		c, err := b.as(buying)
-		if err != nil {
-			return err
-		}
-		if err := c.Post(b.ctx, "/contracts", terms, &b.contract); err != nil {
+		if err := b.post(buying, "/contracts", terms, &b.contract); err != nil {
 			return err
 		}
 		return b.writes(deciding, "review", contracts.Review{Seq: contracts.Registration, Approved: true})

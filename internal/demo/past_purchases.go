@@ -9,21 +9,7 @@ import (
 
 // hands is the act of answering with a paper, and with the completed form if there is one.
 func (p *player) hands(login, stage string, answer procedure.Answer, form any) func() error {
-	return func() error {
-		c, err := p.as(login)
-		if err != nil {
-			return err
-		}
-		file, err := c.Attach(p.ctx, "附件.pdf", voucher)
-		if err != nil {
-			return err
-		}
-		body := map[string]any{"files": []string{file}, "opinion": "见附件。"}
-		if form != nil {
-			body["form"] = form
-		}
-		return p.do(login, stage, answer, body)
-	}
+	return func() error { return p.answerWithFile(login, stage, answer, "附件.pdf", "见附件。", form) }
 }
 
 // disputed is a purchase about whose documents one supplier asks, while another challenges them and then complains.

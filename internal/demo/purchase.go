@@ -44,7 +44,7 @@ func civil(s string) calendar.Date {
 // Purchase plays the purchase of 居家养老 for three communities, by 竞争性磋商 across the National Day break of 2026: a 质疑 stops the signing,
 // an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	b := homeCare(p)
 	if err := p.at("2026-08-03 09:10"); err != nil {
 		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
@@ -68,38 +68,18 @@ func homeCare(p *player) *buyer {
 
 // fill answers a task with the form as the street has completed it, and with a file.
 func (b *buyer) fill(stage string, answer procedure.Answer) error {
-	c, err := b.as(buying)
-	if err != nil {
-		return err
-	}
-	file, err := c.Attach(b.ctx, "附件.pdf", voucher)
-	if err != nil {
-		return err
-	}
-	return b.do(buying, stage, answer, map[string]any{"form": b.form, "files": []string{file}})
+	return b.answerWithFile(buying, stage, answer, "附件.pdf", "", b.form)
 }
 
 // signs answers a task with a paper.
 func (b *buyer) signs(login, stage string, answer procedure.Answer, opinion string) error {
-	c, err := b.as(login)
-	if err != nil {
-		return err
-	}
-	file, err := c.Attach(b.ctx, "附件.pdf", voucher)
-	if err != nil {
-		return err
-	}
-	return b.answer(login, stage, answer, opinion, file)
+	return b.answerWithFile(login, stage, answer, "附件.pdf", opinion, nil)
 }
 
 // days reads the plan of the purchase: the day of a step, and the first and the last that the law leaves.
 func (b *buyer) days() (map[string]procedure.DayStep, error) {
-	c, err := b.as(buying)
-	if err != nil {
-		return nil, err
-	}
 	var plan struct{ Line []procedure.DayStep }
-	err = c.Get(b.ctx, "/cases/"+b.number+"/days", &plan)
+	err := b.get(buying, "/cases/"+b.number+"/days", &plan)
 	all := map[string]procedure.DayStep{}
 	for _, s := range plan.Line {
 		all[s.Key] = s

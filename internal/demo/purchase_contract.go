@@ -55,13 +55,9 @@ func (b *buyer) registered() error {
 
 // writes adds an entry to the book of the contract.
 func (b *buyer) writes(login, part string, entry any) error {
-	c, err := b.as(login)
-	if err != nil {
-		return err
-	}
 	body := map[string]any{part: entry}
 	var now booked // what an answer leaves out must not stay from the one before
-	if err := c.Post(b.ctx, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
+	if err := b.post(login, "/contracts/"+b.contract.ID+"/entries", body, &now); err != nil {
 		return err
 	}
 	b.contract = now

@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 )
@@ -61,14 +60,7 @@ func (b *buyer) archived() error {
 	if err := b.answer(buying, purchase.Archive.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
-	err := apiclient.WaitUntil(b.ctx, "办结", func() (bool, error) {
-		d, err := b.look()
-		if err == nil && !d.Case.State.Open() {
-			b.expect("结果", d.Case.Result, "服务已完成，分 2 期验收并支付，档案已归档")
-		}
-		return !d.Case.State.Open(), err
-	})
-	if err != nil {
+	if err := b.expectResult("结果", "服务已完成，分 2 期验收并支付，档案已归档"); err != nil {
 		return err
 	}
 	return b.verified()

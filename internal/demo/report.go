@@ -17,7 +17,7 @@ import (
 // Report plays 我要报事 from a resident's phone to the call back, and then a procedure that an administrator makes himself. It returns an
 // error for every date that is not what the district's matrix and the calendar say.
 func Report(ctx context.Context, base string, out io.Writer) error {
-	p := &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
+	p := newPlayer(ctx, base, out)
 	err := inTurn(p.lampIsOut, p.ownProcedure)
 	return errors.Join(append(p.wrong, err)...)
 }

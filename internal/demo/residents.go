@@ -39,15 +39,11 @@ func (v *vote) carryOut() error {
 
 // evening moves the demo's time to the evening so many days from now.
 func (v *vote) evening(days int) error {
-	c, err := v.as("ops.bai")
+	now, err := v.now()
 	if err != nil {
 		return err
 	}
-	var now struct{ Now time.Time }
-	if err := c.Get(v.ctx, "/clock", &now); err != nil {
-		return err
-	}
-	return v.after(calendar.DateOf(now.Now).AddDays(days).Start().Add(19 * time.Hour))
+	return v.after(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
 }
 
 // shown holds 居务公开 to the 15 days of the law, of which the first does not count.

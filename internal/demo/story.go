@@ -150,12 +150,8 @@ func following(v record.ListVersion) string {
 }
 
 func (p *player) list() (record.ListVersion, error) {
-	c, err := p.as("office.qian")
-	if err != nil {
-		return record.ListVersion{}, err
-	}
 	var v record.ListVersion
-	err = c.Get(p.ctx, "/lists/"+District+"/versions/current", &v)
+	err := p.get("office.qian", "/lists/"+District+"/versions/current", &v)
 	v.Published = v.Published.In(zone)
 	return v, err
 }
@@ -165,16 +161,8 @@ func (p *player) handedOver() error {
 	if err := p.at("2026-10-12 10:00"); err != nil {
 		return err
 	}
-	c, err := p.as("tjj.sun")
-	if err != nil {
-		return err
-	}
 	pay := func() error {
-		file, err := c.Attach(p.ctx, "拨付凭证.pdf", voucher)
-		if err != nil {
-			return fmt.Errorf("上传凭证：%w", err)
-		}
-		return p.answer("tjj.sun", "funding", procedure.Paid, "", file)
+		return p.answerWithFile("tjj.sun", "funding", procedure.Paid, "拨付凭证.pdf", "", nil)
 	}
 	if err := pay(); err != nil {
 		return err
@@ -230,12 +218,7 @@ func (p *player) carriedOut() error {
 	if err := p.at("2026-12-21 00:01"); err != nil {
 		return err
 	}
-	var d apiclient.CaseDetail
-	err = apiclient.WaitUntil(p.ctx, "到期退出", func() (bool, error) {
-		var err error
-		d, err = p.look()
-		return err == nil && !d.Case.State.Open(), err
-	})
+	d, err := p.waitForEnd("到期退出")
 	if err != nil {
 		return err
 	}
@@ -256,15 +239,11 @@ func (p *player) carriedOut() error {
 
 // verified: the record's chain is whole.
 func (p *player) verified() error {
-	c, err := p.as("audit.dou")
-	if err != nil {
-		return err
-	}
 	var v struct {
 		OK     bool  `json:"ok"`
 		Events int64 `json:"events"`
 	}
-	if err := c.Get(p.ctx, "/cases/"+p.number+"/verify", &v); err != nil {
+	if err := p.get("audit.dou", "/cases/"+p.number+"/verify", &v); err != nil {
 		return err
 	}
 	p.expect("记录链完整", v.OK, true)

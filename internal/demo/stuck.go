@@ -30,7 +30,7 @@ type left struct{ login, number string }
 // Stuck makes one case of each kind of standstill on a running demonstration, prints the list, mends each through the API and shows
 // that nothing of it is left. It returns an error for every kind that is not found or not mended.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
-	s := &stuck{player: &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}}
+	s := &stuck{player: newPlayer(ctx, base, out)}
 	now, err := s.now()
 	if err != nil {
 		return err
@@ -43,15 +43,6 @@ func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 		}
 	}
 	return nil
-}
-
-// jump moves the demonstration's time.
-func (s *stuck) jump(to time.Time) error {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return err
-	}
-	return c.Post(s.ctx, "/clock/jump", map[string]any{"to": to.In(calendar.Zone).Format(time.RFC3339)}, nil)
 }
 
 func (s *stuck) pass(d time.Duration) error {
@@ -112,38 +103,26 @@ func (s *stuck) onCase(login, number string, action map[string]any) error {
 
 // fault makes something that does not happen by itself, or takes it away.
 func (s *stuck) fault(name, number string, on bool) error {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return err
-	}
 	body := map[string]any{"on": on}
 	if number != "" {
 		body["case"] = number
 	}
-	if err := c.Do(s.ctx, http.MethodPut, "/demo/faults/"+name, body, nil); err != nil {
+	if err := s.send("ops.bai", http.MethodPut, "/demo/faults/"+name, body, nil); err != nil {
 		return fmt.Errorf("演示故障 %s：%w", name, err)
 	}
 	return nil
 }
 
 func (s *stuck) account(login string, enabled bool) error {
-	c, err := s.as("admin.shui")
-	if err != nil {
-		return err
-	}
-	return c.Do(s.ctx, http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
+	return s.send("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
 }
 
 // failing tells whether an activity of a case fails again and again; it gives the case a moment to begin one.
 func (s *stuck) failing(number string) (failing bool, err error) {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return false, err
-	}
 	tries := 0
 	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {
 		var in struct{ Pending []struct{ Attempt int32 } }
-		err := c.Get(s.ctx, "/cases/"+number+"/inside", &in)
+		err := s.get("ops.bai", "/cases/"+number+"/inside", &in)
 		tries++
 		failing = len(in.Pending) > 0 && in.Pending[0].Attempt > 3
 		return failing || len(in.Pending) == 0 && tries > 30, err

@@ -38,22 +38,14 @@ func (s *stuck) add(kind, number string, mend func(*trouble) error) {
 
 // sweep has the detectors look at once.
 func (s *stuck) sweep() error {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return err
-	}
-	return c.Post(s.ctx, "/incidents/sweep", map[string]any{}, nil)
+	return s.post("ops.bai", "/incidents/sweep", map[string]any{}, nil)
 }
 
 // listed are the incidents of the list that a query chooses.
 func (s *stuck) listed(query url.Values) ([]incident, error) {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return nil, err
-	}
 	query.Set("limit", "200")
 	var page struct{ Items []incident }
-	err = c.Get(s.ctx, "/incidents?"+query.Encode(), &page)
+	err := s.get("ops.bai", "/incidents?"+query.Encode(), &page)
 	return page.Items, err
 }
 
@@ -119,12 +111,8 @@ func (s *stuck) show() {
 }
 
 func (s *stuck) refresh(t *trouble) error {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return err
-	}
 	var page struct{ Incident incident }
-	err = c.Get(s.ctx, "/incidents/"+t.ID, &page)
+	err := s.get("ops.bai", "/incidents/"+t.ID, &page)
 	t.incident = page.Incident
 	return err
 }

@@ -57,15 +57,11 @@ func (s *stuck) mendAll() error {
 
 // sent tells whether the text message that was refused has left.
 func (s *stuck) sent() (bool, error) {
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return false, err
-	}
 	t := s.troubles[slices.IndexFunc(s.troubles, func(t *trouble) bool { return t.kind == "undelivered" })]
 	var page struct {
 		Items []struct{ Channel, State string }
 	}
-	err = c.Get(s.ctx, "/cases/"+t.number+"/deliveries?limit=200", &page)
+	err := s.get("ops.bai", "/cases/"+t.number+"/deliveries?limit=200", &page)
 	for _, d := range page.Items {
 		if d.Channel == "sms" && d.State == "sent" {
 			return true, err
@@ -143,16 +139,12 @@ func (s *stuck) repair(t *trouble, order map[string]any) error {
 	if !errors.As(refusal, &problem) || problem.Status != http.StatusConflict {
 		return refusal
 	}
-	c, err := s.as("ops.bai")
-	if err != nil {
-		return err
-	}
 	type step struct{ Attempt int32 }
 	var in struct {
 		Attempt int32
 		Pending []step
 	}
-	if err := c.Get(s.ctx, "/cases/"+t.number+"/inside", &in); err != nil {
+	if err := s.get("ops.bai", "/cases/"+t.number+"/inside", &in); err != nil {
 		return err
 	}
 	if in.Attempt > 0 || slices.ContainsFunc(in.Pending, func(a step) bool { return a.Attempt > 1 }) {
@@ -197,17 +189,13 @@ func (s *stuck) empty() error {
 
 // whole has the auditor verify the record of every case that was broken and mended.
 func (s *stuck) whole() error {
-	c, err := s.as("audit.dou")
-	if err != nil {
-		return err
-	}
 	broken, whole := 0, 0
 	for _, t := range s.troubles {
 		if t.number == "" {
 			continue
 		}
 		var v struct{ OK bool }
-		if err := c.Get(s.ctx, "/cases/"+t.number+"/verify", &v); err != nil {
+		if err := s.get("audit.dou", "/cases/"+t.number+"/verify", &v); err != nil {
 			return err
 		}
 		if broken++; v.OK {

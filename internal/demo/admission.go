@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -201,28 +202,9 @@ func (p *player) due(stage string) (string, error) {
 	return "", fmt.Errorf("%s没有待办", stage)
 }
 
-// Sample is the application of 星梧区统计局.
-func Sample() admission.Form {
-	date := func(s string) calendar.Date {
-		d, err := calendar.ParseDate(s)
-		if err != nil {
-			panic(err) // a constant of this file
-		}
-		return d
-	}
-	return admission.Form{
-		Title: "协助 2026 年秋季小微服务网点摸底登记", Legal: "年度统计调查项目（文号示例），不含执法",
-		Need: "网点分散在小区内，需要社区带路和说明", Content: "引导调查员入户，说明登记用途",
-		Term: admission.Temporary, Start: date("2026-10-26"), End: date("2026-12-20"),
-		Communities: []string{"0101", "0102", "0103", "0201", "0202"}, PersonDays: 12, Fen: 960_000, Payer: "申请单位承担",
-		Training: "半天培训，平板 10 台，保险", Systems: "仅用申请单位系统，单点登录", Demands: admission.Demands{System: true},
-		Impact: "入户不超过 15 分钟，可以拒绝", Exit: "12 月 20 日到期自动退出；抽查发现加码即撤销", Contact: "示例-孙一",
-	}
-}
-
 // CounterExample is the application of 星梧区商务局 that the negative list forbids.
 func CounterExample() admission.Form {
-	f := Sample()
+	f := sampleform.Admission()
 	f.Title, f.Content = "商户扫码率 95%", "督促辖区商户扫码，商户扫码率达到 95%"
 	f.Communities, f.Contact = []string{"0101"}, "示例-周商"
 	return f

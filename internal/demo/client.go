@@ -7,6 +7,7 @@ import (
 	"net/url"
 
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/sampleform"
 )
 
 // SignIn opens a session at a running demo.
@@ -52,7 +53,7 @@ func (p *player) attach(login, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	id, err := c.Attach(p.ctx, name, voucher)
+	id, err := c.Attach(p.ctx, name, []byte(sampleform.PDF))
 	if err != nil {
 		return "", fmt.Errorf("上传%s：%w", name, err)
 	}

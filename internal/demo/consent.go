@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/rules"
@@ -100,29 +101,22 @@ func each(votes []*vote, act func(*vote) error) error {
 
 // stories are case 3 and case 4 of the worked estate, and the poll of households.
 func stories(p *player) []*vote {
-	owners := consent.Form{LegalKind: consent.Owners278, Estate: "听雨花园", Rule: "cc278.special", Counting: rules.ByOwner,
-		BuyerKey: rules.ExactSet, ExcludeParking: true, Silent: rules.SilentAbsent, Revisable: true, Proposer: consent.ByCommittee}
-	facade, garage := owners, owners
-	facade.Title, facade.Question = "外墙与屋面改造", "是否同意《听雨花园外墙与屋面改造方案》？"
-	facade.Effect = "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。"
+	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。")
+	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日；预算 8 万元，从住宅专项维修资金列支。")
 	garage.Hidden = new(false)           // the one vote whose running result the organiser reads
 	garage.Proposer = consent.ByPetition // 18 of 87 owners are a little more than a fifth, in heads and in area
 	garage.PetitionHeads = 18
 	garage.PetitionAllHeads = 87
 	garage.PetitionArea = "1760.00"
 	garage.PetitionAllArea = "8000.00"
-	garage.Title, garage.Question = "地下车库照明改造", "是否同意《听雨花园地下车库照明改造方案》？"
-	garage.Effect = "更换车库照明为感应灯，工期 20 日；预算 8 万元，从住宅专项维修资金列支。"
+	lights := sampleform.HouseholdsVote("楼道照明更新", "逐层更换楼道灯，工期 30 日；预算 24 万元，由区财政补助，居民不出钱。")
+	lights.AffectsAll = true
 	return []*vote{
 		{player: p, name: "听雨花园·外墙与屋面", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: facade,
 			roll: TingyuRoll(), choices: fiftyNine(44), paper: 4, outcome: rules.Passed, why: "（45/59）"},
 		{player: p, name: "听雨花园·车库照明", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: garage,
 			roll: TingyuRoll(), choices: fiftyNine(43), outcome: rules.Rejected, why: "（44/59）"},
-		{player: p, name: "槐荫社区·楼道照明", organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong",
-			form: consent.Form{LegalKind: consent.Resident, Estate: "槐荫社区", Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
-				Effect: "逐层更换楼道灯，工期 30 日；预算 24 万元，由区财政补助，居民不出钱。",
-				Rule:   "seed75.of_all", Counting: rules.ByHousehold, BuyerKey: rules.ExactSet, Silent: rules.SilentAbsent,
-				Proposer: consent.ByResidents, AffectsAll: true},
+		{player: p, name: "槐荫社区·楼道照明", organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong", form: lights,
 			roll: HuaiyinHouseholds(), choices: func(all []letter) map[string]ballot.Choice {
 				out := map[string]ballot.Choice{}
 				for _, l := range all[:1230] {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/convention"
@@ -113,7 +114,7 @@ func (a *agenda) admissions() {
 
 // admit plans an application week by week, as far as its fate and the present let it come.
 func (a *agenda) admit(m application) {
-	p, f, n := a.story(), Sample(), m.week
+	p, f, n := a.story(), sampleform.Admission(), m.week
 	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
 	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
 	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
@@ -196,7 +197,7 @@ func (a *agenda) votes() {
 		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日；预算 12 万元，从公共收益列支。"},
 	} {
 		v := stories(a.story())[0]
-		v.form.Title, v.form.Question, v.form.Effect = m.title, "是否同意《听雨花园"+m.title+"方案》？", m.effect
+		v.form = sampleform.OwnersVote(m.title, m.effect)
 		if all := v.choices; m.week > 0 {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
 		}
@@ -230,9 +231,7 @@ func (a *agenda) others() {
 	}
 
 	p := a.story()
-	a.in(20, p.files("office.xu", revision.Kind, revision.Form{Title: "2026 年清单年中调整", Why: "社区多次反映的事项列入负面清单。", Changes: []procedure.ListChange{
-		{Op: "add", Item: procedure.ListItem{Title: "替部门值班、凑会", Kind: "negative", Basis: "本区减负清单（示例）", Keywords: []string{"值夜班", "凑人数"}}}}}),
-		p.says(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
+	a.in(20, p.files("office.xu", revision.Kind, sampleform.Revision()), p.says(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
 
 	r := &race{player: a.story(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
 		form: election.Form{Community: "0103", Term: 7, Day: civil("2026-10-25"), Chooser: election.Representatives}}

@@ -3,6 +3,7 @@ package demo
 import (
 	"net/http"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -26,7 +27,7 @@ func (a *agenda) newCommunity() {
 		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.CommunityDirector, "from": week(lastWeek)}),
 		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.PartySecretary, "from": week(lastWeek)}))
 
-	p, f := a.story(), Sample()
+	p, f := a.story(), sampleform.Admission()
 	f.Title, f.Content, f.Need = "健康步道标识选点", "陪同踏勘，提出可以立标识的位置", "社区熟悉居民散步的路线"
 	f.Legal, f.Training, f.Impact, f.Exit, f.Contact = "本年度工作计划（文号示例）", "提供一页操作说明", "不入户", "到期自动退出", "示例-吴卫"
 	f.Start, f.End, f.Communities = week(lastWeek+8), week(lastWeek+10), []string{"0101", code}

@@ -8,15 +8,12 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
 
 var directors = []string{"sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou"}
-
-// voucher is the 拨付凭证 of the story: a small but real PDF.
-var voucher = []byte("%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
-	"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n")
 
 func (p *player) admission() error {
 	for _, act := range []func() error{p.refused, p.filed, p.heard, p.decided, p.published, p.handedOver, p.carriedOut} {
@@ -57,10 +54,10 @@ func (p *player) filed() error {
 	if err != nil {
 		return err
 	}
-	if p.number, err = c.File(p.ctx, admission.Kind, Sample()); err != nil {
+	if p.number, err = c.File(p.ctx, admission.Kind, sampleform.Admission()); err != nil {
 		return fmt.Errorf("申请：%w", err)
 	}
-	p.note("区统计局（%s）申请「%s」，编号 %s", c.Name, Sample().Title, p.number)
+	p.note("区统计局（%s）申请「%s」，编号 %s", c.Name, sampleform.Admission().Title, p.number)
 	day, err := p.due("formal-review")
 	if err != nil {
 		return err

@@ -10,9 +10,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure/admission"
-	"gongzhi/procedure/consent"
-	"gongzhi/rules"
 )
 
 // stuck is the story of an operator's morning: every kind of standstill is made, found, mended and gone.
@@ -63,10 +62,7 @@ func (s *stuck) apply(what, community string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	f := Sample()
-	f.Title = "卡点演示 " + s.tag + "：" + what
-	f.Start, f.End = calendar.DateOf(now).AddDays(90), calendar.DateOf(now).AddDays(150)
-	f.Communities, f.Exit = []string{community}, "到期自动退出"
+	f := sampleform.AdmissionOn(calendar.DateOf(now), "卡点演示 "+s.tag+"："+what, community)
 	number, err := c.File(s.ctx, admission.Kind, f)
 	if err != nil {
 		return "", fmt.Errorf("%s：%w", what, err)
@@ -79,11 +75,8 @@ func (s *stuck) apply(what, community string) (string, error) {
 // poll proposes a vote of eight households, up to the display of its roll.
 func (s *stuck) poll(what string) (*vote, error) {
 	v := &vote{player: s.player, name: what, organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong",
-		roll: HuaiyinHouseholds()[:8],
-		form: consent.Form{LegalKind: consent.Resident, Estate: "槐荫社区", Title: "卡点演示 " + s.tag + "：" + what,
-			Question: "是否同意更新楼道照明？", Effect: "逐层更换楼道灯，由区财政补助。", Rule: "seed75.of_all", Counting: rules.ByHousehold,
-			BuyerKey: rules.ExactSet, Silent: rules.SilentAbsent, Proposer: consent.ByResidents,
-			Hidden: new(false)}} // only where running results are open does the list say that a vote can no longer pass
+		roll: HuaiyinHouseholds()[:8], form: sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。")}
+	v.form.Hidden = new(false) // only where running results are open does the list say that a vote can no longer pass
 	if err := v.propose(); err != nil {
 		return nil, err
 	}

@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
@@ -113,10 +114,8 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 			_, err := byLogin[w.area.actors[community].User].File(ctx, refusal.Kind, form)
 			return err
 		}
-		form := demo.Sample()
-		form.Title, form.Communities = fmt.Sprintf("协助%s（第 %d 批）", matters[n%len(matters)], n), []string{community.Unit}
-		form.Start = calendar.DateOf(time.Now()).AddDays(70)
-		form.End = form.Start.AddDays(30)
+		title := fmt.Sprintf("协助%s（第 %d 批）", matters[n%len(matters)], n)
+		form := sampleform.AdmissionOn(calendar.DateOf(time.Now()), title, community.Unit)
 		_, err := byLogin[w.area.actors[department].User].File(ctx, admission.Kind, form)
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure/refusal"
 )
 
@@ -156,8 +157,9 @@ func (b *bench) fileRefusals(ctx context.Context, base string, n int) ([]string,
 }
 
 func refusalForm(i int) refusal.Form {
-	return refusal.Form{Matter: fmt.Sprintf("替网点张贴推广海报（第 %d 批）", i+1), Department: "XW-TJJ",
-		Demanded: calendar.DateOf(time.Now()).String(), Reason: refusal.OffList}
+	form := sampleform.Refusal("XW-TJJ", calendar.DateOf(time.Now()))
+	form.Matter += fmt.Sprintf("（第 %d 批）", i+1)
+	return form
 }
 
 // decided makes sure that what was answered 200 is what everybody sees: it reads up to a hundred of the tasks again.

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/server/opsapi"
@@ -251,8 +252,7 @@ func (x *breaker) manned(ctx context.Context) (string, error) {
 	if err := a.man(ctx, x.store, func(procedure.Holder) bool { return true }); err != nil {
 		return "", err
 	}
-	number, err := x.director.File(ctx, refusal.Kind, refusal.Form{Matter: "替网点张贴海报", Department: code,
-		Demanded: calendar.DateOf(time.Now()).String(), Reason: refusal.OffList})
+	number, err := x.director.File(ctx, refusal.Kind, sampleform.Refusal(code, calendar.DateOf(time.Now())))
 	x.posts[number] = clerk // of the same name
 	return number, err
 }

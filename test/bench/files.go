@@ -17,7 +17,7 @@ import (
 	"strconv"
 
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure/admission"
 )
 
@@ -103,7 +103,7 @@ func (u *user) fileWithAttachments(ctx context.Context, size int) (string, error
 		}
 		ids = append(ids, id)
 	}
-	return u.File(ctx, admission.Kind, demo.Sample(), ids...)
+	return u.File(ctx, admission.Kind, sampleform.Admission(), ids...)
 }
 
 // download posts an empty object, and saves the response.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/demo"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -27,7 +27,7 @@ func recovery(ctx context.Context, b *bench) error {
 	}
 	numbers := make([]string, b.lost)
 	filing, err := b.onProgram(ctx, binary, dir, "tjj.sun", b.lost, func(ctx context.Context, u *user, i int) (err error) {
-		form := demo.Sample()
+		form := sampleform.Admission()
 		form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
 		numbers[i], err = u.File(ctx, admission.Kind, form)
 		return err

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
@@ -78,7 +78,7 @@ func (m *maker) script(c invented) *script {
 func (s *script) filing() (record.StartCase, error) {
 	what := matters[s.random.IntN(len(matters))]
 	by, title, prefix := s.area.actors[s.area.departments[s.random.IntN(len(s.area.departments))]], "协助"+what, "ZR"
-	sample := demo.Sample()
+	sample := sampleform.Admission()
 	sample.Title = title
 	var form, facts any = sample, sample.Facts(by.Name)
 	if s.kind == refusal.Kind {

@@ -11,6 +11,7 @@ import (
 	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
@@ -110,8 +111,7 @@ func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, er
 	if err != nil {
 		return nil, err
 	}
-	number, err := office.File(ctx, revision.Kind, revision.Form{Title: "增加一项", Why: "协助事项有变化", Changes: []procedure.ListChange{
-		{Op: "add", Item: procedure.ListItem{Title: "协助张贴防汛通知", Kind: "assist", Department: "区应急局", Part: "张贴", Frequency: "按次", Basis: "示例"}}}})
+	number, err := office.File(ctx, revision.Kind, sampleform.Revision())
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"time"
 
-	"gongzhi/internal/demo"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure/admission"
 )
 
@@ -116,7 +116,7 @@ func (b *bench) fill(ctx context.Context, base string) error {
 	}
 	defer closeAll(users)
 	return b.together(ctx, b.open, func(ctx context.Context, client, i int) error {
-		form := demo.Sample()
+		form := sampleform.Admission()
 		form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
 		_, err := users[client].File(ctx, admission.Kind, form)
 		return err

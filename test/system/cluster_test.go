@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
@@ -114,10 +115,7 @@ func (c *cluster) open(t *testing.T) *sql.DB {
 
 // soon is an application that may be filed today, whatever day today is.
 func soon(title string) admission.Form {
-	f := application(title)
-	today := calendar.DateOf(time.Now())
-	f.Start, f.End = today.AddDays(75), today.AddDays(130)
-	return f
+	return sampleform.AdmissionOn(calendar.DateOf(time.Now()), title)
 }
 
 // TestClusterWithoutWorker: what cannot be done yet is promised with 202, and is done by itself when a worker comes.

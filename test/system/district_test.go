@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -149,8 +150,7 @@ func (w *town) attach(t *testing.T, login string) string {
 	return a.ID
 }
 
-var voucher = []byte("%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[]/Count 0>>endobj\n" +
-	"trailer<</Root 1 0 R>>\n%%EOF\n")
+var voucher = []byte(sampleform.PDF)
 
 // jump moves the demonstration's time.
 func (w *town) jump(t *testing.T, to time.Time) {
@@ -176,7 +176,7 @@ func date(t *testing.T, text string) calendar.Date {
 
 // application is the sample application under another title.
 func application(title string, communities ...string) admission.Form {
-	f := demo.Sample()
+	f := sampleform.Admission()
 	f.Title = title
 	if len(communities) > 0 {
 		f.Communities = communities

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
@@ -155,8 +156,8 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 	return map[string]func() (string, request){
 		"file":      post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
 		"urgent":    post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
-		"refuse":    post("sq0101.tao", "/cases", filing(refusal.Kind, refusal.Form{Matter: "变异", Department: "XW-SWJ", Demanded: "2026-09-04", Reason: refusal.OffList})),
-		"revise":    post("office.qian", "/cases", filing(revision.Kind, revision.Form{Title: "变异", Why: "变异", Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "变异", Kind: "duty"}}}})),
+		"refuse":    post("sq0101.tao", "/cases", filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-04")))),
+		"revise":    post("office.qian", "/cases", filing(revision.Kind, sampleform.Revision())),
 		"check":     post("tjj.sun", "/procedures/admission/check", map[string]any{"form": application("变异")}),
 		"draft":     post("tjj.sun", "/drafts", map[string]any{"kind": "admission", "title": "变异", "form": map[string]any{"title": "变异"}, "files": []string{}}),
 		"answer":    post("jd01.jin", actions(task), decision(procedure.AgreeIf, "变异")),

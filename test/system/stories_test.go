@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
@@ -131,7 +132,7 @@ func TestOneClickRefusal(t *testing.T) {
 	// A department refuses nothing, and nobody can be refused for a day that has not come.
 	r = w.as(t, "swj.zhou").do(t, request{method: "POST", path: "/cases", body: filing(refusal.Kind, map[string]any{"matter": "x"})})
 	require.Equal(t, http.StatusForbidden, r.status, "%s", r)
-	r = w.as(t, "sq0101.tao").do(t, request{method: "POST", path: "/cases", body: filing(refusal.Kind, refusal.Form{Matter: "x", Department: "XW-SWJ", Demanded: "2026-09-30", Reason: refusal.Negative})})
+	r = w.as(t, "sq0101.tao").do(t, request{method: "POST", path: "/cases", body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-30")))})
 	require.True(t, r.says("refusal.future"), "%s", r)
 }
 

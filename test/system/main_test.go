@@ -20,7 +20,7 @@ var binaries string
 const beside = 4
 
 func TestMain(m *testing.M) {
-	flag.StringVar(&binaries, "programs", "", "a folder of installed programs, to be tried in place of those of the checkout")
+	flag.StringVar(&binaries, "programs", "", "the folder of the programs under test (default: they are built into a temporary one)")
 	flag.Parse()
 	if chosen := flag.Lookup("test.parallel").Value; chosen.String() == strconv.Itoa(runtime.GOMAXPROCS(0)) {
 		_ = chosen.Set(strconv.Itoa(beside)) // a number cannot fail
@@ -28,20 +28,21 @@ func TestMain(m *testing.M) {
 	os.Exit(run(m))
 }
 
-// run builds the programs where make build has them: what is up to date there is not linked again.
+// run runs the tests. Unless -programs names them, it first builds the programs into a temporary folder.
 func run(m *testing.M) int {
 	if binaries != "" {
 		return m.Run()
 	}
-	root, err := filepath.Abs(filepath.Join("..", ".."))
+	var err error
+	binaries, err = os.MkdirTemp("", "gongzhi-programs-")
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	binaries = filepath.Join(root, "bin")
-	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binaries+string(filepath.Separator),
+	defer os.RemoveAll(binaries)
+	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binaries,
 		"./cmd/gongzhi", "./cmd/gongzhi-server", "./cmd/gongzhi-worker", "./test/system/cmd/engine", "./test/system/cmd/linked")
-	build.Dir = root
+	build.Dir = filepath.Join("..", "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build: %v\n%s", err, out)
 		return 1

@@ -16,6 +16,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib"
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
+	sdklog "go.temporal.io/sdk/log"
 
 	"gongzhi/app"
 	"gongzhi/calendar"
@@ -27,7 +28,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
-	"gongzhi/server/opsapi"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 )
@@ -40,12 +40,44 @@ type cluster struct {
 	password string
 }
 
+// sweepsNamespace returns the namespace of the housekeeping with its retention, for an engine to create beside its own.
+func sweepsNamespace() map[string]time.Duration {
+	return map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}
+}
+
+// startEngine starts an engine in this process, with further namespaces. It stops at the end of the test.
+func startEngine(t *testing.T, dir string, beside map[string]time.Duration) *embedded.Server {
+	t.Helper()
+	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: dir, Beside: beside, Logger: slog.New(slog.DiscardHandler)})
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+	return eng
+}
+
+// dialEngine connects Temporal's own client to an engine, until the end of the test.
+func dialEngine(t *testing.T, eng *embedded.Server) client.Client {
+	t.Helper()
+	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}, Logger: sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler))})
+	require.NoError(t, err)
+	t.Cleanup(c.Close)
+	return c
+}
+
+// seedDistrict writes the units and people of 星梧区 into a migrated database. All accounts get the same password.
+func seedDistrict(t *testing.T, database, password string) {
+	t.Helper()
+	s, err := store.Open(t.Context(), store.Options{URL: database})
+	require.NoError(t, err)
+	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(password) })
+	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))
+	require.NoError(t, s.Close())
+}
+
 // newCluster starts an engine in this process, and a cluster on it.
 func newCluster(t *testing.T, beside map[string]time.Duration) *cluster {
 	t.Helper()
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Beside: beside, Logger: slog.New(slog.DiscardHandler)})
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+	eng := startEngine(t, t.TempDir(), beside)
 	c := clusterOn(t, pgtest.Schema(t), eng.HostPort())
 	c.engine, c.env = eng, append(c.env, engineAccess(eng.Credential())...)
 	return c
@@ -69,11 +101,7 @@ func clusterOn(t *testing.T, dsn, engine string) *cluster {
 	}}
 	c.command(t, "", "migrate")
 	c.command(t, "", "migrate") // it may be repeated
-	s, err := store.Open(t.Context(), store.Options{URL: dsn})
-	require.NoError(t, err)
-	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(c.password) })
-	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))
-	require.NoError(t, s.Close())
+	seedDistrict(t, dsn, c.password)
 	return c
 }
 
@@ -83,13 +111,7 @@ func (c *cluster) command(t *testing.T, stdin string, args ...string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), startLimit)
 	defer cancel()
 	cmd := command(ctx, c.env, "gongzhi-server", args...)
-	if stdin != "" {
-		in, err := cmd.StdinPipe()
-		require.NoError(t, err)
-		_, err = in.Write([]byte(stdin))
-		require.NoError(t, err)
-		require.NoError(t, in.Close())
-	}
+	cmd.Stdin = strings.NewReader(stdin)
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, "gongzhi-server %v: %s", args, out)
 	return string(out)
@@ -157,14 +179,7 @@ func TestClusterWithoutWorker(t *testing.T) {
 	require.Equal(t, 1, answers(t, w, promised.Number, "formal-review", acted.Command))
 
 	// The engine has ended a case of which nothing was on record yet. It is on the list, and begins when somebody says so.
-	var lost opsapi.IncidentView
-	eventually(t, "the case is on the list", 2*sweepLimit, func() bool {
-		list := w.stuck(t, ops.Disagree)
-		if len(list) == 1 {
-			lost = list[0]
-		}
-		return len(list) == 1
-	})
+	lost := w.waitForIncident(t, ops.Disagree, 2*sweepLimit)
 	require.Contains(t, lost.Sentence.Text, "按原申请重新发起")
 	w.remedy(t, lost, map[string]any{"remedy": "reconcile"})
 	eventually(t, "the case begins", 2*sweepLimit, func() bool { return state(t, clerk, unborn.Command).State == record.CommandDone })
@@ -178,10 +193,7 @@ func (c *cluster) endedUnborn(t *testing.T, clerk *person) result {
 	got := clerk.do(t, request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("还没开始就被结束")), key: crand.Text()})
 	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
 	got.read(t, &promised)
-	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: c.engine.TLS()}})
-	require.NoError(t, err)
-	defer direct.Close()
+	direct := dialEngine(t, c.engine)
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(promised.Number), "", "beside the platform"))
 	return promised
 }
@@ -198,7 +210,7 @@ func state(t *testing.T, p *person, command string) (v struct {
 // TestClusterSurvives plays an application in real time on two servers and a worker, which are killed in the middle of actions.
 func TestClusterSurvives(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour})
+	c := newCluster(t, sweepsNamespace())
 	db := c.open(t)
 	one, two, hand := c.server(t), c.server(t), c.worker(t)
 	w := newTown(one.url, c.password)

@@ -106,13 +106,8 @@ func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
 // TestTheMachineSaysWhatStandsStill breaks each thing for real, sees the engine say so, mends it with the remedy, and sees it gone.
 func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	t.Parallel()
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
-	require.NoError(t, err)
-	t.Cleanup(c.Close)
+	eng := startEngine(t, t.TempDir(), nil)
+	c := dialEngine(t, eng)
 	m := engine.NewInspector(c, eng.Namespace())
 	by := record.RepairRequest{Actor: procedure.Actor{User: "ops.bai"}, Reason: "已修复", ID: "a-request"}
 

@@ -10,8 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
-	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/admission"
@@ -50,7 +48,7 @@ func TestEveryKindOfStandstill(t *testing.T) {
 // servers look by themselves, in time, and it is one incident all the same; on demand they look as well.
 func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour})
+	c := newCluster(t, sweepsNamespace())
 	one, two, hand := c.server(t), c.server(t), c.worker(t)
 	w := newTown(one.url, c.password)
 	operator := w.as(t, "ops.bai")

@@ -4,26 +4,19 @@ import (
 	"crypto/sha256"
 	"database/sql"
 	"io/fs"
-	"log/slog"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/app"
-	"gongzhi/internal/demo"
-	"gongzhi/internal/embedded"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/test/pgtest"
 )
@@ -31,10 +24,7 @@ import (
 // emptyCluster is a cluster that has never run, with the ballot key of a data folder.
 func emptyCluster(t *testing.T, data string) *cluster {
 	t.Helper()
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler),
-		Beside: map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+	eng := startEngine(t, t.TempDir(), sweepsNamespace())
 	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
 	require.NoError(t, err)
 	c := &cluster{engine: eng, dsn: pgtest.Schema(t)}
@@ -96,11 +86,7 @@ func realFolder(t *testing.T, password string) string {
 	data := t.TempDir()
 	address := "sqlite:" + filepath.Join(data, "gongzhi.db")
 	require.NoError(t, store.Migrate(t.Context(), address))
-	s, err := store.Open(t.Context(), store.Options{URL: address})
-	require.NoError(t, err)
-	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(password) })
-	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))
-	require.NoError(t, s.Close())
+	seedDistrict(t, address, password)
 	return data
 }
 

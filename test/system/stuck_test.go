@@ -9,12 +9,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"go.temporal.io/sdk/client"
 	_ "modernc.org/sqlite"
 
-	"gongzhi/app"
 	"gongzhi/internal/demo"
-	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -39,6 +36,17 @@ func (w *town) only(t *testing.T, kind ops.Kind) opsapi.IncidentView {
 	t.Helper()
 	list := w.stuck(t, kind)
 	require.Len(t, list, 1)
+	return list[0]
+}
+
+// waitForIncident waits until there is exactly one incident of a kind, and returns it.
+func (w *town) waitForIncident(t *testing.T, kind ops.Kind, within time.Duration) opsapi.IncidentView {
+	t.Helper()
+	var list []opsapi.IncidentView
+	eventually(t, "one incident of the kind "+string(kind), within, func() bool {
+		list = w.stuck(t, kind)
+		return len(list) == 1
+	})
 	return list[0]
 }
 
@@ -116,14 +124,7 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	_, err = db.ExecContext(t.Context(), "DELETE FROM cases WHERE number = ?", number)
 	require.NoError(t, err)
 	require.NoError(t, db.Close())
-	var lost opsapi.IncidentView // not in the first moments of a case: what the engine lists may be a little behind
-	eventually(t, "the case is on the list", settleLimit, func() bool {
-		list := w.stuck(t, ops.Disagree)
-		if len(list) == 1 {
-			lost = list[0]
-		}
-		return len(list) == 1
-	})
+	lost := w.waitForIncident(t, ops.Disagree, settleLimit) // what the engine lists may be a little behind
 	require.Contains(t, lost.Sentence.Text, "记录显示没有这件办件")
 	r = w.remedy(t, lost, map[string]any{"remedy": "reconcile", "cases": []string{number}})
 	require.True(t, r.Results[0].Done, "%+v", r)
@@ -134,25 +135,15 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 // reconciling the case goes on.
 func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour})
+	c := newCluster(t, sweepsNamespace())
 	c.worker(t)
 	w := newTown(c.server(t).url, c.password)
 	number := w.file(t, "tjj.sun", admission.Kind, soon("被结束"))
 	w.task(t, number, "formal-review", "office.qian")
-	direct, err := client.Dial(client.Options{HostPort: c.engine.HostPort(), Namespace: c.engine.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: c.engine.TLS()}})
-	require.NoError(t, err)
-	t.Cleanup(direct.Close)
+	direct := dialEngine(t, c.engine)
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(number), "", "beside the platform"))
 
-	var lost opsapi.IncidentView
-	eventually(t, "the case is on the list", 2*settleLimit, func() bool {
-		list := w.stuck(t, ops.Disagree)
-		if len(list) == 1 {
-			lost = list[0]
-		}
-		return len(list) == 1
-	})
+	lost := w.waitForIncident(t, ops.Disagree, 2*settleLimit)
 	require.Contains(t, lost.Sentence.Text, "引擎显示已被强行结束")
 	before := w.events(t, number)
 	r := w.remedy(t, lost, map[string]any{"remedy": "reconcile"})

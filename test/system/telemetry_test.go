@@ -14,14 +14,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 	enumspb "go.temporal.io/api/enums/v1"
 	historypb "go.temporal.io/api/history/v1"
-	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
 	sdklog "go.temporal.io/sdk/log"
 	sdkworker "go.temporal.io/sdk/worker"
@@ -246,7 +244,7 @@ var measuresAt = regexp.MustCompile(`指标：(http://127\.0\.0\.1:\d+)/metrics`
 // TestWorkerIsReady: a worker whose engine is gone is alive and not ready.
 func TestWorkerIsReady(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour})
+	c := newCluster(t, sweepsNamespace())
 	c.env = append(c.env, "GONGZHI_METRICS_LISTEN=127.0.0.1:0")
 	p := c.worker(t)
 	eventually(t, "it says where its measures are", startLimit, func() bool { return measuresAt.MatchString(p.out.String()) })
@@ -266,10 +264,7 @@ func TestWorkerIsReady(t *testing.T) {
 func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.InMemoryExporter) {
 	t.Helper()
 	dir, log := t.TempDir(), slog.New(slog.DiscardHandler)
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: dir, Logger: log, Beside: map[string]time.Duration{
-		app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+	eng := startEngine(t, dir, sweepsNamespace())
 	require.NoError(t, store.Migrate(t.Context(), database))
 	spans := tracetest.NewInMemoryExporter()
 	cfg := app.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
@@ -347,10 +342,7 @@ func TestOneTrace(t *testing.T) {
 // replays: a history that was made with traces goes on in a program without them, and with them it begins no span a second time.
 func replays(t *testing.T, eng *embedded.Server, number string) {
 	t.Helper()
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
-	require.NoError(t, err)
-	t.Cleanup(c.Close)
+	c := dialEngine(t, eng)
 	history := &historypb.History{}
 	events := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 	for events.HasNext() {

@@ -4,7 +4,6 @@ import (
 	crand "crypto/rand"
 	"encoding/json"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -16,11 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/api/enums/v1"
-	"go.temporal.io/sdk/client"
-	sdklog "go.temporal.io/sdk/log"
 
 	"gongzhi/internal/demo"
-	"gongzhi/internal/embedded"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -36,14 +32,7 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
 
-	quiet := slog.New(slog.DiscardHandler)
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: dir, Logger: quiet})
-	require.NoError(t, err)
-	defer func() { require.NoError(t, eng.Stop()) }()
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}, Logger: sdklog.NewStructuredLogger(quiet)})
-	require.NoError(t, err)
-	defer c.Close()
+	c := dialEngine(t, startEngine(t, dir, nil))
 	length := func(number string) (n int) {
 		counting, closed := false, false
 		history := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false, enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)

@@ -21,8 +21,6 @@ import (
 type person struct {
 	*apiclient.Client
 	seat demo.Seat
-	base string
-	http *http.Client
 }
 
 // request is one call. A write without a key gets a random one.
@@ -47,7 +45,7 @@ type reply struct {
 func stranger(base string) *person {
 	c := apiclient.New(base)
 	c.HTTP.Timeout = time.Minute
-	return &person{Client: c, base: base, http: c.HTTP}
+	return &person{Client: c}
 }
 
 // signIn opens a session.
@@ -68,7 +66,7 @@ func signIn(base, login, password string) (*person, error) {
 func (p *person) at(base string) *person {
 	client := *p.Client
 	client.Site = base
-	return &person{Client: &client, seat: p.seat, base: base, http: p.http}
+	return &person{Client: &client, seat: p.seat}
 }
 
 // send makes a call. Its error means that no answer came.

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/catalog"
@@ -187,20 +188,16 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 	})
 
 	today := calendar.DateOf(w.now(t))
-	application := application("春季网点登记", "0101")
-	application.Start, application.End = today.AddDays(75), today.AddDays(130)
-	reviewed := w.file(t, "tjj.sun", admission.Kind, application)
+	reviewed := w.file(t, "tjj.sun", admission.Kind, sampleform.AdmissionOn(today, "春季网点登记", "0101"))
 	w.answer(t, "office.qian", reviewed, "formal-review", procedure.Accept, "")
 	w.answer(t, "jd01.jin", reviewed, "street-hearing", procedure.Agree, "")
 	w.answer(t, "sq0101.tao", reviewed, "community-hearing", procedure.Agree, "")
 	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi"} {
 		w.answer(t, login, reviewed, "joint-review", procedure.Agree, "")
 	}
-	refused := w.file(t, "sq0101.tao", refusal.Kind, refusal.Form{Matter: "督促商户扫码率达到 95%", Department: "XW-SWJ",
-		Demanded: today.String(), Reason: refusal.Negative})
+	refused := w.file(t, "sq0101.tao", refusal.Kind, sampleform.Refusal("XW-SWJ", today))
 	w.answer(t, "office.qian", refused, "office-knows", procedure.Known, "")
-	revised := w.file(t, "office.qian", revision.Kind, revision.Form{Title: "春季调整", Why: "半年来的变化", Changes: []procedure.ListChange{
-		{Op: "add", Item: procedure.ListItem{Title: "代收快递", Kind: "negative", Department: "不得要求社区", Basis: "示例"}}}})
+	revised := w.file(t, "office.qian", revision.Kind, sampleform.Revision())
 	w.answer(t, "jd01.jin", revised, "hearing", procedure.Agree, "")
 	w.answer(t, "jd02.wei", revised, "hearing", procedure.Agree, "")
 	w.task(t, revised, "decision", "lxh.zhao")
@@ -213,16 +210,12 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 // openVote takes a vote of the owners of 听雨花园 to its open window, and returns the codes of the voters.
 func (w *town) openVote(t *testing.T, title string) (number string, codes []string) {
 	t.Helper()
-	number = w.file(t, organiser, consent.Kind, consent.Form{LegalKind: consent.Owners278, Estate: "听雨花园", Title: title,
-		Question: "是否同意《" + title + "方案》？", Effect: "工期 30 日，预算 60 万元，从住宅专项维修资金列支。", Rule: "cc278.special",
-		Counting: rules.ByOwner, BuyerKey: rules.ExactSet, ExcludeParking: true, Silent: rules.SilentAbsent, Revisable: true,
-		Proposer: consent.ByCommittee})
+	number = w.file(t, organiser, consent.Kind, sampleform.OwnersVote(title, "工期 30 日，预算 60 万元，从住宅专项维修资金列支。"))
 	w.answer(t, "sq0103.qi", number, "committee-advice", procedure.Agree, "")
 	w.answer(t, "sq0103.fu", number, "advice", procedure.Agree, "")
 	roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
 	require.NoError(t, err)
-	host, err := demo.SignIn(t.Context(), w.base, organiser, demo.Password)
-	require.NoError(t, err)
+	host := w.as(t, organiser)
 	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll, map[string]string{"accept": "true", "why": "首次导入"}, nil))
 	w.answer(t, organiser, number, "roll", procedure.Publish, "")
 	w.pass(t, number, "roll")

@@ -1,11 +1,8 @@
 package system
 
 import (
-	"bytes"
 	"fmt"
-	"io"
 	"maps"
-	"mime/multipart"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -17,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -214,8 +212,7 @@ func enrols(login, community string, voters int) scriptAct {
 			id := demo.PersonNumber(fmt.Sprintf("%d%s", 1950+n%40, community), n)
 			roll += fmt.Sprintf("%s,%s,1组,1,1,%d,本地户籍,是\n", voterName(community, n), id, 101+n)
 		}
-		who, err := demo.SignIn(t.Context(), c.base, login, c.password)
-		require.NoError(t, err)
+		who := c.as(t, login)
 		require.NoError(t, who.Upload(t.Context(), "/elections/"+c.number()+"/roll", "选民名单.csv", []byte(roll), map[string]string{"accept": "true"}, nil))
 	}
 }
@@ -240,34 +237,21 @@ var noticeVersion = regexp.MustCompile(`name="notice" value="(\d+)"`)
 // submit sends a form of the suppliers' pages, with a file if it names a field for one, and returns the page that follows.
 func submit(t *testing.T, p *person, path string, values url.Values, file string) string {
 	t.Helper()
-	body, kind := bytes.NewBufferString(values.Encode()), "application/x-www-form-urlencoded"
-	if file != "" {
-		body.Reset()
-		form := multipart.NewWriter(body)
+	q := request{method: http.MethodPost, path: "//gys" + path, body: apiclient.Form(values), key: noKey}
+	switch {
+	case values == nil:
+		q.method = http.MethodGet
+	case file != "":
+		texts := map[string]string{}
 		for name := range values {
-			require.NoError(t, form.WriteField(name, values.Get(name)))
+			texts[name] = values.Get(name)
 		}
-		part, err := form.CreateFormFile(file, "文件.txt")
-		require.NoError(t, err)
-		_, err = io.WriteString(part, "示例文件 "+values.Encode())
-		require.NoError(t, err)
-		require.NoError(t, form.Close())
-		kind = form.FormDataContentType()
+		q.body = apiclient.Multipart(texts, apiclient.File{Field: file, Name: "文件.txt", Content: []byte("示例文件 " + values.Encode())})
 	}
-	method := http.MethodPost
-	if values == nil {
-		method = http.MethodGet
-	}
-	q, err := http.NewRequestWithContext(t.Context(), method, p.base+"/gys"+path, body)
+	r, err := p.send(q)
 	require.NoError(t, err)
-	q.Header.Set("Content-Type", kind)
-	r, err := p.http.Do(q)
-	require.NoError(t, err)
-	defer func() { _ = r.Body.Close() }() // it was only read
-	page, err := io.ReadAll(r.Body)
-	require.NoError(t, err)
-	require.Equal(t, http.StatusOK, r.StatusCode, "%s: %s", path, page)
-	return string(page)
+	require.Equal(t, http.StatusOK, r.status, "%s: %s", path, r.body)
+	return string(r.body)
 }
 
 func (s supplier) registers(t *testing.T, c scriptCase) {

@@ -82,8 +82,9 @@ func (w *town) connectHotline(t *testing.T, to *receiver) hotline {
 // call sends a request with the token. It must succeed.
 func (h hotline) call(t *testing.T, w *town, q request, into any) {
 	t.Helper()
-	q.header = map[string]string{"Authorization": "Bearer " + h.Token}
-	r := stranger(w.base).do(t, q)
+	account := stranger(w.base)
+	account.Token = h.Token
+	r := account.do(t, q)
 	require.Less(t, r.status, 300, "%s", r)
 	r.read(t, into)
 }

@@ -105,15 +105,27 @@ generate: ## write the OpenAPI document and the console's types anew from the Go
 # Where Linux offers it, a program that wakes lets the one that runs finish its turn: on two full cores, switching is much of the work.
 IN_TURNS = $(shell chrt -b 0 true 2>/dev/null && echo chrt -b 0)
 
-# Two steps at a time; each says what it has to say when it has ended. The browser goes first, since a page that has to wait is asked and
-# painted more often. The others take what it leaves.
-.PHONY: test
-test: ## everything: install what is missing, lint, build, every Go test on both databases, console, browser
-	@tools/scripts/steps need build
-	+@$(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget) \
-		step-browser step-lint step-test-web step-scan step-test-go
+# The two tiers. Each pattern is given to -run in one tier and to -skip in the other, so a new test always runs in one of them.
+QUICK_SYSTEM := ^Test(ReleasedData|NothingOffered|AWrongChange|Deployments|DemoPlaysTheSample|EveryAction|ATraining)
+SLOW_SIM := ^Test(FixedSeeds|Explore)
+QUICK_SPECS := poll amendment report party clock
+QUICK_PACKAGES = $$($(LIST) | grep -v -x -e gongzhi/test/system -e gongzhi/test/sim -e gongzhi/test/bench)
 
-step-browser: export CORE ?= 1
+# Two steps at a time; each prints its output when it has ended. The browser goes first, since a page that has to wait is asked and
+# painted more often. The others take what it leaves.
+STEPS = $(IN_TURNS) tools/scripts/in-memory $(MAKE) --no-print-directory -j2 $(if $(filter output-sync,$(.FEATURES)),-Otarget)
+
+.PHONY: test
+test: ## before each commit: lint, the Go tests on both databases but the slow ones, the console, five browser specs
+	@tools/scripts/steps need build $(PGSTART)
+	+@$(STEPS) step-browser step-test-go step-lint step-test-system step-test-sim step-test-web \
+		SPECS='$(QUICK_SPECS)' SYSTEM_TESTS="-run '$(QUICK_SYSTEM)'" SIM_TESTS="-skip '$(SLOW_SIM)'"
+
+.PHONY: test-all
+test-all: ## what make test leaves out: all browser specs, kills, clusters, fixed seeds, the benchmarks' tests, the scan
+	@tools/scripts/steps need need-nginx build $(PGSTART)
+	+@$(STEPS) step-browser step-test-system step-test-sim step-test-bench step-scan \
+		SYSTEM_TESTS="-skip '$(QUICK_SYSTEM)'" SIM_TESTS="-run '$(SLOW_SIM)'"
 
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
@@ -152,8 +164,8 @@ store: need-postgres $(PGSTART) ## the store on SQLite and on a PostgreSQL in a 
 	$(PGSTART) -- $(GO_TEST) ./store/... ./internal/features/*/store ./test/stores
 
 .PHONY: system
-system: need-postgres web $(PGSTART) ## the real programs, driven through the API
-	$(PGSTART) -- $(GO_TEST) ./test/system/...
+system: need-postgres build $(PGSTART) ## the real programs, driven through the API
+	+@$(MAKE) --no-print-directory test-system
 
 .PHONY: try-package
 try-package: need-postgres package $(PGSTART) ## unpack both packages into empty folders, and run one machine and a cluster from each
@@ -179,8 +191,8 @@ bin/former/$(FORMER):
 	touch $@
 
 .PHONY: browser
-browser: need-chromium $(if $(CORE),,need-nginx) build ## the console in Chromium; make test plays only the core specs, as CORE=1 does
-	CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
+browser: need-chromium $(if $(SPECS),,need-nginx) build ## the console in Chromium; SPECS="poll party" chooses specs
+	SPECS='$(SPECS)' CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
 SIMTIME ?= 1h
 
@@ -197,9 +209,14 @@ fuzz: need-go ## fuzz every parser; FUZZTIME=10m gives each ten minutes
 GUARDS ?= ./server/... ./internal/access ./internal/cases $(wildcard ./internal/features/*/api) ./test/api
 
 .PHONY: guards
-guards: need-go ## take each check away in turn and name those that no test misses; GUARDS="./store ./internal/features/polls/store" chooses others
-	cd tools && go build -o ../$(TOOLS)/ ./guards
+guards: $(TOOLS)/guards ## take each check away in turn and name those that no test misses; GUARDS="./store ./internal/features/polls/store" chooses others
 	$(TOOLS)/guards $(GUARDS)
+
+FAULTS ?= 12
+
+.PHONY: mutants
+mutants: need-postgres web $(TOOLS)/guards $(TOOLS)/kubernetes.json $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30 and SEED=2 choose
+	tools/scripts/in-memory $(PGSTART) -- $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -skip '$(SLOW_SIM)' ./test/sim $(QUICK_PACKAGES)
 
 .PHONY: bench
 bench: bench-console need-postgres $(PGSTART) ## print the figures, as ratios measured in one run
@@ -214,12 +231,24 @@ clean: ## remove what was built; ./data and node_modules stay
 	rm -rf bin web/test-results
 	find web/dist -mindepth 1 -not -name placeholder.html -delete
 
-# The steps of `make test` and `make lint`.
+# The steps of `make test`, `make test-all` and `make lint`.
 
-# The go command begins in this order. What takes longest comes first, so that the others run beside it.
 .PHONY: test-go
-test-go: need-postgres $(PGSTART) $(TOOLS)/kubernetes.json
-	$(PGSTART) -- $(GO_TEST) ./test/system ./test/sim ./test/bench $(PACKAGES)
+test-go: $(TOOLS)/kubernetes.json
+	$(PGSTART) -- $(GO_TEST) $(QUICK_PACKAGES)
+
+.PHONY: test-system
+test-system:
+	$(GO_BUILD) -o bin/ ./test/system/cmd/linked
+	$(PGSTART) -- $(GO_TEST) ./test/system $(SYSTEM_TESTS) -args -programs='$(CURDIR)/bin'
+
+.PHONY: test-sim
+test-sim:
+	$(PGSTART) -- $(GO_TEST) ./test/sim $(SIM_TESTS)
+
+.PHONY: test-bench
+test-bench:
+	$(PGSTART) -- $(GO_TEST) ./test/bench
 
 .PHONY: test-web
 test-web: web
@@ -259,6 +288,10 @@ lint-web: $(SCHEMA)
 $(TOOLS):
 	@mkdir -p $(TOOLS)
 	cd tools && go build -o ../$(TOOLS)/ ./gongzhilint go.temporal.io/sdk/contrib/tools/workflowcheck
+
+.PHONY: $(TOOLS)/guards
+$(TOOLS)/guards: need-go
+	cd tools && go build -o ../$(TOOLS)/ ./guards
 
 # The schema of the API, from the makers' own source.
 $(TOOLS)/kubernetes.json:

@@ -98,6 +98,9 @@ var Table = []Rule{
 	{Folder: "internal/indicators", Ours: pure, Never: join(frameworks, effects)},
 	// The recipient of an archive can verify it: the package knows files, and no case.
 	{Folder: "internal/archive", Never: join(frameworks, effects)},
+	// The client speaks HTTP, and shares only the types of the record with the server.
+	{Folder: "internal/apiclient", Ours: pure, Never: frameworks},
+	{Folder: "internal/sampleform", Ours: pure, Never: join(frameworks, effects)},
 	// Checks pictures from the public, and removes their metadata.
 	{Folder: "internal/picture", Never: join(frameworks, effects)},
 	// One implementation of encryption at rest, whatever is encrypted.
@@ -175,7 +178,7 @@ var Table = []Rule{
 
 	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},
-	{Folder: "internal/demo", Ours: join(pure, []string{"internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
+	{Folder: "internal/demo", Ours: join(pure, []string{"internal/apiclient", "internal/sampleform", "internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
 
 	// The composition roots. GORM stays in store, and Temporal's server in embedded, which only cmd/gongzhi imports.
 	{Folder: "app", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},
@@ -188,7 +191,7 @@ var Table = []Rule{
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
 // both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
 
 // ports are the packages of optional interfaces below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.

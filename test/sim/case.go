@@ -25,6 +25,8 @@ type Case struct {
 	calmSteps int
 	idle      int // waits in a row with nothing that could be answered
 
+	reminders *reminderAudit
+
 	signedTwice string          // the task whose holder has signed in another seat already
 	reassigned  map[string]bool // tasks that the operator has given away
 }

@@ -29,6 +29,7 @@ func (w *World) checkResponse(r *Response) {
 func (c *Case) checkCommon() {
 	events := c.Events[c.checked:]
 	c.checked = len(c.Events)
+	c.checkReminders(events)
 	for _, e := range events {
 		switch e.Type {
 		case procedure.TaskAnswered:

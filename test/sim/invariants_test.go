@@ -48,7 +48,7 @@ func TestCommonInvariants(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := &World{District: District{Actors: []*Actor{{Unit: "LH-ZZB", Role: procedure.AdmissionMember}, {Unit: "LH-CZJ", Role: procedure.AdmissionMember}}}}
+			w := &World{coverage: Coverage{}, District: District{Actors: []*Actor{{Unit: "LH-ZZB", Role: procedure.AdmissionMember}, {Unit: "LH-CZJ", Role: procedure.AdmissionMember}}}}
 			c := &Case{W: w, driver: Driver{Judges: func(stage string) bool { return stage == "decision" }}}
 			c.Case.Initiator = "u1"
 			c.Procedure.Stages = []procedure.Stage{{Name: "decision", Sign: procedure.All}}

@@ -1,0 +1,294 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+)
+
+// reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders that the handbook
+// promises, each at its time. A missing reminder is noticed at the first event after it was due.
+type reminderAudit struct {
+	c           *Case
+	clocks      map[string]*auditedClock // the latest of each name
+	tasks       []*auditedTask
+	entering    bool      // a stage was entered, and its first task has not opened yet
+	suspendedAt time.Time // zero: the case is not suspended
+	// fresh are the reminders of the events that were checked last.
+	fresh []sentReminder
+}
+
+// auditedTask is a task as the record has shown it so far.
+type auditedTask struct {
+	id, title string
+	stage     procedure.Stage
+	seat      procedure.Holder // to whom the stage gave it
+	street    string           // of the community whose task it is, when it opened
+	holders   []procedure.Holder
+	added     bool
+	live      bool
+	blockedAt time.Time     // since when it waits for another signer; zero: it does not
+	clock     *auditedClock // nil: it has no deadline
+	pending   []expectedReminder
+	redAt     time.Time
+	own       *ownDeadline // nil: the deadline of the stage applies
+}
+
+// ownDeadline is the deadline of a task that reached its holder after that of its stage (超期算谁的 in docs/handbook/cases.md).
+type ownDeadline struct {
+	due     time.Time
+	wasLate bool // the holder had missed it before
+	blames  bool // somebody else had the task when the stage ran out
+	pending []expectedReminder
+}
+
+func (t *auditedTask) holder() procedure.Holder { return t.holders[len(t.holders)-1] }
+
+// join gives a task the reminders of a clock that have not passed.
+func (t *auditedTask) join(k *auditedClock, now time.Time) {
+	t.clock = k
+	t.pending = nil
+	for _, r := range k.schedule {
+		if r.until.After(now.Add(-sameMoment)) {
+			r.optional = r.optional || r.from.Before(now.Add(-sameMoment))
+			t.pending = append(t.pending, r)
+		}
+	}
+	t.releaseOwn(now)
+}
+
+// releaseOwn lets the reminders of an own deadline come that were held back while the holder could not act.
+func (t *auditedTask) releaseOwn(now time.Time) {
+	if t.own == nil {
+		return
+	}
+	for i, r := range t.own.pending {
+		t.own.pending[i].from = laterTime(r.from, now)
+		t.own.pending[i].until = laterTime(r.until, now)
+		t.own.pending[i].optional = r.optional || r.from.Before(now)
+	}
+}
+
+// checkReminders checks the events of a case that are new.
+func (c *Case) checkReminders(events []cases.EventView) {
+	if c.reminders == nil {
+		c.reminders = &reminderAudit{c: c, clocks: map[string]*auditedClock{}}
+	}
+	a := c.reminders
+	a.fresh = nil
+	for _, e := range events {
+		a.checkMissing(e.At)
+		switch e.Type {
+		case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated:
+			a.followClock(e)
+		case procedure.StageEntered:
+			a.entering = true
+		case procedure.CaseSuspended:
+			a.suspendedAt = e.At
+		case procedure.CaseContinued:
+			a.liftSuspension(e.At)
+		case procedure.TaskOpened:
+			a.openTask(e)
+		case procedure.TaskReminded:
+			a.checkReminder(e)
+		case procedure.TaskAnswered, procedure.TaskClosed, procedure.TaskReopened, procedure.TaskBlocked, procedure.TaskUnblocked,
+			procedure.TaskMoved, procedure.TaskRedated:
+			a.followTask(e)
+		}
+	}
+}
+
+// What the coverage counts beside the levels of reminders.
+const (
+	ownDeadlineMissed = "reminder/own-deadline"
+	deputyReminded    = "reminder/deputy"
+)
+
+// expectReminders lists the reminders as not reached. A model does so if it delays tasks on purpose.
+func (cov Coverage) expectReminders() {
+	for rung := range reminderMessageKinds {
+		cov[reminderKey(rung)] += 0
+	}
+	cov[ownDeadlineMissed] += 0
+	cov[deputyReminded] += 0
+}
+
+func reminderKey(rung procedure.Rung) string { return "reminder/" + string(rung) }
+
+func (a *reminderAudit) task(id string) *auditedTask {
+	i := slices.IndexFunc(a.tasks, func(t *auditedTask) bool { return t.id == id })
+	if i < 0 {
+		a.c.W.Fatalf("task.unknown", a.c.Number, "the record names the task %s before it opens", id)
+	}
+	return a.tasks[i]
+}
+
+// silence reports what an unanswered task of a stage leads to. In a definition that may depend on the form: known is false then.
+func (a *reminderAudit) silence(t *auditedTask) (noted, known bool) {
+	return t.stage.Silence == procedure.Noted, !a.c.Procedure.Defined
+}
+
+// assignedSeat returns the post to which a stage has given a task, also if its holders are recused.
+func assignedSeat(p procedure.Opened) procedure.Holder {
+	switch {
+	case p.Recused != nil:
+		return p.Recused.From
+	case p.Seat != nil:
+		return *p.Seat
+	}
+	return p.Holder
+}
+
+func (a *reminderAudit) openTask(e cases.EventView) {
+	var p procedure.Opened
+	a.c.Decode(e.Data, &p)
+	t := &auditedTask{id: p.Task, title: p.Title + " " + p.Task, stage: a.c.stage(p.Stage), seat: assignedSeat(p), added: p.Added != "", live: true}
+	for _, u := range a.c.W.Communities {
+		if u.Code == t.seat.Unit && !t.added {
+			t.street = u.Parent
+		}
+	}
+	k, first := a.clocks[p.Clock], a.entering
+	a.entering = false
+	if k != nil && first {
+		k.shared = slices.ContainsFunc(a.tasks, func(o *auditedTask) bool { return o.live && o.clock == k })
+		k.stage = t.stage
+		above := t.stage.EscalateTo
+		k.hasSuperior = above.Role != "" && (above.Where != procedure.AtDistrict || len(a.c.W.Holders("", above.Role)) > 0)
+		k.plan(e.At)
+	}
+	if k != nil {
+		t.join(k, e.At)
+	}
+	a.assign(t, p.Holder, &procedure.Redated{Due: p.Due, Overdue: p.Overdue}, e.At)
+	a.tasks = append(a.tasks, t)
+}
+
+// assign gives a task to a holder. If that happens after the deadline, and he is new to the stage, he has until the end of the day.
+func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedure.Redated, now time.Time) {
+	k := t.clock
+	// Somebody who is named may have had a task of the stage in his post.
+	involved := func(o *auditedTask) bool { return o.clock == k && (to.User != "" || o.heldBy(to)) }
+	newcomer := !slices.ContainsFunc(a.tasks, involved)
+	t.holders = append(t.holders, to)
+	if k == nil {
+		return
+	}
+	if due != nil {
+		a.redate(t, *due, now)
+	}
+	noted, known := a.silence(t)
+	late := !k.paused() && now.After(k.deadline.Due)
+	if late && newcomer && known && !noted && (t.own == nil || t.own.wasLate) {
+		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own", t.title, to.Post())
+	}
+}
+
+func (t *auditedTask) heldBy(h procedure.Holder) bool { return slices.ContainsFunc(t.holders, h.Same) }
+
+// redate follows the deadline that a task shows: that of its clock, or an own one.
+func (a *reminderAudit) redate(t *auditedTask, p procedure.Redated, now time.Time) {
+	k := t.clock
+	switch {
+	case (p.Due == nil) != k.paused():
+		a.c.Failf("deadline.task", "%s shows the deadline %v; its clock is paused: %t", t.title, p.Due, k.paused())
+	case p.Due == nil:
+	case p.Overdue == nil:
+		t.own = nil
+		if !simultaneous(*p.Due, k.deadline.Due) {
+			a.c.Failf("deadline.task", "%s is due at %s, its clock at %s", t.title, formatMoment(*p.Due), formatMoment(k.deadline.Due))
+		}
+	case p.Due.After(now):
+		today := calendar.DateOf(now)
+		t.own = &ownDeadline{due: *p.Due, blames: p.Overdue.By != nil, pending: k.overdueReminders(*p.Due, today)}
+		if now.Before(k.deadline.Due) || !p.Due.Equal(atHour(today, 24)) {
+			a.c.Failf("deadline.own", "%s gets the deadline %s at %s", t.title, formatMoment(*p.Due), formatMoment(now))
+		}
+	default:
+		own := &ownDeadline{due: *p.Due, wasLate: true}
+		if t.own != nil { // the product drops a report that is still to come, unless the cause is a pause
+			own.pending = t.own.pending
+		}
+		for i := range own.pending {
+			own.pending[i].optional = true
+		}
+		t.own = own
+	}
+}
+
+func (a *reminderAudit) followTask(e cases.EventView) {
+	var p struct {
+		procedure.Redated
+		Holder   procedure.Holder
+		Deadline *procedure.Redated
+		Why      string
+	}
+	a.c.Decode(e.Data, &p)
+	t := a.task(p.Task)
+	for i, r := range t.pending { // it may have been due before this change or after it
+		t.pending[i].optional = r.optional || r.from.Before(e.At.Add(-sameMoment))
+	}
+	switch e.Type {
+	case procedure.TaskAnswered:
+		t.live = false
+	case procedure.TaskClosed:
+		t.live = false
+		noted, known := a.silence(t)
+		if p.Why == procedure.WhySilent && (known && !noted || !simultaneous(t.redAt, e.At)) {
+			a.c.Failf("reminder.silence", "%s is closed as unanswered at %s", t.title, formatMoment(e.At))
+		}
+	case procedure.TaskReopened:
+		a.reopenTask(t, e.At)
+	case procedure.TaskBlocked:
+		t.blockedAt = e.At
+	case procedure.TaskUnblocked:
+		t.blockedAt = time.Time{}
+		t.releaseOwn(e.At)
+	case procedure.TaskMoved:
+		a.assign(t, p.Holder, p.Deadline, e.At)
+	case procedure.TaskRedated:
+		a.redate(t, p.Redated, e.At)
+	}
+}
+
+// reopenTask follows an answer that is taken back. An answer that stood in a later round of its stage runs on the clock of that round.
+func (a *reminderAudit) reopenTask(t *auditedTask, now time.Time) {
+	k := t.clock
+	running := slices.ContainsFunc(a.tasks, func(o *auditedTask) bool { return o.live && o.clock == k })
+	for _, o := range a.tasks {
+		if !running && o.live && o.stage.Name == t.stage.Name && o.clock != nil {
+			k = o.clock
+		}
+	}
+	t.live = true
+	if k != nil {
+		t.join(k, now)
+	}
+}
+
+// liftSuspension postpones the reminders of each clock by as long as the case was suspended while it ran. Deadlines do not move.
+func (a *reminderAudit) liftSuspension(now time.Time) {
+	postpone := func(list []expectedReminder, k *auditedClock) (postponed []expectedReminder) {
+		delay := now.Sub(laterTime(a.suspendedAt, k.deadline.Anchor))
+		for _, r := range list {
+			if !r.until.Before(a.suspendedAt) {
+				optional := r.optional || r.from.Before(a.suspendedAt)
+				postponed = append(postponed, expectedReminder{r.rung, r.from.Add(delay), r.until.Add(delay), optional})
+			}
+		}
+		return postponed
+	}
+	for _, k := range a.clocks {
+		k.schedule = postpone(k.schedule, k)
+	}
+	for _, t := range a.tasks {
+		if t.clock != nil {
+			t.pending = postpone(t.pending, t.clock)
+			t.releaseOwn(now)
+		}
+	}
+	a.suspendedAt = time.Time{}
+}

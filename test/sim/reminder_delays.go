@@ -1,0 +1,150 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// delayPlan says how late the people of one case are, also in a calm world. The zero value delays nothing.
+type delayPlan struct {
+	percent       int // of its tasks stay unanswered until the superior has been told
+	interventions int // how often somebody changes who has a task, or by when
+}
+
+func drawDelayPlan(w *World) delayPlan {
+	return delayPlan{percent: Pick(w, []int{0, 25, 40}), interventions: Pick(w, []int{2, 5, 8})}
+}
+
+// delayer leaves tasks of a case unanswered, and extends, suspends and reassigns them meanwhile.
+type delayer struct {
+	delayPlan
+	c        *Case
+	messages *messageAudit
+	delayed  map[string]bool // by task
+	last     *Turn           // that was not delayed
+}
+
+func newDelayer(c *Case, plan delayPlan) *delayer {
+	c.W.coverage.expectReminders()
+	return &delayer{delayPlan: plan, c: c, messages: newMessageAudit(c), delayed: map[string]bool{}}
+}
+
+// delay skips the turn of a delayed task until the report to the superior is past, and reports whether it did.
+func (d *delayer) delay(t *Turn) bool {
+	w := d.c.W
+	if _, drawn := d.delayed[t.Task.ID]; !drawn && d.percent > 0 {
+		d.delayed[t.Task.ID] = w.Chance(d.percent) || t.Task.Overdue != nil && w.Chance(70)
+	}
+	if d.delayed[t.Task.ID] && t.Task.Due != nil {
+		lastDay := calendar.DateOf(t.Task.Due.Add(-time.Second))
+		t.Skip = t.Task.Escalated == "" && w.Now().Before(atHour(addWorkingDays(lastDay, 1), 10))
+	}
+	if !t.Skip {
+		d.last = t
+	}
+	return t.Skip
+}
+
+// step sometimes lets one of the planned interventions happen.
+func (d *delayer) step() {
+	c, w := d.c, d.c.W
+	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Due == nil })
+	if d.interventions == 0 || len(tasks) == 0 || c.Case.Suspended != nil || !w.Chance(25) {
+		return
+	}
+	d.interventions--
+	task := Pick(w, tasks)
+	if i := slices.IndexFunc(tasks, func(t cases.TaskView) bool { return d.delayed[t.ID] }); i >= 0 {
+		task = tasks[i]
+	}
+	holders := w.whoMayAnswer(task.Holder)
+	switch n := w.Between(1, 10); {
+	case n == 1:
+		d.extend(task)
+	case n == 2:
+		d.interrupt(w.Operator, Object{"action": procedure.ActSuspend}, procedure.ActContinue)
+	case n == 3:
+		office := w.Actor(departmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
+		d.interrupt(office, Object{"action": procedure.ActPause, "ground": "review"}, procedure.ActResume)
+	case n == 4:
+		d.use(w.Operator, task.ID, Pick(w, []procedure.Action{procedure.ActEscalate, procedure.ActSendBack, procedure.ActTransfer}))
+	case n <= 6 && d.last != nil && c.task(d.last.Task.ID).State == record.TaskDone && slices.Contains(w.Actors, d.last.By):
+		d.use(d.last.By, d.last.Task.ID, procedure.ActTakeBack)
+	case len(holders) == 0:
+	case n <= 8:
+		d.nameDeputy(Pick(w, holders))
+	default:
+		actions := []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter}
+		d.use(Pick(w, holders), task.ID, Pick(w, actions))
+	}
+}
+
+// offer returns an action on a task if somebody may use it now.
+func (d *delayer) offer(by *Actor, task string, action procedure.Action) (cases.ActionView, bool) {
+	var page cases.CaseDetail
+	r := by.Get("/cases/" + d.c.Number)
+	if r.OK() {
+		r.Into(&page)
+	}
+	i := slices.IndexFunc(page.Actions, func(o cases.ActionView) bool { return o.Task == task && o.Action == action && o.Allowed })
+	if i < 0 {
+		return cases.ActionView{}, false
+	}
+	return page.Actions[i], true
+}
+
+func (d *delayer) use(by *Actor, task string, action procedure.Action) {
+	o, offered := d.offer(by, task, action)
+	if !offered {
+		return
+	}
+	body, doubtful := d.c.request(by, o)
+	r := d.c.submit(by, o, body)
+	if !r.OK() && !doubtful {
+		d.c.Failf("refused."+string(action), "%s is offered and its input is valid: %s", o.Label, r)
+	}
+}
+
+// extend has the operator extend a task, and checks that its period grows by as many days as he has asked for.
+func (d *delayer) extend(task cases.TaskView) {
+	c, w := d.c, d.c.W
+	o, offered := d.offer(w.Operator, task.ID, procedure.ActExtend)
+	if !offered {
+		return
+	}
+	clock := c.reminders.task(task.ID).clock
+	body, _ := c.request(w.Operator, o)
+	want := clock.deadline.Rule.Period.N + body["days"].(int)
+	c.submit(w.Operator, o, body).Must()
+	w.Observe()
+	if clock.deadline.Rule.Period.N != want {
+		c.Failf("deadline.extended", "%s has %+v after an extension to %d", task.Title, clock.deadline.Rule.Period, want)
+	}
+}
+
+// interrupt suspends the case or pauses its clocks for some hours or days.
+func (d *delayer) interrupt(by *Actor, begin Object, end procedure.Action) {
+	c, w := d.c, d.c.W
+	begin["opinion"] = "等待核实。"
+	if !c.Act(by, begin).OK() {
+		return
+	}
+	w.Advance(w.Now().Add(time.Duration(w.Between(1, 150)) * time.Hour))
+	c.Act(by, Object{"action": end, "opinion": "已经核实。"})
+}
+
+// nameDeputy has somebody delegate to a new colleague for some days (委托授权).
+func (d *delayer) nameDeputy(of *Actor) {
+	w := d.c.W
+	deputy := w.Appoint(DistrictCode+"-CY", procedure.Hotline)
+	last := w.Today().AddDays(w.Between(2, 30))
+	if of.Post("/delegations", Object{"to": deputy.User, "begin": w.Today().String(), "end": last.String()}).OK() {
+		known, _ := w.Memory[datedDelegationsKey].([]datedDelegation)
+		w.Memory[datedDelegationsKey] = append(known, datedDelegation{delegation{of, deputy}, last})
+	}
+}

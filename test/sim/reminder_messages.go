@@ -1,0 +1,138 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/notifyapi"
+)
+
+// sentReminder is a recorded reminder with the post or person that must hear of it.
+type sentReminder struct {
+	task string
+	rung procedure.Rung
+	at   time.Time
+	to   procedure.Holder
+	due  time.Time // zero: the task has no deadline
+}
+
+func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.Time) {
+	sent := sentReminder{task: t.id, rung: p.Rung, at: at, to: t.holder()}
+	if p.To != nil {
+		sent.to = *p.To
+	}
+	if t.clock != nil {
+		sent.due = t.clock.deadline.Due
+	}
+	a.fresh = append(a.fresh, sent)
+}
+
+// reminderMessageKinds are the kinds under which people see the reminders.
+var reminderMessageKinds = map[procedure.Rung]notify.Kind{procedure.RungEarly: notify.Early, procedure.RungYellow: notify.Yellow,
+	procedure.RungDue: notify.Due, procedure.RungRed: notify.Red, procedure.RungEscalate: notify.Escalated}
+
+// datedDelegation is a delegation whose days are known.
+type datedDelegation struct {
+	delegation
+	last calendar.Date
+}
+
+// datedDelegationsKey is where the world keeps them.
+const datedDelegationsKey = "reminder.delegations"
+
+// messageAudit checks who finds the reminders of a case among his messages: the people who hold the post on that day, their deputies, and
+// nobody else. Delivery does not depend on the procedure and costs time, so only some models use it.
+type messageAudit struct {
+	c        *Case
+	required map[string]bool // by reminderMessageKey; false: the message is allowed
+}
+
+func newMessageAudit(c *Case) *messageAudit {
+	return &messageAudit{c: c, required: map[string]bool{}}
+}
+
+func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string) string {
+	return fmt.Sprintf("%q about %s at %s for %s", kind, task, formatMoment(at), user)
+}
+
+// check delivers the reminders that are new, as the program does every few seconds, and compares the messages when the case has ended.
+func (m *messageAudit) check() {
+	w := m.c.W
+	for more := len(m.c.reminders.fresh) > 0; more; {
+		fanned, err := w.program.Store.FanOut(context.Background(), notify.Tick{Engine: w.engineNow, Case: w.Now()})
+		if err != nil {
+			w.Fatalf("message.failed", m.c.Number, "%v", err)
+		}
+		more = fanned.More
+	}
+	for _, r := range m.c.reminders.fresh {
+		m.expect(r)
+	}
+	if !m.c.Open() && len(m.required) > 0 {
+		m.compare()
+	}
+}
+
+func (m *messageAudit) expect(r sentReminder) {
+	w := m.c.W
+	// A warning that is delivered after its day, or after the deadline, may be untrue by then.
+	overdue := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate
+	must := overdue || calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due)
+	add := func(user string, must bool) {
+		key := reminderMessageKey(reminderMessageKinds[r.rung], r.task, r.at, user)
+		m.required[key] = m.required[key] || must
+	}
+	dated, _ := w.Memory[datedDelegationsKey].([]datedDelegation)
+	for _, a := range w.Actors {
+		holds := r.to.User == "" && a.Unit == w.successor(r.to.Unit) && a.Role == r.to.Role
+		if !holds && a.User != r.to.User {
+			continue
+		}
+		add(a.User, must)
+		for _, d := range w.deputies {
+			if d.of.User == a.User {
+				add(d.deputy.User, false)
+			}
+		}
+		for _, d := range dated {
+			if d.of.User == a.User && !w.Today().After(d.last) {
+				add(d.deputy.User, must)
+				w.coverage.reach(deputyReminded)
+			}
+		}
+	}
+}
+
+func (m *messageAudit) compare() {
+	delivered := map[string]bool{}
+	kinds := slices.Collect(maps.Values(reminderMessageKinds))
+	for after, more := "", true; more; {
+		var page record.Page[notifyapi.DeliveryView]
+		m.c.W.Auditor.Get("/cases/" + m.c.Number + "/deliveries?limit=200&after=" + url.QueryEscape(after)).Into(&page)
+		for _, d := range page.Items {
+			if d.Channel != notify.InApp || !slices.Contains(kinds, d.Kind) {
+				continue
+			}
+			key := reminderMessageKey(d.Kind, d.Task, d.At, d.User)
+			delivered[key] = true
+			if _, allowed := m.required[key]; !allowed {
+				m.c.Failf("message.extra", "the message %s is delivered", key)
+			}
+		}
+		after = page.Next
+		more = after != ""
+	}
+	for _, key := range slices.Sorted(maps.Keys(m.required)) {
+		if m.required[key] && !delivered[key] {
+			m.c.Failf("message.missing", "the message %s is not delivered", key)
+		}
+	}
+}

@@ -3,7 +3,9 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 )
@@ -13,79 +15,235 @@ func admissionModel() Model {
 	return Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: driveAdmission}
 }
 
-func fileAdmission(w *World) {
-	communities := w.someOf(w.Communities, 3)
-	start := w.Today().AddDays(w.Between(56, 80))
-	form := Object{
+// admissionDetours are the answers that leave the shortest path, each with the percentage of cases that give it once.
+var admissionDetours = []struct {
+	stage   string
+	answer  procedure.Answer
+	percent int
+}{
+	{"formal-review", procedure.Supplement, 35}, {"formal-review", procedure.Refuse, 5}, {"correction", procedure.Abandon, 12},
+	{"street-hearing", procedure.Object, 25}, {"street-hearing", procedure.AgreeIf, 20},
+	{"community-hearing", procedure.Object, 30}, {"community-hearing", procedure.AgreeIf, 20},
+	{"joint-review", procedure.Return, 20}, {"joint-review", procedure.AgreeIf, 20}, {"joint-review", procedure.Object, 25},
+	{"decision", procedure.Return, 30}, {"decision", procedure.Object, 15}, {"decision", procedure.AgreeIf, 35},
+	{"handover", procedure.Missing, 45}, {"inquiry", procedure.Revoke, 30},
+}
+
+// admissionPlan holds the rare events of one case. They are drawn when it is filed, and happen in a calm world too. A case that a test
+// has filed has none.
+type admissionPlan struct {
+	detours    map[string][]procedure.Answer // by stage
+	delays     delayPlan
+	lastDayAt  string // the stage that is answered on the last day of the matter, or on the day after
+	mergeAt    string // the stage in which two of its communities merge
+	complaints int
+}
+
+// admissionPlanKey is where fileAdmission leaves the plan for the driver of its case.
+const admissionPlanKey = "admission.plan"
+
+func drawAdmissionPlan(w *World) admissionPlan {
+	plan := admissionPlan{detours: map[string][]procedure.Answer{}, delays: drawDelayPlan(w), complaints: Pick(w, []int{0, 1, 2})}
+	for _, d := range admissionDetours {
+		if w.Chance(d.percent) {
+			plan.detours[d.stage] = append(plan.detours[d.stage], d.answer)
+		}
+	}
+	if w.Chance(30) {
+		plan.lastDayAt = Pick(w, []string{"decision", "publication", "funding"})
+	}
+	if w.Chance(25) {
+		plan.mergeAt = Pick(w, []string{"formal-review", "community-hearing", "funding", "handover", "progress"})
+	}
+	return plan
+}
+
+// admissionApplication returns a valid form for temporary work.
+func admissionApplication(w *World, start calendar.Date) Object {
+	return Object{
 		"title": fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1), "legal": "年度统计调查项目", "need": "网点分散在小区内", "content": "引导调查员入户",
-		"term": "temporary", "start": start.String(), "end": start.AddDays(w.Between(5, 70)).String(), "communities": communities,
+		"term": "temporary", "start": start.String(), "end": drawAdmissionEnd(w, start).String(), "communities": w.someOf(w.Communities, 4),
 		"person_days": w.Between(1, 20), "fen": w.Between(1, 100) * 10_000, "payer": "申请单位承担", "training": "半天培训", "systems": "不另建台账",
 		"demands": Object{}, "impact": "入户不超过 15 分钟", "exit": "到期自动退出", "contact": w.PersonName(),
 	}
-	if w.Chance(12) {
-		form["urgent"], form["declaration"] = true, "临政发〔2026〕7号"
-		form["start"], form["end"] = w.Today().AddDays(1).String(), w.Today().AddDays(50).String()
+}
+
+// drawAdmissionEnd returns a last day, often at the edge of a reporting period.
+func drawAdmissionEnd(w *World, start calendar.Date) calendar.Date {
+	if w.Chance(50) {
+		return addCivilMonths(start, w.Between(1, 2)).AddDays(w.Between(-2, 0))
 	}
-	_, r := w.File(w.Actor(Pick(w, departmentsWith(procedure.DepartmentClerk)), procedure.DepartmentClerk), "admission", form)
+	return start.AddDays(w.Between(1, 70))
+}
+
+func fileAdmission(w *World) {
+	if w.Now().Hour() == 23 { // the dates below are counted from today
+		w.Advance(w.Now().Add(9 * time.Hour))
+	}
+	by := w.Actor(Pick(w, departmentsWith(procedure.DepartmentClerk)), procedure.DepartmentClerk)
+	form := admissionApplication(w, addWorkingDays(w.Today(), admissionLeadDays).AddDays(Pick(w, []int{0, w.Between(1, 30)})))
+	if len(w.Cases) == 0 {
+		probeAdmissionLimits(by, form)
+	}
+	probeAdmissionDates(by, form)
+	if len(w.Cases) > 0 {
+		by = referToEarlierAdmission(by, form)
+	}
+	switch {
+	case w.Chance(20):
+		start := w.Today().AddDays(w.Between(0, 10))
+		form["urgent"] = true
+		form["declaration"] = "临政发〔2026〕7号"
+		form["start"] = start.String()
+		form["end"] = drawAdmissionEnd(w, start).String()
+	case len(w.Cases) > 0 && w.Chance(25):
+		form["term"] = "long_term"
+		delete(form, "end")
+	}
+	w.Memory[admissionPlanKey] = drawAdmissionPlan(w)
+	_, r := w.File(by, "admission", form)
 	r.Must()
+	if form["reapplies"] != nil {
+		probeFiling(by, "admission", form, false, "a second application after one rejection", nil)
+	}
+}
+
+// admissionRun drives one admission.
+type admissionRun struct {
+	*Case
+	admissionPlan
+	delayer   *delayer
+	abandon   bool // its correction was refused
+	wasProbed bool // while it was carried out
 }
 
 func driveAdmission(c *Case) Driver {
-	w := c.W
+	plan, planned := c.W.Memory[admissionPlanKey].(admissionPlan)
+	delete(c.W.Memory, admissionPlanKey)
+	run := &admissionRun{Case: c, admissionPlan: plan, delayer: newDelayer(c, plan.delays)}
+	audit := newAdmissionAudit(c)
 	return Driver{
 		Judges: func(stage string) bool {
 			return slices.Contains([]string{"formal-review", "joint-review", "decision", "inquiry"}, stage)
 		},
-		Step: func() {
-			if c.Case.State == procedure.Executing && w.Upset(6) {
-				var form struct{ Communities []string }
-				c.Decode(c.Filing.Form, &form)
-				c.Act(w.Actor(Pick(w, form.Communities), procedure.CommunityDirector), Object{"action": procedure.ActComplain, "opinion": "要求每天另报一张表。"})
+		Step:   run.step,
+		Answer: run.answer,
+		Check: func() {
+			audit.check()
+			if planned {
+				run.delayer.messages.check()
 			}
 		},
-		Answer: func(t *Turn) {
-			barred := func(o cases.ActionView) bool { return o.Answer == t.Answer && !o.Allowed }
-			if t.Task.Stage == "decision" && (slices.ContainsFunc(t.Offers, barred) || w.Chance(8)) { // barred: its last day has passed
-				t.Answer = procedure.Object
-			}
-			if t.Task.Stage == "formal-review" && t.Task.Round == 1 && w.Chance(20) {
-				t.Answer = procedure.Supplement
-			}
-			if t.Task.Stage != "correction" {
-				return
-			}
-			t.Form["person_days"], t.Doubtful = w.Between(1, 20), true // its first day may have come meanwhile
-			if w.Upset(15) {
-				t.Form["end"] = Pick(w, []string{"9999-12-31", "0001-01-01", "2926-01-01"})
-			}
-			if w.Chance(20) {
-				t.Answer = procedure.Abandon
-			}
-		},
-		Check: func() { checkAdmission(c) },
 	}
 }
 
-// checkAdmission: work is published only after it was accepted, reviewed and admitted, and no community carries it out before its money has
-// arrived (城市居民委员会组织法 art. 43).
-func checkAdmission(c *Case) {
-	last := map[string]procedure.Answer{}
-	for _, e := range c.Events {
-		var p procedure.Left
-		switch e.Type {
-		case procedure.StageLeft:
-			if c.Decode(e.Data, &p); p.Answer != "" { // a round that a take-back has ended leaves the earlier answer in force
-				last[p.Stage] = p.Answer
-			}
-		case procedure.StageEntered:
-			c.Decode(e.Data, &p)
-			admitted := last["decision"] == procedure.Agree || last["decision"] == procedure.AgreeIf
-			if p.Stage == "publication" && (last["formal-review"] != procedure.Accept || last["joint-review"] == "" || !admitted) {
-				c.Failf("admission.unapproved", "published after the answers %v", last)
-			}
-			if p.Stage == "progress" && (last["funding"] != procedure.Paid || last["handover"] != procedure.Received) {
-				c.Failf("admission.unfunded", "carried out after the answers %v", last)
-			}
+func (r *admissionRun) step() {
+	w, form := r.W, admissionFormOf(r.Case)
+	switch {
+	case r.At(r.mergeAt):
+		r.mergeAt = ""
+		r.mergeCommunities(w.inUse(form.Communities))
+	case r.At(r.lastDayAt) && !form.End.IsZero():
+		r.lastDayAt = ""
+		w.Advance(atHour(form.End.AddDays(w.Between(0, 1)), 10))
+	case r.Case.Case.State != procedure.Executing:
+		r.delayer.step()
+	case !r.wasProbed:
+		r.wasProbed = true
+		probeReferences(r.Case, admissionApplication(w, addWorkingDays(w.Today(), admissionLeadDays+1)))
+	case r.mustRevoke() && !r.At("inquiry"):
+		r.complain(form)
+	case r.complaints > 0 && w.Chance(30):
+		r.complaints--
+		r.complain(form)
+	default:
+		r.delayer.step()
+	}
+}
+
+// mustRevoke reports whether long-term work, which does not end by itself, has gone on long enough.
+func (r *admissionRun) mustRevoke() bool {
+	form := admissionFormOf(r.Case)
+	return form.End.IsZero() && r.W.Today().After(addCivilMonths(form.Start, 1))
+}
+
+func (r *admissionRun) complain(form admissionForm) {
+	by := r.W.Actor(Pick(r.W, form.Communities), procedure.CommunityDirector)
+	r.Act(by, Object{"action": procedure.ActComplain, "opinion": "要求每天另报一张表。"})
+}
+
+// mergeCommunities merges one community into another, unless it is the last of its street.
+func (r *admissionRun) mergeCommunities(codes []string) {
+	w := r.W
+	codes = Shuffled(w, codes)
+	if len(codes) > 1 && len(w.CommunitiesOf(w.StreetOf(codes[0]))) > 1 {
+		w.applyUnitChange(unitChange{action: "merge", unit: codes[0], to: codes[1]})
+	}
+}
+
+func (r *admissionRun) answer(t *Turn) {
+	stage := t.Task.Stage
+	if r.delayer.delay(t) {
+		return
+	}
+	if planned := r.detours[stage]; len(planned) > 0 {
+		t.Answer = planned[0]
+		r.detours[stage] = planned[1:]
+	}
+	switch stage {
+	case "correction":
+		r.correct(t)
+	case "decision":
+		r.decide(t)
+	case "inquiry":
+		if r.mustRevoke() {
+			t.Answer = procedure.Revoke
 		}
+	}
+	if t.Answer == procedure.Return && r.detours != nil && r.W.Chance(50) { // a correction comes between two hearings
+		t.Body["return_to"] = "formal-review"
+		r.detours["formal-review"] = []procedure.Answer{procedure.Supplement}
+	}
+}
+
+// decide checks that the joint meeting can admit work until its last day, and rejects it afterwards.
+func (r *admissionRun) decide(t *Turn) {
+	allowed := func(answer procedure.Answer) bool {
+		return slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == answer && o.Allowed })
+	}
+	expired := admissionFormOf(r.Case).expiredOn(r.W.Today())
+	if allowed(procedure.Object) && (allowed(procedure.Agree) == expired || allowed(procedure.AgreeIf) == expired) {
+		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t", expired, allowed(procedure.Agree))
+	}
+	if expired && t.Answer != procedure.Return {
+		t.Answer = procedure.Object
+	}
+}
+
+// correct changes the communities and the days of the application. Its lead time still counts from the filing.
+func (r *admissionRun) correct(t *Turn) {
+	w, form := r.W, admissionFormOf(r.Case)
+	if r.abandon {
+		t.Answer = procedure.Abandon
+	}
+	start := w.Today().AddDays(1)
+	if !form.Urgent {
+		start = latest(start, addWorkingDays(calendar.DateOf(r.Events[0].At), admissionLeadDays))
+	}
+	t.Form["start"] = start.String()
+	t.Form["communities"] = w.someOf(w.Communities, 4)
+	if !form.End.IsZero() {
+		t.Form["end"] = drawAdmissionEnd(w, start).String()
+	}
+	if !form.Urgent && start.After(w.Today().AddDays(1)) {
+		probeCorrectedStart(r.Case, t, start)
+	}
+	if w.successor(r.Case.Case.Unit) != r.Case.Case.Unit { // a merged department may no longer refer to its earlier cases
+		t.Doubtful = true
+		t.Done = func(answered *Response) { r.abandon = !answered.OK() }
+	}
+	if w.Upset(15) {
+		t.Form["end"] = Pick(w, []string{"9999-12-31", "0001-01-01", "2926-01-01"})
+		t.Doubtful = true
 	}
 }

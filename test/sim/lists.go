@@ -2,7 +2,10 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"gongzhi/procedure"
 )
@@ -13,31 +16,60 @@ func refusalModel() Model {
 }
 
 func fileRefusal(w *World) {
+	if w.Now().Hour() == 23 { // the dates below are counted from today
+		w.Advance(w.Now().Add(9 * time.Hour))
+	}
 	by := w.Actor(Pick(w, w.Communities).Code, procedure.CommunityDirector)
 	form := Object{"matter": Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}), "department": Pick(w, w.unitsFor(procedure.DepartmentClerk)),
 		"demanded": w.Today().AddDays(-w.Between(0, 20)).String(), "reason": Pick(w, []string{"off_list", "unfunded", "ranking"})}
-	if w.Upset(30) {
-		day := form["demanded"]
-		form["demanded"] = Pick(w, []string{w.Today().AddDays(1).String(), "9999-12-31", "0001-01-01"})
-		if c, _ := w.File(by, "refusal", form); c != nil {
-			c.Failf("refusal.date", "work that was demanded on %s is refused", form["demanded"])
-		}
-		form["demanded"] = day
+	if len(w.Cases) == 0 {
+		probeRefusalLimits(by, form)
 	}
 	_, r := w.File(by, "refusal", form)
 	r.Must()
 }
 
-// driveRefusal: the receipt is valid at once, and the case is complete only when all three have read it.
+// probeRefusalLimits checks that a community refuses only what has been demanded, and for a reason that the list does not contradict.
+func probeRefusalLimits(by *Actor, form Object) {
+	w := by.w
+	probe := func(valid bool, what string, change Object) { probeFiling(by, "refusal", form, valid, what, change) }
+	probe(true, "work demanded today", Object{"demanded": w.Today().String()})
+	probe(false, "work demanded tomorrow", Object{"demanded": w.Today().AddDays(1).String()})
+	probe(false, "an impossible day", Object{"demanded": Pick(w, []string{"9999-12-31", "0001-01-01"})})
+	probe(false, "no work", Object{"matter": " "})
+	probe(false, "an unknown department", Object{"department": "NONE"})
+	probe(false, "the negative list of a district that has none", Object{"reason": "negative"})
+	publishSampleList(w)
+	probe(true, "forbidden work", Object{"matter": forbiddenWork, "reason": "negative"})
+	probe(false, "listed work as forbidden", Object{"matter": listedWork, "reason": "negative"})
+	probe(false, "listed work as off the list", Object{"matter": listedWork, "reason": "off_list"})
+	probe(true, "listed work without money", Object{"matter": listedWork, "reason": "unfunded"})
+}
+
+// driveRefusal checks that the receipt is valid at once, and that the case is complete when the office, 督查 and the department have read it.
 func driveRefusal(c *Case) Driver {
+	var form struct{ Department, Matter string }
+	c.Decode(c.Filing.Form, &form)
+	rules := map[string]stageRule{
+		"office-knows":      {role: procedure.AdmissionOffice, units: unitsHolding(procedure.AdmissionOffice)},
+		"supervision-knows": {role: procedure.Supervision, units: unitsHolding(procedure.Supervision)},
+		"department-knows":  {role: procedure.DepartmentClerk, units: func(*Case) []string { return []string{form.Department} }},
+	}
+	audit := newRoundAudit(c, rules, slices.Sorted(maps.Keys(rules))...)
+	unread := len(rules)
+	audit.onLeave = func(*auditedRound, procedure.Answered) {
+		unread--
+		if unread == 0 {
+			audit.end = procedure.Completed
+		}
+	}
 	return Driver{
 		Judges: func(string) bool { return true },
 		Check: func() {
-			if len(EventsOf[procedure.Issued](c, procedure.ReceiptIssued)) != 1 {
-				c.Failf("refusal.receipt", "there is not exactly one receipt")
-			}
-			if last := lastStageAnswers(c); c.Case.State == procedure.Completed && len(last) != 3 {
-				c.Failf("refusal.unread", "completed after the answers %v", last)
+			audit.check()
+			receipts := EventsOf[procedure.Issued](c, procedure.ReceiptIssued)
+			if len(receipts) != 1 || !simultaneous(receipts[0].At, c.Events[0].At) || !strings.Contains(receipts[0].Value.Text, form.Matter) {
+				c.Failf("refusal.receipt", "there is not exactly one receipt that is issued at once and names the work")
 			}
 		},
 	}
@@ -81,19 +113,88 @@ func fileRevisions(w *World) {
 				changes = append(changes, Object{"op": Pick(w, []string{"change", "remove"}), "item": changed})
 			}
 		}
-		if _, r := w.File(by, "revision", Object{"title": "清单调整", "why": "社区反映", "changes": changes}); n == 0 {
+		form := Object{"title": "清单调整", "why": "社区反映", "changes": changes}
+		if n == 0 {
+			probeRevisionLimits(by, form)
+		}
+		w.Memory[revisionPlanKey] = drawDelayPlan(w)
+		_, r := w.File(by, "revision", form)
+		if n == 0 {
 			r.Must()
 		}
 	}
 }
 
+// revisionPlanKey is where fileRevisions leaves the delays for the driver of its case.
+const revisionPlanKey = "revision.plan"
+
+// probeRevisionLimits checks that a revision has a reason and a change, and changes only items of the list, each once.
+func probeRevisionLimits(by *Actor, form Object) {
+	probe := func(valid bool, what string, changes ...Object) {
+		probeFiling(by, "revision", form, valid, what, Object{"changes": append([]Object{}, changes...)})
+	}
+	remove := func(no string) Object {
+		return Object{"op": "remove", "item": Object{"no": no, "title": "旧事项", "kind": "duty"}}
+	}
+	items := by.w.listedItems()
+	if len(items) == 0 {
+		probeFiling(by, "revision", form, false, "no reason", Object{"why": " "})
+		probe(false, "no change")
+		probe(false, "an item that is not listed", remove("999"))
+		return
+	}
+	probe(true, "one change", remove(items[0].No))
+	probe(false, "two changes of one item", remove(items[0].No), remove(items[0].No))
+}
+
+// newRevisionAudit checks that every street is heard, the joint meeting decides and the office publishes, each in the period of an admission.
+func newRevisionAudit(c *Case) *roundAudit {
+	streets := func(c *Case) (units []string) {
+		for _, u := range c.W.Streets {
+			units = append(units, u.Code)
+		}
+		return units
+	}
+	admission := admissionRules()
+	hearing := admission["street-hearing"]
+	hearing.units = streets
+	rules := map[string]stageRule{"hearing": hearing, "decision": admission["decision"], "publication": admission["publication"]}
+	audit := newRoundAudit(c, rules, "hearing")
+	audit.onLeave = func(r *auditedRound, result procedure.Answered) {
+		switch {
+		case result.Answer == procedure.Return:
+			audit.next = []string{"hearing"}
+		case r.stage == "hearing":
+			audit.next = []string{"decision"}
+		case r.stage == "publication":
+			audit.end = procedure.Completed
+		case result.Answer == procedure.Agree:
+			audit.next = []string{"publication"}
+		default:
+			audit.end = procedure.Rejected
+		}
+	}
+	return audit
+}
+
 // driveRevision: a list is published only after the joint meeting has agreed, says what was decided, and loses nothing else.
 func driveRevision(c *Case) Driver {
 	var before []procedure.ListItem
+	plan, planned := c.W.Memory[revisionPlanKey].(delayPlan)
+	delete(c.W.Memory, revisionPlanKey)
+	delays, audit := newDelayer(c, plan), newRevisionAudit(c)
 	return Driver{
 		Judges: func(stage string) bool { return stage == "decision" },
-		Step:   func() { before = c.W.listedItems() }, // any step may publish, an added signer's too
+		Step: func() {
+			before = c.W.listedItems() // any step may publish, an added signer's too
+			delays.step()
+		},
+		Answer: func(t *Turn) { delays.delay(t) },
 		Check: func() {
+			audit.check()
+			if planned {
+				delays.messages.check()
+			}
 			published := len(EventsOf[procedure.Published](c, procedure.ListPublished)) > 0
 			last := lastStageAnswers(c)
 			if published != (c.Case.State == procedure.Completed) || published && last["decision"] != procedure.Agree {

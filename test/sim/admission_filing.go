@@ -1,0 +1,183 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// probeFiling has a changed copy of a valid form checked, and reports if the result is not what the rules say. A nil value removes a field.
+// Some invalid forms are filed too: that must be refused as well.
+func probeFiling(by *Actor, kind procedure.Kind, form Object, valid bool, what string, change Object) (check procedure.Check) {
+	w := by.w
+	form = maps.Clone(form)
+	maps.Copy(form, change)
+	maps.DeleteFunc(form, func(_ string, value any) bool { return value == nil })
+	r := by.Post("/procedures/"+string(kind)+"/check", Object{"form": form})
+	if r.OK() {
+		r.Into(&check)
+	}
+	if check.OK != valid {
+		w.Failf(string(kind)+".filing", "", "%s is valid: %t, and the check says %t: %s %+v", what, valid, check.OK, r, check.Findings)
+	}
+	if !valid && w.Chance(15) && by.Post("/cases", Object{"kind": kind, "form": form, "files": []string{}}).OK() {
+		w.Fatalf(string(kind)+".filing", "", "%s is filed", what)
+	}
+	return check
+}
+
+// The items of the sample list.
+const (
+	listedWork    = "调解民间纠纷"
+	forbiddenWork = "拆除违法建筑"
+)
+
+// publishSampleList gives a district without a list one duty and one item that no community may be asked to do.
+func publishSampleList(w *World) {
+	office := w.Actor(departmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
+	items := []Object{{"title": listedWork, "kind": "duty"}, {"title": forbiddenWork, "kind": "negative", "keywords": []string{forbiddenWork}}}
+	office.Post("/lists/"+DistrictCode+"/edits", Object{"base": "", "why": "首次公布", "items": items}).Must()
+}
+
+// probeAdmissionLimits tries an application on each side of the limits that do not depend on the day. The lengths and amounts are those
+// that the form states.
+func probeAdmissionLimits(by *Actor, form Object) {
+	w := by.w
+	probe := func(valid bool, what string, change Object) { probeFiling(by, "admission", form, valid, what, change) }
+	for _, field := range []string{"title", "legal", "need", "content", "payer", "exit", "contact"} {
+		probe(false, "a blank "+field, Object{field: " "})
+	}
+	probe(true, "the lowest values", Object{"fen": 0, "person_days": 1, "training": nil, "systems": nil, "impact": nil})
+	probe(true, "the highest values", Object{"fen": 10_000_000_000, "person_days": 100_000, "title": strings.Repeat("事", 80),
+		"need": strings.Repeat("需", 4000)})
+	probe(false, "a title of 81 characters", Object{"title": strings.Repeat("事", 81)})
+	probe(false, "a text of 4001 characters", Object{"need": strings.Repeat("需", 4001)})
+	probe(false, "no word on money", Object{"fen": nil})
+	probe(false, "negative money", Object{"fen": -1})
+	probe(false, "too much money", Object{"fen": 10_000_000_001})
+	probe(false, "no workload", Object{"person_days": 0})
+	probe(false, "too much workload", Object{"person_days": 100_001})
+	first := w.Communities[0].Code
+	probe(false, "no community", Object{"communities": []string{}})
+	probe(false, "one community twice", Object{"communities": []string{first, first}})
+	probe(false, "a street as a community", Object{"communities": []string{first, w.Streets[0].Code}})
+	probe(false, "no term", Object{"term": nil})
+	probe(false, "no first day", Object{"start": nil})
+	probe(false, "temporary work without a last day", Object{"end": nil})
+	probe(false, "long-term work with a last day", Object{"term": "long_term"})
+	probe(true, "long-term work", Object{"term": "long_term", "end": nil})
+	probe(false, "the renewal of an unknown case", Object{"renews": "LH-ZR-2020-001"})
+	probe(false, "a new application for an unknown case", Object{"reapplies": "LH-ZR-2020-001", "new_facts": "经费已经落实"})
+	if w.Chance(25) { // the district has no list
+		return
+	}
+	// docs/handbook/lists.md
+	publishSampleList(w)
+	const reason, mention = "由我局负责，社区只告知居民", "告知居民，" + forbiddenWork + "由我局负责"
+	probe(false, "forbidden work", Object{"title": forbiddenWork, "not_negative": reason})
+	probe(false, "a mention of forbidden work", Object{"content": mention})
+	probe(true, "a mention of forbidden work with a reason", Object{"content": mention, "not_negative": reason})
+	probe(false, "an emergency that mentions forbidden work", Object{"content": mention, "not_negative": reason, "urgent": true, "declaration": "临政发7号"})
+	probe(true, "listed work", Object{"title": listedWork})
+}
+
+// probeAdmissionDates tries an application on each side of the limits on its days, and checks the timetable that the applicant is shown.
+func probeAdmissionDates(by *Actor, form Object) {
+	w := by.w
+	today := w.Today()
+	probe := func(valid bool, what string, start, end calendar.Date, declaration string) procedure.Check {
+		change := Object{"start": start.String(), "end": end.String()}
+		if declaration != "" {
+			change["urgent"] = true
+			change["declaration"] = declaration
+		}
+		return probeFiling(by, "admission", form, valid, what, change)
+	}
+	first := addWorkingDays(today, admissionLeadDays)
+	check := probe(true, "the first possible day", first, first.AddDays(1), "")
+	probe(false, "the day before the first possible one", first.AddDays(-1), first.AddDays(1), "")
+	if len(w.Cases) == 0 {
+		probe(false, "work that ends on its first day", first, first, "")
+		probe(true, "an emergency from today", today, first, "临政发7号")
+		probe(false, "an emergency from yesterday", today.AddDays(-1), first, "临政发7号")
+		probe(false, "an emergency that nobody has declared", today, first, " ")
+	}
+	heard, decided := admissionReviewDays+admissionHearingDays, admissionReviewDays+admissionDecisionDays
+	days := map[string]int{"formal-review": admissionReviewDays, "street-hearing": heard, "community-hearing": heard, "joint-review": decided,
+		"decision": decided, "publication": decided + admissionPublishDays, "funding": admissionLeadDays}
+	want, got := map[string]string{}, map[string]string{}
+	for stage, n := range days {
+		want[stage] = addWorkingDays(today, n).String()
+	}
+	for _, step := range check.Plan {
+		got[step.Stage] = step.DueDay
+	}
+	if check.OK && !maps.Equal(want, got) {
+		w.Failf("admission.timetable", "", "an application of %s is shown the days %v, not %v", today, got, want)
+	}
+	if total := int64(form["fen"].(int) * len(form["communities"].([]string))); check.OK && (check.Money == nil || check.Money.TotalFen != total) {
+		w.Failf("admission.timetable", "", "the money of all communities is %+v, not %d", check.Money, total)
+	}
+}
+
+// probeCorrectedStart checks that a correction cannot begin the work a day before the first possible one.
+func probeCorrectedStart(c *Case, t *Turn, first calendar.Date) {
+	form := maps.Clone(t.Form)
+	form["start"] = first.AddDays(-1).String()
+	var check procedure.Check
+	r := t.By.Post("/tasks/"+t.Task.ID+"/check", Object{"form": form})
+	if r.OK() {
+		r.Into(&check)
+	}
+	if check.OK {
+		c.Failf("admission.filing", "a correction may begin the work on %s", form["start"])
+	}
+}
+
+// probeReferences checks who may refer to a case: its own department renews work that has been carried out, and applies once more for
+// rejected work if it has new facts. It returns the fields of a valid reference; nil: there is none.
+func probeReferences(earlier *Case, form Object) (reference Object) {
+	w, state := earlier.W, earlier.Case.State
+	departments := w.inUse(departmentsWith(procedure.DepartmentClerk))
+	if !slices.Contains(departments, earlier.Case.Unit) {
+		return nil
+	}
+	by := w.Actor(earlier.Case.Unit, procedure.DepartmentClerk)
+	renewal := Object{"renews": earlier.Number}
+	again := Object{"reapplies": earlier.Number, "new_facts": "经费已经落实"}
+	renewable := state == procedure.Executing || state == procedure.Completed
+	probeFiling(by, "admission", form, renewable, "the renewal of a case that is "+string(state), renewal)
+	probeFiling(by, "admission", form, state == procedure.Rejected, "a new application for a case that is "+string(state), again)
+	switch {
+	case renewable:
+		reference = renewal
+	case state == procedure.Rejected:
+		reference = again
+		probeFiling(by, "admission", form, false, "a new application without new facts", Object{"reapplies": earlier.Number})
+	default:
+		return nil
+	}
+	other := w.Actor(Pick(w, departments), procedure.DepartmentClerk)
+	if !slices.ContainsFunc(w.Holders(by.Unit, by.Role), func(a *Actor) bool { return a.User == other.User }) {
+		probeFiling(other, "admission", form, false, "a reference to the case of another department", reference)
+	}
+	return reference
+}
+
+// referToEarlierAdmission often makes an application renew or repeat the last case, and returns who files it.
+func referToEarlierAdmission(by *Actor, form Object) *Actor {
+	w := by.w
+	earlier := w.Cases[len(w.Cases)-1]
+	if earlier.Case.Kind != "admission" {
+		return by
+	}
+	reference := probeReferences(earlier, form)
+	if reference == nil || w.Chance(25) {
+		return by
+	}
+	maps.Copy(form, reference)
+	return w.Actor(earlier.Case.Unit, procedure.DepartmentClerk)
+}

@@ -13,7 +13,7 @@ import (
 // A street's officer who becomes the district's is trusted there; one whom the district's own officer replaces is not.
 func TestTrustInFirstOfficersFollowsTheirArea(t *testing.T) {
 	t.Parallel()
-	s, ctx := storetest.OpenURL(t, storetest.SQLite(t)), t.Context()
+	s, ctx := storetest.Open(t), t.Context()
 	for _, u := range []record.Unit{{Code: "C", Level: procedure.City}, {Code: "D", Level: procedure.District}, {Code: "S", Level: procedure.Street}} {
 		u.Name = u.Code
 		require.NoError(t, s.AddUnit(ctx, u.Below(record.Unit{})))

@@ -20,24 +20,24 @@ import (
 
 func TestSQLite(t *testing.T) {
 	t.Parallel()
-	storetest.Run(t, storetest.SQLiteCopies(t))
+	runSuite(t, storetest.SQLiteCopies(t))
 }
 
 func TestPostgres(t *testing.T) {
 	t.Parallel()
-	storetest.Run(t, pgtest.Copies(t, store.Migrate))
+	runSuite(t, pgtest.Copies(t, store.Migrate))
 }
 
 // TestPostgresInAnotherZone: a session zone with a strange offset and daylight saving changes nothing that is kept.
 func TestPostgresInAnotherZone(t *testing.T) {
 	t.Parallel()
-	storetest.SameRows(t, storetest.SQLite(t), storetest.With(t, pgtest.Schema(t), "timezone", "Pacific/Chatham"))
+	compareRows(t, storetest.SQLite(t), storetest.With(t, pgtest.Schema(t), "timezone", "Pacific/Chatham"))
 }
 
 // TestBothDatabasesKeepTheSame compares every row, column by column.
 func TestBothDatabasesKeepTheSame(t *testing.T) {
 	t.Parallel()
-	storetest.SameRows(t, storetest.SQLite(t), pgtest.Schema(t))
+	compareRows(t, storetest.SQLite(t), pgtest.Schema(t))
 }
 
 func refusal(t *testing.T, err error, code string) {

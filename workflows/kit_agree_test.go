@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 	"gongzhi/store/storetest"
 )
 
@@ -192,7 +193,7 @@ func TestButtonsAndCasesAgree(t *testing.T) {
 		}
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			db := storetest.Open(t)
+			db := storetest.Open(t, storetest.WithIntakes(catalog.Intakes(nil)))
 			c, said := questioned(t, s)
 			require.NotEmpty(t, said)
 			done, asked, admitted := 0, 0, 0

@@ -31,7 +31,7 @@ var (
 type Script struct {
 	Number string
 	Events []procedure.Event
-	clock  time.Time
+	Next   time.Time // when the next event happens
 }
 
 // NewScript begins the record of a case filed by the initiator.
@@ -50,32 +50,29 @@ func NewScriptBy(number string, by procedure.Actor, district string) *Script {
 
 // Begin begins the record of a case with what it is to start with.
 func Begin(number string, by procedure.Actor, p procedure.Started) *Script {
-	s := &Script{Number: number, clock: Now}
+	s := &Script{Number: number, Next: Now}
 	return s.Add(procedure.CaseStarted, by, "", p)
 }
 
 // Add writes the next event.
 func (s *Script) Add(kind procedure.EventType, by procedure.Actor, command string, payload any) *Script {
-	e := procedure.NewEvent(kind, s.clock, by, command, payload)
+	e := procedure.NewEvent(kind, s.Next, by, command, payload)
 	e.Case, e.Seq = s.Number, int64(len(s.Events)+1)
 	s.Events = append(s.Events, e)
-	s.clock = s.clock.Add(time.Hour)
+	s.Next = s.Next.Add(time.Hour)
 	return s
 }
 
 // Task opens a task due some days after the last event, and returns its id.
 func (s *Script) Task(h procedure.Holder, days int) string {
 	id := fmt.Sprintf("%s/%d", s.Number, len(s.Events)+1)
-	due := s.clock.AddDate(0, 0, days)
+	due := s.Next.AddDate(0, 0, days)
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task: id, Stage: "review", Title: "形式审查", Does: "填报意见", Round: 1, Holder: h, Clock: "review", Due: &due,
 		Day: calendar.DateOf(due).String(), Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意"}},
 	})
 	return id
 }
-
-// On tells when the next event happens.
-func (s *Script) On() time.Time { return s.clock }
 
 // Full is a case with every kind of event.
 func Full(number string) *Script {
@@ -106,9 +103,9 @@ func Full(number string) *Script {
 	s.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a})
 	s.Add(procedure.ClockResumed, engine, "", clock)
 	s.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a, Due: &until, Day: "2027-03-01"})
-	s.Add(procedure.TaskAnswered, Delegate, "", answered(a))
+	s.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
 	s.Add(procedure.TaskReopened, Delegate, "", procedure.Tasked{Task: a, Text: "撤回"})
-	s.Add(procedure.TaskAnswered, Delegate, "", answered(a))
+	s.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
 	b := s.Task(StreetA, 5)
 	s.Add(procedure.TaskClosed, engine, "", procedure.Dropped{Task: b, Why: "由他人办理"})
 	s.Task(StreetB, 3)
@@ -116,7 +113,7 @@ func Full(number string) *Script {
 	s.Add(procedure.StageLeft, engine, "", procedure.Left{Stage: "review", Title: "形式审查", Round: 1, Answer: procedure.Agree, Text: "同意 1"})
 	s.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: number + "/c1", To: Bureau, Why: "知悉"})
 	s.Add(procedure.TaskRead, procedure.Actor{User: "qu", Name: "示例-区长", Unit: Bureau.Unit, Role: Bureau.Role}, "", procedure.Tasked{Task: number + "/c1"})
-	s.Add(procedure.NoticePosted, engine, "", procedure.Posted{Notice: number + "/n1", Title: "公告", Text: "准入清单", From: s.On()})
+	s.Add(procedure.NoticePosted, engine, "", procedure.Posted{Notice: number + "/n1", Title: "公告", Text: "准入清单", From: s.Next})
 	s.Add(procedure.NoticePlaced, Officer, "", struct{}{})
 	s.Add(procedure.ListPublished, engine, "", procedure.Published{
 		District: "XW", Version: "2026.2", Base: "2026.1", Why: number,
@@ -128,8 +125,8 @@ func Full(number string) *Script {
 	s.Add(procedure.CaseJoined, engine, "", procedure.Joined{Case: "XW-BS-2026-002", Undone: true})
 	s.Add(procedure.CaseMigrated, Officer, "", procedure.Migrated{From: 1, To: 1})
 	s.Add(procedure.CaseComplained, Officer, "", procedure.Complained{Unit: "0101"})
-	s.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: s.On()})
-	s.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: s.On()})
+	s.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: s.Next})
+	s.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: s.Next})
 	s.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
 	wait := procedure.Waiting{Wait: "term", For: "执行期届满", Court: procedure.Time, Until: &until, Basis: basis, Segment: "执行"}
 	s.Add(procedure.WaitOpened, engine, "", wait)
@@ -145,13 +142,61 @@ func Full(number string) *Script {
 	child.Outcome = &procedure.Outcome{State: procedure.Completed, Result: "办结"}
 	s.Add(procedure.ChildEnded, engine, "", child)
 	s.Add(procedure.BallotCounted, engine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid, Voters: 100, Issued: 60, Returned: 60})
-	s.Add(procedure.RegisterEntered, engine, "", partners("结对中"))
+	s.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
 	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"}})
 	return s
 }
 
-func answered(task string) procedure.Answered {
+// Answered returns the payload with which the Office agrees to a task.
+func Answered(task string) procedure.Answered {
 	return procedure.Answered{
 		Task: task, Stage: "review", Title: "形式审查", Round: 1, Holder: Office, Answer: procedure.Agree, Label: "同意",
 	}
+}
+
+// Ends closes a case.
+func (s *Script) Ends(state procedure.CaseState) *Script {
+	return s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: state}})
+}
+
+// Says opens a task of a stage and answers it.
+func (s *Script) Says(stage string, round int, h procedure.Holder, added string, answer procedure.Answer) string {
+	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: id, Stage: stage, Title: "回访", Round: round, Holder: h, Added: added})
+	s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{Task: id, Stage: stage, Round: round, Holder: h, Answer: answer, Label: string(answer)})
+	return id
+}
+
+// Enters has a case write its form into Partners: name, contact and fund.
+func (s *Script) Enters(state string) *Script {
+	return s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", PartnersRow(state))
+}
+
+// SetDay lets the next event of a script happen at a moment.
+func (s *Script) SetDay(month time.Month, day, hour int) *Script {
+	s.Next = time.Date(2026, month, day, hour, 0, 0, 0, calendar.Zone)
+	return s
+}
+
+// OpenTask opens a task of a stage, with a deadline or without.
+func (s *Script) OpenTask(stage string, h procedure.Holder, due *time.Time) string {
+	id := s.Number + "/" + stage + "/" + s.Next.Format("01021504")
+	p := procedure.Opened{Task: id, Stage: stage, Title: stage, Does: "办理", Round: 1, Holder: h, Due: due}
+	if due != nil {
+		p.Clock, p.Day = stage, calendar.DateOf(due.Add(-time.Second)).String()
+	}
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", p)
+	return id
+}
+
+// AnswerTask has the Officer agree to a task.
+func (s *Script) AnswerTask(id, stage string, h procedure.Holder, late bool) *Script {
+	return s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{
+		Task: id, Stage: stage, Round: 1, Holder: h, Answer: procedure.Agree, Late: late,
+	})
+}
+
+// Remind records a reminder about a task.
+func (s *Script) Remind(id string, rung procedure.Rung) {
+	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: id, Rung: rung})
 }

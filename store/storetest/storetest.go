@@ -1,22 +1,24 @@
-// Package storetest holds what every database of the store must do, as one suite, and a ready store for other tests.
+// Package storetest is the fixture of tests that need a store: ready databases, sample units and cases, and ways to inspect what is
+// stored. It imports no procedure; a test passes in those that it needs.
 package storetest
 
 import (
 	"database/sql"
 	"fmt"
+	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 )
 
@@ -50,23 +52,45 @@ func SQLiteCopies(tb testing.TB) func(testing.TB) string {
 // empty is a database that is migrated, and has nothing in it.
 var empty Template
 
+// Option changes how a test's store is opened.
+type Option func(*store.Options)
+
+// WithIntakes gives a store the intakes that supply the texts of their cases.
+func WithIntakes(intakes map[procedure.Kind]procedure.Intake) Option {
+	return func(o *store.Options) { o.Intakes = intakes }
+}
+
+// WithCatalog gives a store the procedures whose forms it indexes.
+func WithCatalog(procedures ...procedure.Procedure) Option {
+	return func(o *store.Options) { o.Catalog = procedures }
+}
+
+func buildOptions(change []Option) store.Options {
+	o := store.Options{Now: func() time.Time { return Now }, Kinds: map[procedure.Kind]string{Kind: "社区工作准入"}}
+	for _, apply := range change {
+		apply(&o)
+	}
+	return o
+}
+
 // Open returns a migrated store on SQLite for a test.
-func Open(tb testing.TB) *store.Store {
+func Open(tb testing.TB, change ...Option) *store.Store {
 	tb.Helper()
-	s := empty.Copy(tb, options())
+	s := empty.Copy(tb, buildOptions(change))
 	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
 	return s
 }
 
-func options() store.Options {
-	return store.Options{Now: func() time.Time { return Now }, Kinds: map[procedure.Kind]string{Kind: "社区工作准入"}, Intakes: catalog.Intakes(nil)}
-}
-
 // OpenURL migrates and opens a database for a test.
-func OpenURL(tb testing.TB, url string) *store.Store {
+func OpenURL(tb testing.TB, url string, change ...Option) *store.Store {
 	tb.Helper()
 	require.NoError(tb, store.Migrate(tb.Context(), url))
-	o := options()
+	return openMigrated(tb, url, change)
+}
+
+func openMigrated(tb testing.TB, url string, change []Option) *store.Store {
+	tb.Helper()
+	o := buildOptions(change)
 	o.URL = url
 	s, err := store.Open(tb.Context(), o)
 	require.NoError(tb, err)
@@ -98,193 +122,35 @@ func (b Bundle) Raw(tb testing.TB) *sql.DB {
 	return db
 }
 
+// Reopen opens the same database a second time, with other options.
+func (b Bundle) Reopen(tb testing.TB, change ...Option) Bundle {
+	tb.Helper()
+	return Bundle{Store: openMigrated(tb, b.URL, change), URL: b.URL}
+}
+
 // Postgres tells whether the database is PostgreSQL.
 func (b Bundle) Postgres() bool { return !strings.HasPrefix(b.URL, "sqlite:") }
 
-// Run runs the suite of the core store; url gives each test an empty database of its own.
-func Run(t *testing.T, url func(testing.TB) string) {
-	Suite(t, url, map[string]func(*testing.T, Bundle){
-		"Definitions":               testDefinitions,
-		"ResidentCodes":             testResidentCodes,
-		"Append/Retry":              testAppendRetry,
-		"Append/Refusals":           testAppendRefusals,
-		"Append/Concurrent":         testAppendConcurrent,
-		"Append/Texts":              testAppendTexts,
-		"Append/Join":               testAppendJoin,
-		"Append/Title":              testAppendTitle,
-		"Append/NothingHalf":        testAppendNothingHalf,
-		"Chain/Tampering":           testTampering,
-		"Fold/EveryEvent":           testFold,
-		"Fold/Rebuild":              testRebuild,
-		"Fold/RebuildRepairs":       testRebuildRepairs,
-		"Fold/OneByOne":             testFoldOneByOne,
-		"Fold/Delegate":             testFoldDelegate,
-		"Fold/Corrected":            testFoldCorrected,
-		"Fold/Cards":                testFoldCards,
-		"Fold/Completion":           testFoldCompletion,
-		"Family":                    testFamily,
-		"People/NamedSeats":         testNamedSeats,
-		"People/CustomPosts":        testCustomPosts,
-		"People/Preparations":       testPreparations,
-		"People/Staffing":           testStaffing,
-		"Page/Random":               testRandomLists,
-		"Page/RandomCounts":         testRandomCounts,
-		"Search/Index":              testFullTextIndex,
-		"Notify/Obsolete":           testObsoleteMessages,
-		"Page/Overview":             testOverview,
-		"Search/Words":              testSearchWords,
-		"Search/Defined":            testSearchDefined,
-		"Ops/Vacancies":             testOpsVacancies,
-		"Page/Standings":            testStandings,
-		"TableAnswers":              testTableAnswers,
-		"Feed":                      testFeed,
-		"Command/Idempotent":        testCommandIdempotent,
-		"Command/Concurrent":        testCommandConcurrent,
-		"Command/Settle":            testCommandSettle,
-		"Command/KeepOpinion":       testKeepOpinion,
-		"Start/Numbers":             testStartNumbers,
-		"Start/Idempotent":          testStartIdempotent,
-		"Start/Counter":             testStartCounter,
-		"Start/Reapply":             testStartReapply,
-		"Scope/Cases":               testScopeCases,
-		"Scope/Boxes":               testScopeBoxes,
-		"Scope/Prefix":              testScopePrefix,
-		"Scope/Move":                testScopeMove,
-		"Units/Names":               testUnitNames,
-		"Units/Move":                testUnitMove,
-		"Units/MentioningAfterMove": testMentioningAfterMove,
-		"Units/Merge":               testUnitMerge,
-		"Units/RenameInNotices":     testRenameInNotices,
-		"Units/MergedAskedOnce":     testMergedAskedOnce,
-		"Units/EntryAfterMerge":     testEntryAfterMerge,
-		"Units/RenameInEscalations": testRenameInEscalations,
-		"Units/JoinList":            testJoinList,
-		"Units/RenameWhileRunning":  testRenameWhileRunning,
-		"Units/Join":                testUnitJoin,
-		"Scope/Kinds":               testScopeKinds,
-		"Copies/ReadAfterTheEnd":    testReadAfterTheEnd,
-		"Page/Walk":                 testPageWalk,
-		"Page/Cursor":               testPageCursor,
-		"Page/Filter":               testPageFilter,
-		"Deeds":                     testAuditLog,
-		"Deeds/Chain":               testAuditChain,
-		"Deeds/Old":                 testOldAuditEntries,
-		"People/LastAdmin":          testLastAdmin,
-		"People/Found":              testFoundPeople,
-		"People/Watched":            testWatched,
-		"People/Holders":            testHolders,
-		"People/Accounts":           testAccounts,
-		"People/Units":              testUnitOnce,
-		"People/Many":               testManyAccounts,
-		"People/Delegations":        testDelegations,
-		"Lists":                     testLists,
-		"Lists/Concurrent":          testListsConcurrent,
-		"Lists/Brought":             testListsBrought,
-		"Lists/Admitted":            testListsAdmitted,
-		"Notices":                   testNotices,
-		"Calendar":                  testCalendar,
-		"Calendar/Upgrade":          testCalendarUpgrade,
-		"Calendar/Running":          testRunningDeadlines,
-		"Search/Width":              testSearchWidth,
-		"Drafts":                    testDrafts,
-		"Attachments":               testAttachments,
-		"Sessions":                  testSessions,
-		"Sessions/Own":              testOwnSessions,
-		"Factors":                   testFactors,
-		"Passwords":                 testPasswords,
-		"Onces":                     testOnces,
-		"Lockout":                   testLockout,
-		"Settings":                  testSettings,
-		"Vitals":                    testVitals,
-		"OutboxBacklog":             testOutboxBacklog,
-		"NextDue":                   testNextDue,
-		"Notify/Outbox":             testOutbox,
-		"Notify/District":           testDistrictChannels,
-		"Notify/Standby":            testStandby,
-		"Notify/Departed":           testDeparted,
-		"Notify/Residents":          testResidentTexts,
-		"Notify/Rebuild":            testOutboxRebuild,
-		"Notify/FanOut":             testFanOut,
-		"Notify/FanOutTogether":     testFanOutTogether,
-		"Notify/Deputies":           testFanOutDeputies,
-		"Notify/Channels":           testFanOutChannels,
-		"Notify/Claim":              testClaim,
-		"Notify/Lost":               testClaimLost,
-		"Notify/Overtaken":          testClaimOvertaken,
-		"Notify/Dropped":            testClaimDropped,
-		"Notify/Settle":             testSettle,
-		"Notify/Read":               testReadMessages,
-		"Notify/Undelivered":        testUndelivered,
-		"Notify/OtherWay":           testUndeliveredOtherWay,
-		"Notify/Templates":          testTemplates,
-		"Notify/Choices":            testChoices,
-		"Notify/Sealed":             testSealed,
-		"Accounts/Whole":            testAccountWhole,
-		"Notify/Robots":             testRobots,
-		"Notify/SealedLater":        testSealedLater,
-		"Notify/SealedMoved":        testSealedMoved,
-		"Ops/Fold":                  testOpsFold,
-		"Ops/Concurrent":            testOpsConcurrent,
-		"Ops/Standing":              testOpsStanding,
-		"Ops/Lists":                 testOpsLists,
-		"Ops/Acts":                  testOpsActs,
-		"Ops/Faults":                testFaults,
-		"Ops/Proposals":             testProposals,
-		"Ops/Batches":               testBatches,
-		"Ops/BatchActs":             testBatchActs,
-		"Ops/Refold":                testRefold,
-		"Ops/Feed":                  testOpsFeed,
-		"Ops/Views":                 testOpsViews,
-		"Ops/OverdueExplained":      testOpsOverdueExplained,
-		"Ops/Overdue":               testOpsOverdue,
-		"Ops/Unmanned":              testOpsUnmanned,
-		"Ops/ChildFailed":           testOpsChildFailed,
-		"Connections":               testConnections,
-		"Service/Accounts":          testServiceAccounts,
-		"Service/Pushes":            testPushes,
-		"Service/Changes":           testVisibleChanges,
-		"Ops/Circling":              testOpsCircling,
-		"Ops/Silent":                testOpsSilent,
-		"Ops/Clock":                 testOpsClock,
-		"Ops/Former":                testOpsFormer,
-		"Ops/FormerShort":           testOpsFormerShort,
-		"Registers/Rows":            testRegisterRows,
-		"Registers/Recorded":        testRegisterRecorded,
-		"Registers/Known":           testRegisterKnown,
-		"Registers/Imports":         testRegisterImports,
-		"Registers/Readers":         testRegisterReaders,
-		"Indicators/Cases":          testIndicatorCases,
-		"Indicators/Timely":         testIndicatorTimely,
-		"Indicators/Answers":        testIndicatorAnswers,
-		"Indicators/Rows":           testIndicatorRows,
-		"Indicators/Sheet":          testIndicatorSheet,
-		"Board":                     testBoard,
-		"Spells":                    testSpells,
-		"Spells/Old":                testSpellsOld,
-		"Spells/Waits":              testSpellsWaits,
-		"Migrate/Refusals":          testMigrateRefusals,
-		"Reader/CannotWriteTypes":   testReaderMethods,
-	})
-}
-
-// Suite runs tests side by side; url gives each an empty database of its own.
-func Suite(t *testing.T, url func(testing.TB) string, tests map[string]func(*testing.T, Bundle)) {
+// Suite runs tests side by side; url gives each a migrated database of its own.
+func Suite(t *testing.T, url func(testing.TB) string, tests map[string]func(*testing.T, Bundle), change ...Option) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			u := url(t)
-			test(t, Bundle{Store: OpenURL(t, u), URL: u})
+			test(t, Bundle{Store: openMigrated(t, u, change), URL: u})
 		})
 	}
 }
 
 // SuiteWith is Suite for tests that need more than a Bundle, such as the store of a feature.
-func SuiteWith[B any](t *testing.T, url func(testing.TB) string, wrap func(Bundle) B, tests map[string]func(*testing.T, B)) {
+func SuiteWith[B any](
+	t *testing.T, url func(testing.TB) string, wrap func(Bundle) B, tests map[string]func(*testing.T, B), change ...Option,
+) {
 	wrapped := map[string]func(*testing.T, Bundle){}
 	for name, test := range tests {
 		wrapped[name] = func(t *testing.T, b Bundle) { test(t, wrap(b)) }
 	}
-	Suite(t, url, wrapped)
+	Suite(t, url, wrapped, change...)
 }
 
 // Refused asks for a refusal with a stable code.
@@ -293,21 +159,6 @@ func Refused(tb testing.TB, err error, want string) {
 	var refusal *procedure.Error
 	require.ErrorAs(tb, err, &refusal)
 	require.Equal(tb, want, refusal.Code)
-}
-
-// SameRows writes cases to two databases and compares every row.
-func SameRows(t *testing.T, a, b string) {
-	t.Helper()
-	Same(t, a, b, everyTable, func(s Bundle) {
-		SaveCases(t, s)
-		AppendAll(t, s, Full("XW-ZR-2026-009"))
-		_, _, err := s.SubmitCommand(t.Context(), command("c1"))
-		require.NoError(t, err)
-		_, _, err = s.StartCase(t.Context(), Filing("c2"))
-		require.NoError(t, err)
-		_, err = s.Rebuild(t.Context())
-		require.NoError(t, err)
-	})
 }
 
 var sealed = regexp.MustCompile(`=v1\.\S+`)
@@ -337,4 +188,21 @@ func With(tb testing.TB, dsn, key, value string) string {
 	q.Set(key, value)
 	u.RawQuery = q.Encode()
 	return u.String()
+}
+
+// Through returns the migrations up to and including a number.
+func Through(t *testing.T, last string) fs.FS {
+	t.Helper()
+	some := fstest.MapFS{}
+	names, err := fs.Glob(store.Schema(), "*.sql")
+	require.NoError(t, err)
+	for _, name := range names {
+		if name[:4] <= last {
+			text, err := fs.ReadFile(store.Schema(), name)
+			require.NoError(t, err)
+			some[name] = &fstest.MapFile{Data: text}
+		}
+	}
+	require.Contains(t, strings.Join(names, " "), last+"_")
+	return some
 }

@@ -1,22 +1,27 @@
 package store_test
 
 import (
+	"testing"
+
 	electionstore "gongzhi/internal/features/elections/store"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
-	"testing"
 )
 
 func TestSQLite(t *testing.T) {
 	t.Parallel()
-	storetest.SuiteWith(t, storetest.SQLiteCopies(t), newBundle, suite)
+	storetest.SuiteWith(t, storetest.SQLiteCopies(t), newBundle, suite, withElections)
 }
 
 func TestPostgres(t *testing.T) {
 	t.Parallel()
-	storetest.SuiteWith(t, pgtest.Copies(t, store.Migrate), newBundle, suite)
+	storetest.SuiteWith(t, pgtest.Copies(t, store.Migrate), newBundle, suite, withElections)
 }
+
+var withElections = storetest.WithIntakes(map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(nil)})
 
 var suite = map[string]func(*testing.T, bundle){
 	"Counts":              testCounts,

@@ -1,0 +1,194 @@
+package storetest
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Administers makes what is done in a context the deeds of an administrator of the district XW.
+func Administers(t *testing.T, at time.Time) context.Context {
+	t.Helper()
+	return record.WithAuditActor(t.Context(), record.AuditActor{
+		By:   procedure.Actor{User: "admin", Name: "示例-管", Unit: "XW-BG", Role: procedure.Admin},
+		Post: "示例区准入办·系统管理", Address: "192.0.2.7", Area: "/T/XW/", At: at,
+	})
+}
+
+// AuditLines is the record of deeds in words, the oldest first.
+func AuditLines(t *testing.T, b Bundle, f record.AuditFilter) (lines []string) {
+	t.Helper()
+	page, err := b.AuditEntries(t.Context(), f)
+	require.NoError(t, err)
+	for _, d := range page.Items {
+		line := d.What + " " + d.Thing
+		for _, c := range d.Changes {
+			line += fmt.Sprintf(" %s:%s→%s", c.Name, c.Before, c.After)
+		}
+		lines = append([]string{line}, lines...)
+	}
+	return lines
+}
+
+// Dump returns every row of tables as text, with all their columns, sorted.
+func Dump(t *testing.T, b Bundle, tables ...string) []string {
+	t.Helper()
+	raw := b.Raw(t)
+	var all []string
+	for _, table := range tables {
+		rows, err := raw.QueryContext(t.Context(), "SELECT * FROM "+table)
+		require.NoError(t, err)
+		names, err := rows.Columns()
+		require.NoError(t, err)
+		for rows.Next() {
+			values := make([]any, len(names))
+			for i := range values {
+				values[i] = new(any)
+			}
+			require.NoError(t, rows.Scan(values...))
+			row := table
+			for i, name := range names {
+				value := *values[i].(*any)
+				if yes, ok := value.(bool); ok { // SQLite has no type for it
+					value = map[bool]int{true: 1}[yes]
+				}
+				row += fmt.Sprintf(" %s=%v", name, value)
+			}
+			all = append(all, row)
+		}
+		require.NoError(t, rows.Err())
+		require.NoError(t, rows.Close())
+	}
+	slices.Sort(all)
+	return all
+}
+
+// SameDump compares two dumps and shows the rows that differ, not all of them.
+func SameDump(t *testing.T, want, got []string) {
+	t.Helper()
+	missing := slices.DeleteFunc(slices.Clone(want), func(row string) bool { return slices.Contains(got, row) })
+	added := slices.DeleteFunc(slices.Clone(got), func(row string) bool { return slices.Contains(want, row) })
+	require.Empty(t, missing, "rows that are gone")
+	require.Empty(t, added, "rows that are new")
+	require.Len(t, got, len(want))
+	require.NotEmpty(t, got)
+}
+
+// OutboxOf lists what waits: kind and holder.
+func OutboxOf(t *testing.T, b Bundle) []string {
+	t.Helper()
+	var list []string
+	rows, err := b.Raw(t).QueryContext(t.Context(), "SELECT source, unit, role, user_id, body FROM outbox ORDER BY at, source")
+	require.NoError(t, err)
+	defer func() { require.NoError(t, rows.Close()) }()
+	for rows.Next() {
+		var source, unit, role, user, body string
+		require.NoError(t, rows.Scan(&source, &unit, &role, &user, &body))
+		kind := strings.SplitN(strings.SplitN(body, `"kind":"`, 2)[1], `"`, 2)[0]
+		list = append(list, strings.TrimSpace(kind+" "+unit+" "+role+" "+user))
+		require.NotContains(t, body, "同意", "no opinions")
+	}
+	require.NoError(t, rows.Err())
+	return list
+}
+
+// Sweep lets detectors look at a moment of case time.
+func Sweep(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) {
+	t.Helper()
+	require.NoError(t, RunDetectors(t, b, now, detectors...))
+}
+
+// RunDetectors is like Sweep, but returns the error.
+func RunDetectors(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) error {
+	t.Helper()
+	s := ops.Sweep{
+		Detectors: detectors, Store: b.Store, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: time.Now,
+		Logger: slog.New(slog.NewTextHandler(t.Output(), nil)), // a detector that fails finds nothing
+	}
+	return s.Run(t.Context())
+}
+
+// Live are the incidents that are not over.
+func Live(t *testing.T, b Bundle) []ops.Incident {
+	t.Helper()
+	return Incidents(t, b, ops.Filter{})
+}
+
+// Incidents lists the incidents of the district XW that a filter selects.
+func Incidents(t *testing.T, b Bundle, f ops.Filter) []ops.Incident {
+	t.Helper()
+	page, err := b.Incidents(t.Context(), "/T/XW/", f)
+	require.NoError(t, err)
+	return page.Items
+}
+
+// RowsWithBoth returns the rows of the whole database that contain one of voters and one of choices, and for each table how many rows
+// contain the former and how many the latter.
+func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []string, tables map[string][2]int) {
+	t.Helper()
+	raw := b.Raw(t)
+	names := "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+	if b.Postgres() {
+		names = "SELECT table_name FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE'"
+	}
+	tables = map[string][2]int{}
+	for _, row := range QueryRows(t, raw, names) {
+		for _, text := range QueryRows(t, raw, fmt.Sprintf(`SELECT * FROM "%s"`, row)) {
+			says := func(words []string) bool {
+				for _, w := range words {
+					if strings.Contains(text, w) {
+						return true
+					}
+				}
+				return false
+			}
+			who, what, n := says(voters), says(choices), tables[row]
+			if who {
+				n[0]++
+			}
+			if what {
+				n[1]++
+			}
+			if tables[row] = n; who && what {
+				found = append(found, row+": "+text)
+			}
+		}
+	}
+	return found, tables
+}
+
+// QueryRows returns the rows of a query, each as one text.
+func QueryRows(t *testing.T, raw *sql.DB, query string) (all []string) {
+	t.Helper()
+	rows, err := raw.QueryContext(t.Context(), query)
+	require.NoError(t, err)
+	defer func() { require.NoError(t, rows.Close()) }()
+	columns, err := rows.Columns()
+	require.NoError(t, err)
+	cells := make([]sql.NullString, len(columns))
+	into := make([]any, len(columns))
+	for i := range cells {
+		into[i] = &cells[i]
+	}
+	for rows.Next() {
+		require.NoError(t, rows.Scan(into...))
+		var line []string
+		for _, c := range cells {
+			line = append(line, c.String)
+		}
+		all = append(all, strings.Join(line, "\t"))
+	}
+	require.NoError(t, rows.Err())
+	return all
+}

@@ -1,0 +1,83 @@
+package store_test
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+// testFoldCorrected: a corrected application (补正) is the one in force, under its new name, everywhere; the first stays as it was filed,
+// and a rebuild finds the same.
+func testFoldCorrected(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	ctx := t.Context()
+	filed, _, err := b.StartCase(ctx, storetest.Filing("start"))
+	require.NoError(t, err)
+	say := func(id, opinion, fields string) {
+		c := record.Command{Request: id, Opinion: opinion, Fields: json.RawMessage(fields)}
+		c.ID = id
+		c.Case = filed.Case
+		c.Action = procedure.ActAnswer
+		c.Actor = storetest.Initiator
+		_, _, err := b.SubmitCommand(ctx, c)
+		require.NoError(t, err)
+	}
+	say("back", "依据不全", `{"disputed":["a"]}`)
+	say("again", "已补依据", `{"b":3,"a":"普查表"}`)
+	for asOf, want := range map[procedure.AsOf]string{ // an activity reads what is not on record yet
+		{}:                                      `{"a":"统计表","b":2}`,
+		{Case: filed.Case, Command: "again"}:    `{"a":"普查表","b":3}`,
+		{Case: "another", Command: "again"}:     `{"a":"统计表","b":2}`,
+		{Case: filed.Case, Command: "forecast"}: `{"a":"统计表","b":2}`,
+	} {
+		f, err := b.CaseFiling(asOf.Context(ctx), filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, want, string(f.Form))
+		form, err := b.CaseForm(asOf.Context(ctx), filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, want, string(form))
+	}
+	s := storetest.NewScript(filed.Case)
+	s.Add(procedure.TaskAnswered, storetest.Officer, "back", storetest.Answered(s.Task(storetest.Office, 3)))
+	s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{Copy: "c1", To: storetest.Bureau})
+	corrected := storetest.Answered(s.Task(storetest.Office, 3))
+	corrected.Amends = &procedure.Amends{Version: 2, Title: "养老服务普查表"}
+	s.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected)
+	storetest.AppendAll(t, b, s)
+
+	look := func() {
+		f, err := b.CaseFiling(ctx, filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, `{"a":"普查表","b":3}`, string(f.Form))
+		require.Len(t, f.Versions, 2)
+		form, err := b.CaseForm(ctx, filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, f.Form, form)
+		require.Equal(t, `{"a":"统计表","b":2}`, string(f.Versions[0].Form))
+		require.Equal(t, f.FormHash, f.Versions[1].FormHash)
+		require.NotEqual(t, f.FormHash, f.Versions[0].FormHash)
+		require.Equal(t, "示例-孙一", f.Versions[1].By)
+		desk, err := b.CaseDesk(ctx, storetest.Everything, filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, "养老服务普查表", desk.Case.Title)
+		require.Equal(t, []string{"a"}, desk.Tasks[0].Disputed)
+		for _, task := range desk.Tasks {
+			require.Equal(t, desk.Case.Title, task.CaseTitle)
+		}
+		copies, err := b.CaseCopies(ctx, filed.Case)
+		require.NoError(t, err)
+		require.Equal(t, desk.Case.Title, copies[0].CaseTitle)
+		found, err := b.VerifyCase(ctx, filed.Case)
+		require.NoError(t, err)
+		require.True(t, found.Whole(), found.Broken)
+	}
+	look()
+	_, err = b.Rebuild(ctx)
+	require.NoError(t, err)
+	look()
+}

@@ -1,0 +1,77 @@
+package store_test
+
+import (
+	"errors"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/store/storetest"
+)
+
+func testDefinitions(t *testing.T, b storetest.Bundle) {
+	ctx, other := t.Context(), storetest.OpenURL(t, b.URL)
+	text := flow.Template("simple")
+	d := record.Definition{Kind: "xw-simple", District: "XW", Draft: text.Text()}
+	save := func(v *record.DefinitionVersion) error { return b.SaveDefinition(ctx, d, v, record.AuditEntry{}) }
+	require.NoError(t, save(nil))
+	require.Equal(t, record.StaleDefinition(), save(nil), "it exists")
+	require.Empty(t, b.Catalog(), "a draft is no procedure")
+
+	// Of two who publish what they have both seen, one does.
+	d.Revision, d.Version, d.Draft = 1, 1, nil
+	var both sync.WaitGroup
+	errs := make([]error, 2)
+	for i := range errs {
+		both.Go(func() { errs[i] = save(&record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()}) })
+	}
+	both.Wait()
+	require.ElementsMatch(t, []error{nil, record.StaleDefinition()}, errs)
+
+	first := procedure.Filing{Kind: d.Kind, Version: 1, Definition: flow.Digest(text.Text())}
+	text.Name, d.Revision, d.Version, d.Retired = "改过的", 2, 2, true
+	require.NoError(t, save(&record.DefinitionVersion{By: "甲", Confirmed: "乙", At: storetest.Now, Text: text.Text()}))
+	require.Len(t, b.Catalog(), 1)
+	require.Equal(t, []any{"改过的", 2, true}, []any{b.Catalog()[0].Name, b.Catalog()[0].Version, b.Catalog()[0].Retired})
+
+	// Another program finds the version of a case that it has not heard of yet.
+	require.Empty(t, other.Catalog())
+	pinned, err := other.Pinned(ctx, first)
+	require.NoError(t, err)
+	require.Equal(t, first.Definition, flow.Digest(pinned.Text))
+	first.Version = 2
+	_, err = other.Pinned(ctx, first)
+	require.ErrorContains(t, err, "not the one")
+
+	versions, err := b.DefinitionVersions(ctx, d.Kind)
+	require.NoError(t, err)
+	require.Equal(t, []string{"", "乙"}, []string{versions[0].Confirmed, versions[1].Confirmed})
+
+	// One that was never published goes with its draft.
+	d = record.Definition{Kind: "xw-own", District: "XW", Draft: text.Text()}
+	require.NoError(t, save(nil))
+	d.Revision, d.Draft = 1, nil
+	require.NoError(t, save(nil))
+	ours, err := b.Definitions(ctx, "XW")
+	theirs, err2 := b.Definitions(ctx, "HC")
+	require.NoError(t, errors.Join(err, err2))
+	require.Len(t, ours, 1)
+	require.Empty(t, theirs)
+}
+
+func testResidentCodes(t *testing.T, b storetest.Bundle) {
+	require.NoError(t, b.KeepResidentCode(t.Context(), "digest", "first", 1))
+	require.NoError(t, b.KeepResidentCode(t.Context(), "digest", "second", 1))
+	for _, slip := range []string{"lost", "new", "lost"} {
+		require.NoError(t, b.ReplaceResidentCode(t.Context(), slip, "counter", 1, record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单"}))
+	}
+	for digest, want := range map[string]string{"digest": "first", "other": "", "lost": "", "new": "counter"} {
+		command, err := b.ResidentCommand(t.Context(), digest)
+		require.NoError(t, err)
+		require.Equal(t, want, command)
+	}
+}

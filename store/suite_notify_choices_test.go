@@ -1,0 +1,74 @@
+package store_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/store/storetest"
+)
+
+func testTemplates(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	ctx := t.Context()
+	mine := notify.Template{Kind: notify.Opened, Subject: "请办：{{.Title}}", Text: "{{.Name}}：{{.Case}} <{{.Task}}>"}
+	require.NoError(t, b.SaveNotifyTemplate(ctx, mine, "wang", storetest.Now))
+	list, err := b.NotifyTemplates(ctx)
+	require.NoError(t, err)
+	require.Equal(t, []notify.Edit{{Template: mine, By: "wang", ByName: "示例-wang", At: storetest.Now.UTC()}}, list)
+	bad := mine
+	bad.Text = "{{.Password}}"
+	storetest.Refused(t, b.SaveNotifyTemplate(ctx, bad, "admin", storetest.Now), notify.CodeTemplate)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	s.Task(storetest.Office, 3)
+	storetest.AppendAll(t, b, s)
+	_, err = b.FanOut(ctx, tick())
+	require.NoError(t, err)
+	page, err := b.Messages(ctx, "li", false, "", 0)
+	require.NoError(t, err)
+	require.Equal(t, "示例-li：XW-ZR-2026-001 <形式审查>", page.Items[0].Text)
+
+	// A template that a program cannot use any more gives way to the program's own.
+	_, err = b.Raw(t).ExecContext(ctx, "UPDATE notify_templates SET text = '{{.Gone}}'")
+	require.NoError(t, err)
+	words, err := b.NotifyWords(ctx, notify.Opened)
+	require.NoError(t, err)
+	l, err := words.Write(notify.Samples(notify.Opened)[0])
+	require.NoError(t, err)
+	require.Contains(t, l.Subject, "新待办")
+
+	// One that is put back has no words of its own, but it is known who did it.
+	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Default(notify.Opened), "admin", storetest.Now.Add(time.Hour)))
+	list, err = b.NotifyTemplates(ctx)
+	require.NoError(t, err)
+	require.Equal(t, []notify.Edit{{Template: notify.Template{Kind: notify.Opened}, By: "admin", At: storetest.Now.Add(time.Hour).UTC()}}, list)
+	words, err = b.NotifyWords(ctx, notify.Opened)
+	require.NoError(t, err)
+	l, err = words.Write(notify.Samples(notify.Opened)[0])
+	require.NoError(t, err)
+	require.Contains(t, l.Subject, "新待办")
+}
+
+func testChoices(t *testing.T, b storetest.Bundle) {
+	storetest.SaveUsers(t, b, "li")
+	ctx := t.Context()
+	c, err := b.NotifyChoice(ctx, "li")
+	require.NoError(t, err)
+	require.Equal(t, notify.Unchosen(), c)
+	mine := mailing()
+	mine.Digest, mine.Quiet, mine.Secret = true, false, "密"
+	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))
+	c, err = b.NotifyChoice(ctx, "li")
+	require.NoError(t, err)
+	require.Equal(t, mine, c)
+	mine.Address = "nobody"
+	storetest.Refused(t, b.SaveNotifyChoice(ctx, "li", mine), notify.CodeChoice)
+	mine.Address = "li@example.org"
+	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))
+	c, err = b.NotifyChoice(ctx, "li")
+	require.NoError(t, err)
+	require.Equal(t, "li@example.org", c.Address)
+	require.Error(t, b.SaveNotifyChoice(ctx, "nobody", mine), "no such account")
+}

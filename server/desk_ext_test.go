@@ -46,10 +46,8 @@ func TestTheTaskChoosesThePost(t *testing.T) {
 
 func TestATaskHeldByNameIsDoneInThePostOfItsUnit(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
+	w := servertest.New(t, servertest.HeldBy(procedure.Holder{Unit: "XW-01", User: "office"}))
 	w.AlsoHolds("office", "XW-01", procedure.StreetHead)
-	w.TaskRows[1].Holder = procedure.Holder{Unit: "XW-01", User: "office"}
-	w.Paths["XW-ZR-2026-014"] = "/YT/XW/XW-01/"
 	status, body := w.Answer(w.In("office", "p-office"), servertest.NewKey(), map[string]any{"answer": "agree"})
 	require.Equal(t, http.StatusOK, status, body)
 	require.Equal(t, procedure.Holder{Unit: "XW-01", Role: procedure.StreetHead}, lastActor(t, w))
@@ -101,9 +99,8 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 	for district, has := range map[string]bool{"XW": true, "HC": false} {
 		for _, secondActive := range []bool{false, true} {
 			as := func(role procedure.Role) (*servertest.World, *servertest.Client) {
-				w := servertest.New(t)
+				w := servertest.New(t, servertest.WithForm(`{"phone":"`+phone+`"}`))
 				w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"phone":{"title":"联系电话"}}}`), []byte(`{"only":{"phone":["file"]}}`)
-				w.Filed = record.Filing{Form: []byte(`{"phone":"` + phone + `"}`)}
 				post := w.AlsoHolds("member", district, role)
 				if !secondActive {
 					post = "p-member"
@@ -130,7 +127,7 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 
 func TestWhatIsKeptFromACommunityIsKeptFromItsStaffInEveryPost(t *testing.T) {
 	t.Parallel()
-	v := servertest.NewStored(t)
+	v := servertest.NewVote(t)
 	require.NoError(t, v.SaveUnit(t.Context(), record.Unit{Code: "0102", Name: "银杏社区", Level: procedure.Community, Parent: "XW-01",
 		Path: "/YT/XW/XW-01/0102/", District: "XW"}))
 	v.Hires("colleague2", "示例-林杏", "XW-01", procedure.StreetOffice)
@@ -143,7 +140,7 @@ func TestWhatIsKeptFromACommunityIsKeptFromItsStaffInEveryPost(t *testing.T) {
 	}
 	told := func(source string) (users []string) {
 		v.Tells(procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}, servertest.PollNumber, source)
-		return strings.Fields(servertest.Ask[string](v.World, "SELECT group_concat(user_id, ' ') FROM deliveries WHERE source = '"+source+"'"))
+		return strings.Fields(servertest.Ask[string](v, "SELECT group_concat(user_id, ' ') FROM deliveries WHERE source = '"+source+"'"))
 	}
 	require.True(t, sees("street"))
 	require.ElementsMatch(t, []string{"street", "colleague2"}, told("before"))

@@ -52,11 +52,11 @@ func TestHealth(t *testing.T) {
 	w := servertest.New(t)
 	require.Equal(t, 200, w.Get("/healthz").Code)
 	require.Equal(t, 200, w.Get("/readyz").Code)
-	w.Broken = errors.New("password=secret")
+	require.NoError(t, w.Close())
 	require.Equal(t, 200, w.Get("/healthz").Code, "a broken database is no reason to restart the process")
 	r := w.Get("/readyz")
 	require.Equal(t, 503, r.Code)
-	require.NotContains(t, r.Body.String(), "secret")
+	require.NotContains(t, r.Body.String(), w.Ping(t.Context()).Error())
 }
 
 // TestFaultsAreHidden: the caller gets a number, the log the cause.
@@ -148,7 +148,7 @@ func TestPeople(t *testing.T) {
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"XW","name":"x","level":"district"}`), 409, "unit.exists")
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"N1","name":"x","level":"community","parent":"ZZ"}`), 422, "unit.parent")
 	require.Equal(t, 200, administrator.Do(http.MethodPost, "/units", `{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`).Code)
-	require.Equal(t, "/YT/XW/XW-01/0102/", w.Path("0102"))
+	require.Equal(t, "/YT/XW/XW-01/0102/", servertest.Ask[string](w, "SELECT path FROM units WHERE code = '0102'"))
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"king","from":"2026-09-01"}`), 422, "post.role")
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"admin","from":"2026-09-02","to":"2026-09-01"}`), 422, "post.term")
 	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/users/admin", `{"disabled":true}`), 422, "user.self")
@@ -169,8 +169,9 @@ func TestPeople(t *testing.T) {
 	people := servertest.Read[[]admin.Person](t, member.Do(http.MethodGet, "/units/XW-CZ/people", nil))
 	require.Len(t, people, 2)
 	require.Equal(t, "colleague", people[0].User)
+	w.AddSampleLists()
 	changes := servertest.Read[caseapi.ListDiff](t, member.Do(http.MethodGet, "/lists/XW/diff?from=2026.2", nil)).Changes
-	old, now := w.ListRows[1].Items, w.ListRows[0].Items
+	old, now := w.ListOf("2026.2").Items, w.ListOf("2026.3").Items
 	require.Equal(t, []caseapi.ItemChange{
 		{Op: "change", No: "20", Old: &old[0], New: &now[0]}, {Op: "add", No: "21", New: &now[1]}, {Op: "remove", No: "3", Old: &old[1]},
 	}, changes)

@@ -42,5 +42,5 @@ func TestAKeyInQuotes(t *testing.T) {
 		status, body := w.Answer(w.As("member"), sent, map[string]any{"answer": "agree"})
 		require.Equal(t, http.StatusOK, status, body)
 	}
-	require.Len(t, w.Commands, 1)
+	require.Len(t, w.Commands(), 1)
 }

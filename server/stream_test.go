@@ -2,14 +2,15 @@ package server_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/servertest"
@@ -18,55 +19,54 @@ import (
 func TestStream(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.CaseRows["HC-ZR-2026-001"], w.Paths["HC-ZR-2026-001"] = record.Case{Number: "HC-ZR-2026-001"}, "/YT/HC/"
-	w.Change(1, "XW-ZR-2026-014", 1, procedure.CaseStarted)
+	far := servertest.SampleCase()
+	far.Filing.District, far.Filing.Initiator = "HC", servertest.Actor("stranger")
 	l := w.Listen("member", "")
 	require.Equal(t, 200, l.Res.StatusCode)
 	require.Equal(t, "text/event-stream", l.Res.Header.Get("Content-Type"))
 	require.Equal(t, "no-store", l.Res.Header.Get("Cache-Control"))
 	require.Equal(t, ": ok", l.First(), "the stream says at once that it is there")
 
-	w.Change(2, "HC-ZR-2026-001", 1, procedure.CaseStarted) // of another district
-	w.Change(3, "XW-ZR-2026-014", 2, procedure.TaskAnswered)
+	w.FileCase(far)
+	id := w.Touch(servertest.SampleNumber)
 	m := l.Next()
 	require.Equal(t, "change", m.Event)
-	require.Equal(t, "3", m.Id)
+	require.Equal(t, fmt.Sprint(id), m.Id)
 	var c server.StreamChange
 	require.NoError(t, json.Unmarshal([]byte(m.Data), &c))
-	require.Equal(t, server.StreamChange{ID: 3, Case: "XW-ZR-2026-014", Seq: 2, Types: []procedure.EventType{procedure.TaskAnswered}}, c)
+	require.Equal(t, server.StreamChange{ID: id, Case: "XW-ZR-2026-014", Seq: 8, Types: []procedure.EventType{procedure.CaseComplained}}, c)
 	m = l.Next()
 	require.Equal(t, "counts", m.Event)
 	require.JSONEq(t, `{"todo":1,"today":0,"yellow":0,"red":0,"done":0,"started":0,"copied":0,"overdue":0,"messages":0}`, m.Data)
 
 	// A change with an earlier id that was committed later is not lost.
-	w.Change(10, "XW-ZR-2026-014", 4, procedure.TaskOpened)
-	require.Equal(t, "10", l.Next().Id)
+	commit := func(id int64, kind procedure.EventType) {
+		w.Exec("INSERT INTO changes (id, case_number, seq, type, at) VALUES (?, ?, ?, ?, 0)", id, servertest.SampleNumber, id, kind)
+	}
+	commit(20, procedure.TaskOpened)
+	require.Equal(t, "20", l.Next().Id)
 	require.Equal(t, "counts", l.Next().Event)
-	w.Change(9, "XW-ZR-2026-014", 3, procedure.StageLeft)
+	commit(19, procedure.StageLeft)
 	m = l.Next()
 	require.Contains(t, m.Data, "stage.left")
-	require.Equal(t, "10", m.Id, "ids never go back")
+	require.Equal(t, "20", m.Id, "ids never go back")
 }
 
 func TestStreamResumes(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	for i := range int64(5) {
-		w.Change(i+1, "XW-ZR-2026-014", i+1, procedure.TaskOpened)
-	}
 	l := w.Listen("member", "3")
 	m := l.Next()
-	require.Equal(t, "5", m.Id)
-	require.Contains(t, m.Data, `"seq":5`)
+	require.Equal(t, "7", m.Id)
+	require.Contains(t, m.Data, `"seq":7`)
 	servertest.RefusedWith(t, w.As("member").Do(http.MethodGet, "/stream", nil, "Last-Event-ID", "x"), 422, "stream.last")
 }
 
 func TestStreamThatMissedTooMuch(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	for i := range int64(server.MaxReplayed + 5) {
-		w.Change(i+1, "XW-ZR-2026-014", i+1, procedure.TaskOpened)
-	}
+	read := procedure.NewEvent(procedure.TaskRead, w.Now, procedure.SystemEngine, "", procedure.Tasked{Task: w.TaskID})
+	w.AppendEvents(servertest.SampleNumber, slices.Repeat([]procedure.Event{read}, server.MaxReplayed)...)
 	require.Equal(t, "resync", w.Listen("member", "1").Next().Event)
 }
 
@@ -104,6 +104,6 @@ func TestStreamTellsAJump(t *testing.T) {
 	require.Equal(t, servertest.Message{Event: "clock", Data: `{"now":"2026-09-28T09:00:00+08:00","speed":1}`}, m)
 	require.True(t, view.Now.Equal(time.Date(2026, 9, 28, 1, 0, 0, 0, time.UTC)))
 	servertest.RefusedWith(t, w.As("stranger").Do(http.MethodPost, "/clock/jump", `{"to":"2026-09-28T08:00:00+08:00"}`), 422, "clock.past")
-	w.Change(1, "XW-ZR-2026-014", 1, procedure.CaseStarted)
+	w.Touch(servertest.SampleNumber)
 	require.Equal(t, "change", l.Next().Event, "a jump that is refused is no news")
 }

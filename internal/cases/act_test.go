@@ -16,9 +16,18 @@ import (
 	"gongzhi/server/servertest"
 )
 
+// recordAnswers makes the engine record each command as the answer to its task.
+func recordAnswers(w *servertest.World) {
+	w.OnSend = func(c record.Command) error {
+		w.RecordCommand(c, procedure.TaskAnswered, procedure.Answered{Task: c.Task, Answer: c.Answer})
+		return nil
+	}
+}
+
 func TestAnswerTravels(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
+	recordAnswers(w)
 	c := w.As("member")
 	key := servertest.NewKey()
 	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
@@ -27,19 +36,19 @@ func TestAnswerTravels(t *testing.T) {
 	require.Equal(t, 200, r.Code, r.Body.String())
 	res := servertest.Read[cases.ActionResult](t, r)
 	require.Equal(t, record.CommandDone, res.State)
-	require.Equal(t, int64(7), res.Seq)
+	require.Equal(t, int64(8), res.Seq)
 	require.Equal(t, "XW-ZR-2026-014", res.Case.Number)
 	require.Len(t, w.Sent, 1)
 	got := w.Sent[0]
 	require.Equal(t, procedure.Command{
 		ID: key, Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Task: w.TaskID, Answer: procedure.Return, ReturnTo: "file", Mode: procedure.Straight, Head: 7,
-		Actor: procedure.Actor{User: "member", Name: "示例-李四", Unit: "XW-CZ", Role: procedure.AdmissionMember}, At: w.Now,
+		Actor: procedure.Actor{User: "member", Name: "示例-李四", Unit: "XW-CZ", Role: procedure.AdmissionMember}, At: w.Now.UTC(),
 	}, got.Command)
 	require.Equal(t, "请补充经费说明", got.Opinion)
 	require.JSONEq(t, `{"days":3}`, string(got.Fields))
 
 	where := servertest.Read[caseapi.CommandView](t, c.Do(http.MethodGet, "/commands/"+key, nil))
-	require.Equal(t, caseapi.CommandView{ID: key, State: record.CommandDone, Case: "XW-ZR-2026-014", Seq: 7}, where)
+	require.Equal(t, caseapi.CommandView{ID: key, State: record.CommandDone, Case: "XW-ZR-2026-014", Seq: 8}, where)
 }
 
 // TestIdempotency repeats requests: with the same content, with another, by another person, and after a refusal.
@@ -53,9 +62,9 @@ func TestIdempotency(t *testing.T) {
 	require.Empty(t, w.Sent)
 
 	key := servertest.NewKey()
+	recordAnswers(w)
 	code, first := w.Answer(c, key, map[string]any{"answer": "agree", "opinion": "同意"})
 	require.Equal(t, 200, code, first)
-	w.TaskRows[1].State = record.TaskDone // the case went on
 	code, second := w.Answer(c, key, map[string]any{"opinion": "同意", "answer": "agree"})
 	require.Equal(t, 200, code)
 	require.Equal(t, first, second)
@@ -141,7 +150,7 @@ func TestRefusals(t *testing.T) {
 				servertest.RefusedWith(t, r, c.status, c.code)
 			}
 			require.Empty(t, w.Sent)
-			require.Empty(t, w.Commands)
+			require.Empty(t, w.Commands())
 		})
 	}
 }
@@ -151,13 +160,10 @@ func TestTooLate(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("colleague")
-	done := func() {
-		w.TaskRows[1].State, w.TaskRows[1].ActorName, w.TaskRows[1].Label = record.TaskDone, "示例-李四", "同意"
-	}
 	// The colleague was first by so little that only the engine knows.
-	w.OnSend = func(record.Command) (procedure.Receipt, error) {
-		done()
-		return procedure.Receipt{}, procedure.AnsweredBefore("member", "示例-李四", "同意", procedure.Actor{User: "colleague"})
+	w.OnSend = func(record.Command) error {
+		w.AnswerTask(w.TaskID, "member")
+		return procedure.AnsweredBefore("member", "示例-李四", "同意", procedure.Actor{User: "colleague"})
 	}
 	body := map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
 	key := servertest.NewKey()
@@ -165,7 +171,7 @@ func TestTooLate(t *testing.T) {
 	p := servertest.RefusedWith(t, r, 409, "task.closed")
 	require.Equal(t, "两位同事同时处理了这件待办，示例-李四已先一步「同意」。您填写的意见已保存为草稿。", p.Detail)
 	require.NotEmpty(t, p.Kept)
-	require.Equal(t, record.CommandRefused, w.Commands[key].State)
+	require.Equal(t, record.CommandRefused, w.Commands()[key].State)
 	require.Equal(t, 1, w.Rows("drafts"))
 	// The same key gives the same refusal, and the engine is not asked again.
 	require.Equal(t, p, servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409, "task.closed"))
@@ -184,12 +190,12 @@ func TestUnknown(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("member")
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, context.DeadlineExceeded }
+	w.OnSend = func(record.Command) error { return context.DeadlineExceeded }
 	key := servertest.NewKey()
 	code, text := w.Answer(c, key, map[string]any{"answer": "agree"})
 	require.Equal(t, 202, code, text)
 	require.JSONEq(t, `{"command":"`+key+`","state":"pending","where":"/api/v1/commands/`+key+`"}`, text)
-	require.Equal(t, record.CommandPending, w.Commands[key].State)
+	require.Equal(t, record.CommandPending, w.Commands()[key].State)
 	w.OnSend = nil
 	code, text = w.Answer(c, key, map[string]any{"answer": "agree"})
 	require.Equal(t, 200, code, text)
@@ -253,9 +259,9 @@ func TestCaseActions(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			w.Stock()
-			w.TaskRows = append(w.TaskRows, record.Task{ID: "XW-ZR-2026-014.9", Case: "XW-ZR-2026-014", State: record.TaskOpen,
-				Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}})
-			w.NoticeRows = []record.Notice{{ID: "n1", Title: "表决公告", Text: "全文", Until: "2026-09-12"}, {ID: "n2", Title: "清单变更"}}
+			w.OpenTask(servertest.SampleNumber, procedure.Opened{Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}})
+			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "表决公告", Text: "全文", Until: "2026-09-12"})
+			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "清单变更"})
 			r := w.As(c.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", c.body)
 			if c.code != "" {
 				servertest.RefusedWith(t, r, c.status, c.code)
@@ -291,8 +297,8 @@ func TestAnswerNamesSomebody(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := servertest.New(t)
-			w.TaskRows[1].Options = []procedure.Option{{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward, To: to}}
+			option := procedure.Option{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward, To: to}
+			w := servertest.New(t, servertest.WithOptions(option))
 			client := w.As("member")
 			actions := servertest.Read[cases.TaskDetail](t, client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
 			require.True(t, actions[0].Needs.Target)

@@ -3,13 +3,13 @@ package cases_test
 import (
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
@@ -17,8 +17,8 @@ import (
 
 const (
 	amendedCase   = "/cases/XW-ZR-2026-014"
-	correctionID  = "XW-ZR-2026-014.9"
-	amendmentTask = "XW-ZR-2026-014.10"
+	correctionID  = servertest.CorrectionID
+	amendmentTask = "XW-ZR-2026-014.11"
 )
 
 // amendable is a world in which the clerk corrects the title, and may move the day meanwhile.
@@ -34,9 +34,11 @@ func amendable(t *testing.T) *servertest.World {
 
 // withAmendment opens the task of the amendment, as the case would.
 func withAmendment(w *servertest.World) *servertest.World {
-	t := w.TaskRows[len(w.TaskRows)-1]
-	t.ID, t.Stage, t.Title, t.Options = amendmentTask, "move", "改期", procedure.AmendmentOptions("改期")
-	w.TaskRows = append(w.TaskRows, t)
+	task := servertest.CorrectionTask()
+	task.Task = amendmentTask
+	task.Stage, task.Title = "move", "改期"
+	task.Options = procedure.AmendmentOptions("改期")
+	w.OpenTask(servertest.SampleNumber, task)
 	return w
 }
 
@@ -63,7 +65,7 @@ func TestAmendment_IsOpenedByItsDecider(t *testing.T) {
 	require.Equal(t, 200, c.Do(http.MethodPost, amendedCase+"/actions", open).Code)
 	require.Equal(t, "move", w.Sent[0].Stage)
 
-	w.TaskRows[len(w.TaskRows)-1].State = record.TaskClosed
+	w.Record(servertest.SampleNumber, procedure.TaskClosed, procedure.Dropped{Task: correctionID})
 	require.False(t, offered("clerk"))
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, amendedCase+"/actions", open), 409, "amend.closed")
 	require.Equal(t, "已经受理，不能改期，请撤销后重新申请。", p.Detail)
@@ -136,13 +138,13 @@ func TestTypedDays_AreBounded(t *testing.T) {
 
 func TestAmendment_IsNotForWhoeverWasHandedATask(t *testing.T) {
 	t.Parallel()
-	w := amendable(t)
-	w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
-	task := record.Task{ID: "XW-ZR-2026-014.11", Case: "XW-ZR-2026-014", Stage: "handover", State: record.TaskDone,
-		Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}}
-	w.TaskRows = append(w.TaskRows, task)
-	open := map[string]any{"action": "amend", "stage": "move"}
-	require.Equal(t, 200, w.As("director").Do(http.MethodPost, amendedCase+"/actions", open).Code, "control: the stage named his community")
-	w.TaskRows[len(w.TaskRows)-1].Seat = &procedure.Holder{Unit: "0102", Role: procedure.CommunityDirector}
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, amendedCase+"/actions", open), 403, "amend.not_decider")
+	open := func(seat *procedure.Holder) *httptest.ResponseRecorder {
+		w := amendable(t)
+		w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
+		task := procedure.Opened{Stage: "handover", Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, Seat: seat}
+		w.AnswerTask(w.OpenTask(servertest.SampleNumber, task), "director")
+		return w.As("director").Do(http.MethodPost, amendedCase+"/actions", map[string]any{"action": "amend", "stage": "move"})
+	}
+	require.Equal(t, 200, open(nil).Code, "control: the stage named his community")
+	servertest.RefusedWith(t, open(&procedure.Holder{Unit: "0102", Role: procedure.CommunityDirector}), 403, "amend.not_decider")
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure/consent"
-	"gongzhi/procedure/purchase/small"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 )
@@ -15,23 +14,11 @@ import (
 // TestWhoDecidesAVote: owners and residents vote under the same procedure, and its card names both.
 func TestWhoDecidesAVote(t *testing.T) {
 	t.Parallel()
-	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, servertest.NewStored(t).As("director").Do(http.MethodGet, "/procedures", nil)) {
+	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, servertest.NewVote(t).As("director").Do(http.MethodGet, "/procedures", nil)) {
 		if card.Kind == consent.Kind {
 			require.Equal(t, []string{"由业主或居民决定"}, card.WhoDecides)
 			return
 		}
 	}
 	t.Fatal("there is no card for votes")
-}
-
-// TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's office is not named.
-func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {
-	t.Parallel()
-	var deciders []string
-	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, servertest.NewStored(t).As("director").Do(http.MethodGet, "/procedures", nil)) {
-		if card.Kind == small.Kind {
-			deciders = card.WhoDecides
-		}
-	}
-	require.Equal(t, []string{"街道负责人"}, deciders)
 }

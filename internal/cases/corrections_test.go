@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
@@ -16,7 +15,7 @@ import (
 func TestCorrection_TheReasonComesFirst(t *testing.T) {
 	t.Parallel()
 	w := servertest.Correcting(t)
-	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath("XW-ZR-2026-014.9"), nil))
+	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(servertest.CorrectionID), nil))
 	require.Equal(t, &cases.Asked{By: "示例-李四", How: "退回补正", Text: "事项写得不清", Disputed: []string{"title"}}, d.Task.Asked)
 	require.True(t, d.Actions[0].Needs.Form)
 }
@@ -25,17 +24,20 @@ func TestCorrection_TheReasonComesFirst(t *testing.T) {
 func TestAddedSigner_TheQuestionComesFirst(t *testing.T) {
 	t.Parallel()
 	w := servertest.Correcting(t)
-	signer := &w.TaskRows[len(w.TaskRows)-1]
+	signer := servertest.CorrectionTask()
+	signer.Task = servertest.SampleNumber + ".11"
 	signer.Parent, signer.Added = w.TaskID, "before"
-	signer.Handed = &record.Handed{By: "示例-张三", How: procedure.ActAddBefore, Text: "请看依据是否充分"}
-	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(signer.ID), nil))
-	require.Equal(t, &cases.Asked{By: "示例-张三", How: procedure.ActAddBefore.Title(), Text: "请看依据是否充分"}, d.Task.Asked)
+	adding := servertest.NewCommand("member", servertest.SampleNumber)
+	adding.Opinion = "请看依据是否充分"
+	w.RecordCommand(adding, procedure.TaskOpened, signer)
+	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(signer.Task), nil))
+	require.Equal(t, &cases.Asked{By: "示例-李四", How: procedure.ActAddBefore.Title(), Text: "请看依据是否充分"}, d.Task.Asked)
 }
 
 func TestCorrection_OfTheApplicationItself(t *testing.T) {
 	t.Parallel()
 	w := servertest.Correcting(t)
-	path := w.TaskPath("XW-ZR-2026-014.9")
+	path := w.TaskPath(servertest.CorrectionID)
 	submit := func(form string) map[string]any {
 		body := map[string]any{"action": "answer", "answer": "submit", "opinion": "已更正"}
 		if form != "" {

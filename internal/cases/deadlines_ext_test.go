@@ -17,11 +17,9 @@ import (
 func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	const number = "XW-BJ-2026-001"
+	number := w.FileCase(servertest.SampleCase())
 	until := w.Now.AddDate(0, 0, 7)
-	w.CaseRows[number] = record.Case{Number: number, Kind: "admission", State: procedure.Running, Unit: "0100"}
-	w.Paths[number] = w.Paths["XW-ZR-2026-014"]
-	w.Waits = []record.Wait{{Case: number, Wait: "opinions", For: "询异届满", Court: "时间", Until: &until}}
+	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "opinions", For: "询异届满", Court: "时间", Until: &until})
 	row := func() cases.CaseRow {
 		page := servertest.Read[record.Page[cases.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
 		i := slices.IndexFunc(page.Items, func(c cases.CaseRow) bool { return c.Number == number })
@@ -30,10 +28,11 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	}
 	got := row()
 	require.Equal(t, "询异届满", got.NextWho)
-	require.Equal(t, cases.WaitViews(w.Waits, w.Now)[0].Left, got.Left)
+	require.Equal(t, cases.WaitViews([]record.Wait{{Until: &until}}, w.Now)[0].Left, got.Left)
 	require.NotNil(t, got.Left)
 
-	w.Waits[0] = record.Wait{Case: number, Wait: "vote", For: "投票", Court: "业主、居民"}
+	w.Record(number, procedure.WaitClosed, procedure.Waiting{Wait: "opinions"})
+	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "vote", For: "投票", Court: "业主、居民"})
 	got = row()
 	require.Equal(t, "业主、居民", got.NextWho)
 	require.Equal(t, "投票", got.NextTitle)

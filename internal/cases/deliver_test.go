@@ -23,8 +23,8 @@ func TestRefusalIsRepeated(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
-			w.OnSend = func(record.Command) (procedure.Receipt, error) {
-				return procedure.Receipt{}, procedure.Errorf(kind, "answer.refused", "办件不接受。")
+			w.OnSend = func(record.Command) error {
+				return procedure.Errorf(kind, "answer.refused", "办件不接受。")
 			}
 			c := w.As("member")
 			for method, body := range map[string]map[string]any{
@@ -39,12 +39,12 @@ func TestRefusalIsRepeated(t *testing.T) {
 				key, sent := servertest.NewKey(), len(w.Sent)
 				first := servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused")
 				require.Equal(t, kind == procedure.Conflict && body["opinion"] != nil, first.Kept != "", "an opinion that came too late is kept")
-				w.TaskRows[1].State, w.TaskRows[1].ActorName = record.TaskDone, "示例-王五"
+				w.AnswerTask(w.TaskID, "colleague")
 				for range 2 {
 					require.Equal(t, first, servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused"))
 				}
 				require.Len(t, w.Sent, sent+1, "the engine is asked once")
-				w.TaskRows[1].State, w.TaskRows[1].ActorName = record.TaskOpen, ""
+				w.Record(servertest.SampleNumber, procedure.TaskReopened, procedure.Tasked{Task: w.TaskID})
 			}
 		})
 	}
@@ -76,7 +76,7 @@ func TestDoubleClick(t *testing.T) {
 	}
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
-		w.TaskRows[1].State = record.TaskDone
+		w.AnswerTask(w.TaskID, "member")
 	}
 	require.Equal(t, http.StatusOK, click(key))
 	require.Len(t, w.Sent, 1)
@@ -94,9 +94,7 @@ func TestDoubleClickOnACase(t *testing.T) {
 	}
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
-		kase := w.CaseRows[number]
-		kase.State = procedure.Withdrawn
-		w.CaseRows[number] = kase
+		w.CloseCase(number, procedure.Withdrawn)
 	}
 	require.Equal(t, http.StatusOK, click(key))
 	require.Len(t, w.Sent, 1)
@@ -141,13 +139,13 @@ func TestRefusedLater(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("member")
 	path, body := w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, context.DeadlineExceeded }
+	w.OnSend = func(record.Command) error { return context.DeadlineExceeded }
 	key, other := servertest.NewKey(), servertest.NewKey()
 	for _, k := range []string{key, other} {
 		require.Equal(t, 202, c.Keyed(k, http.MethodPost, path, body).Code)
 	}
 	refusal := rest.Conflict("task.blocked", "须等加签人先办理。")
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, refusal }
+	w.OnSend = func(record.Command) error { return refusal }
 	first := servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, path, body), 409, "task.blocked")
 	require.NotEmpty(t, first.Kept)
 	require.Equal(t, 1, w.Rows("drafts"))
@@ -166,9 +164,11 @@ func TestRefusedLater(t *testing.T) {
 // TestReapplicationTooLate: the check found nothing, but somebody else was quicker. Nothing is started, and the draft stays.
 func TestReapplicationTooLate(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
+	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = reapplying{} })
 	c := w.As("clerk")
-	w.Starting = rest.Conflict("case.reapplied", "办件 XW-ZR-2026-001 已有人再次申请，一件只能再申请 1 次")
+	earlier := servertest.SampleCase()
+	earlier.Filing.Follows, earlier.Filing.Most = servertest.SampleNumber, 1
+	w.FileCase(earlier)
 	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"摸底"},"draft":"`+d.ID+`"}`), 409, "case.reapplied")
 	require.Empty(t, w.Sent)
@@ -179,17 +179,21 @@ func TestReapplicationTooLate(t *testing.T) {
 func TestCopyOfAClosedCase(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	kase := w.CaseRows["XW-ZR-2026-014"]
-	kase.State = procedure.Completed
-	w.CaseRows[kase.Number] = kase
-	path := "/copies/" + kase.Number + ".5/read"
+	w.CopyToStreet()
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
+	path := "/copies/" + servertest.CopyID + "/read"
+	copyOf := func(w *servertest.World) record.Copy {
+		copies, err := w.CaseCopies(t.Context(), servertest.SampleNumber)
+		require.NoError(t, err)
+		return copies[0]
+	}
 	c := w.As("street")
 	key := servertest.NewKey()
 	first := c.Keyed(key, http.MethodPost, path, nil)
 	require.Equal(t, 200, first.Code, first.Body.String())
 	require.Empty(t, w.Sent)
-	require.Equal(t, "示例-周六", w.CopyRows[0].ReadBy)
-	require.Equal(t, w.Now, *w.CopyRows[0].ReadAt)
+	require.Equal(t, "示例-周六", copyOf(w).ReadBy)
+	require.Equal(t, w.Now.UTC(), copyOf(w).ReadAt.UTC())
 	again := c.Keyed(key, http.MethodPost, path, nil)
 	require.Equal(t, 200, again.Code)
 	require.JSONEq(t, first.Body.String(), again.Body.String())
@@ -197,9 +201,10 @@ func TestCopyOfAClosedCase(t *testing.T) {
 	servertest.RefusedWith(t, w.As("street2").Do(http.MethodPost, path, nil), 404, "not_found")
 
 	open := servertest.New(t) // while the case is open its workflow records the reading
+	open.CopyToStreet()
 	require.Equal(t, 200, open.As("street").Do(http.MethodPost, path, nil).Code)
 	require.Equal(t, procedure.ActRead, open.Sent[0].Action)
-	require.Nil(t, open.CopyRows[0].ReadAt)
+	require.Nil(t, copyOf(open).ReadAt)
 }
 
 // TestLateAnswerIsRecorded: the engine answers when the request has given up. Nobody has to wait for the relay.
@@ -208,17 +213,26 @@ func TestLateAnswerIsRecorded(t *testing.T) {
 	w := servertest.New(t)
 	request, giveUp := context.WithCancel(t.Context())
 	defer giveUp()
-	w.OnSend = func(record.Command) (procedure.Receipt, error) {
+	w.OnSend = func(record.Command) error {
 		w.OnSend = nil
 		giveUp()
-		return procedure.Receipt{}, context.Canceled
+		return context.Canceled
 	}
-	late := servertest.Command("c1", "member")
-	late.State = record.CommandPending
-	_, err := w.App.Cases.Send(request, late)
+	late, _, err := w.SubmitCommand(t.Context(), servertest.NewCommand("member", servertest.SampleNumber))
+	require.NoError(t, err)
+	_, err = w.App.Cases.Send(request, late)
 	require.ErrorIs(t, err, context.Canceled)
 	require.Eventually(t, func() bool {
-		c, err := w.Command(t.Context(), "c1")
+		c, err := w.Command(t.Context(), late.ID)
 		return err == nil && c.State == record.CommandDone
 	}, time.Minute, time.Millisecond)
+}
+
+// reapplying is an intake that accepts every form as the one reapplication that the sample case allows.
+type reapplying struct{ servertest.Intake }
+
+func (r reapplying) File(ctx context.Context, form []byte, who procedure.Filer, at time.Time) (procedure.Filing, string, error) {
+	filing, title, err := r.Intake.File(ctx, form, who, at)
+	filing.Follows, filing.Most = servertest.SampleNumber, 1
+	return filing, title, err
 }

@@ -1,10 +1,10 @@
 package cases_test
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -36,7 +36,9 @@ func TestCasePage(t *testing.T) {
 	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
 	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
 	require.NotEmpty(t, ledger.Deadline.Ledger)
-	w.Deadlines["XW-ZR-2026-014"][0].Deadline.Rule = calendar.Rule{} // its day was named, not counted
+	named := servertest.ApprovalClock(t)
+	named.Deadline.Rule = calendar.Rule{} // its day was named, not counted
+	w.Record(servertest.SampleNumber, procedure.ClockRedated, named)
 	ledger = servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
 	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
 	require.Empty(t, ledger.Deadline.Ledger)
@@ -52,39 +54,29 @@ func TestCasePage(t *testing.T) {
 func TestVerifyAndEvents(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	chain := func() []procedure.Event {
-		var events []procedure.Event
-		prev := ""
-		for i := range 3 {
-			e := procedure.NewEvent(procedure.TaskRead, time.Unix(int64(i), 0), procedure.SystemEngine, "", procedure.Tasked{Task: "x"})
-			e.Case, e.Seq, e.Prev = "XW-ZR-2026-014", int64(i+1), prev
-			e.Hash = e.Sum()
-			prev = e.Hash
-			events = append(events, e)
-		}
-		return events
-	}
-	verify := func(change func([]procedure.Event)) cases.Verification {
-		events := chain()
-		change(events)
-		w.EventRows["XW-ZR-2026-014"] = events
+	verify := func() cases.Verification {
 		return servertest.Read[cases.Verification](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
 	}
-	good := verify(func([]procedure.Event) {})
+	w.CopyToStreet()
+	events, err := w.Events(t.Context(), servertest.SampleNumber, 0, 0)
+	require.NoError(t, err)
+	good := verify()
 	require.True(t, good.OK)
-	require.Equal(t, int64(3), good.Events)
-	bad := verify(func(e []procedure.Event) { e[1].Note = "改过" })
+	require.EqualValues(t, len(events), good.Events)
+	w.Exec("UPDATE events SET note = '改过' WHERE seq = 2")
+	bad := verify()
 	require.False(t, bad.OK)
-	require.Equal(t, []cases.Broken{{Seq: 2, Why: "内容与校验值不符"}}, bad.Broken)
-	bad = verify(func(e []procedure.Event) { e[1].Note = "改过"; e[1].Hash = e[1].Sum() })
-	require.Equal(t, []cases.Broken{{Seq: 3, Why: "内容与校验值不符"}}, bad.Broken)
+	require.Equal(t, []cases.Broken{{Seq: 2, Why: "内容与摘要不符，记录被改动过"}}, bad.Broken)
+	events[1].Note = "改过"
+	w.Exec("UPDATE events SET hash = ? WHERE seq = 2", events[1].Sum())
+	require.Equal(t, []cases.Broken{{Seq: 3, Why: "与上一项记录的摘要不符"}}, verify().Broken)
 
-	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events?after_seq=1", nil))
+	w.Record(servertest.SampleNumber, procedure.TaskRead, procedure.Tasked{Task: servertest.CopyID})
+	w.Record(servertest.SampleNumber, procedure.TaskReminded, procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})
+	later := fmt.Sprint("/cases/XW-ZR-2026-014/events?after_seq=", len(events))
+	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, later, nil))
 	require.Len(t, lines, 2)
 	require.Equal(t, "系统已阅。", lines[0].Text)
-	require.Empty(t, lines[0].About, "no such task")
-	w.EventRows["XW-ZR-2026-014"] = []procedure.Event{procedure.NewEvent(procedure.TaskReminded, w.Now, procedure.SystemClock, "",
-		procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})}
-	lines = servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/events", nil))
-	require.Equal(t, "区财政局「会审」", lines[0].About)
+	require.Empty(t, lines[0].About, "a copy is no task")
+	require.Equal(t, "区财政局「会审」", lines[1].About)
 }

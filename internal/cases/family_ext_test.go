@@ -16,14 +16,14 @@ func opening(by procedure.Actor, form string) procedure.Opening {
 	return procedure.Opening{Parent: procedure.Parent{Case: "XW-ZR-2026-014", Key: "party"}, Kind: "admission", By: by, Form: json.RawMessage(form)}
 }
 
-var clerk = procedure.Actor{User: "clerk", Name: "示例-孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
+var clerk = servertest.Actor("clerk")
 
 // TestFiler_OpensOnce: a child is a case of whoever decided it, as if he had filed it himself, and there is one however often it is asked for.
 func TestFiler_OpensOnce(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	f := w.App.Cases
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no answer") }
+	w.OnSend = func(record.Command) error { return errors.New("no answer") }
 	o := opening(clerk, `{"year":2026}`)
 	o.Take = map[string]string{"name": "title", "more": "absent"}
 	_, err := f.OpenCase(t.Context(), o)
@@ -32,13 +32,13 @@ func TestFiler_OpensOnce(t *testing.T) {
 	for range 2 {
 		child, err := f.OpenCase(t.Context(), o)
 		require.NoError(t, err)
-		require.Equal(t, procedure.Child{Key: "party", Kind: "admission", Name: "社区工作准入", Case: "XW-ZR-2026-002"}, child)
+		require.Equal(t, procedure.Child{Key: "party", Kind: "admission", Name: "社区工作准入", Case: "XW-ZR-2026-015"}, child)
 	}
-	require.Len(t, w.Commands, 1)
-	c := w.Commands["XW-ZR-2026-014.party"]
+	require.Len(t, w.Commands(), 1)
+	c := w.Commands()["XW-ZR-2026-014.party"]
 	require.Equal(t, clerk, c.Filing.Initiator)
 	require.Equal(t, &o.Parent, c.Filing.Parent)
-	require.JSONEq(t, `{"name":"x","year":2026}`, string(w.Form), "what people wrote comes from the parent's form")
+	require.JSONEq(t, `{"name":"x","year":2026}`, string(w.FormOf(c.Case)), "what people wrote comes from the parent's form")
 	require.Len(t, w.Sent, 2, "a child that is known to run is not started again")
 }
 
@@ -66,7 +66,7 @@ func TestFiler_Refuses(t *testing.T) {
 			if c.want != "" {
 				require.Equal(t, c.want, child.Refused)
 			}
-			require.Empty(t, w.Commands)
+			require.Empty(t, w.Commands())
 		})
 	}
 }
@@ -79,5 +79,5 @@ func TestTheSuccessorOpensTheChildOfAMergedUnit(t *testing.T) {
 	child, err := w.App.Cases.OpenCase(t.Context(), opening(clerk, `{}`))
 	require.NoError(t, err)
 	require.Empty(t, child.Refused)
-	require.Equal(t, "XW-CZ", w.Commands["XW-ZR-2026-014.party"].Filing.Initiator.Unit)
+	require.Equal(t, "XW-CZ", w.Commands()["XW-ZR-2026-014.party"].Filing.Initiator.Unit)
 }

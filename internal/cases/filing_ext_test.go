@@ -21,7 +21,7 @@ func TestFiling(t *testing.T) {
 	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`), 422, "case.blocked")
 	require.Equal(t, []rest.ProblemError{{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"}}, p.Errors)
-	require.Empty(t, w.Commands)
+	require.Empty(t, w.Commands())
 	require.Equal(t, 1, w.Rows("drafts"))
 
 	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
@@ -35,17 +35,17 @@ func TestFiling(t *testing.T) {
 	r := c.Keyed(key, http.MethodPost, "/cases", body)
 	require.Equal(t, 201, r.Code, r.Body.String())
 	first := servertest.Read[cases.FilingResult](t, r)
-	require.Equal(t, "XW-ZR-2026-002", first.Number)
+	require.Equal(t, "XW-ZR-2026-015", first.Number)
 	require.Zero(t, w.Rows("drafts"), "the draft is used up")
 	f := w.Sent[0].Filing
 	require.Equal(t, "XW", f.District)
 	require.Equal(t, key, f.Command)
 	require.Equal(t, "clerk", f.Initiator.User)
 	require.Equal(t, first.Number, servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
-	require.Len(t, w.CaseRows, 2)
+	require.Equal(t, 2, w.Rows("cases"))
 	require.Len(t, w.Sent, 1)
 
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no engine") }
+	w.OnSend = func(record.Command) error { return errors.New("no engine") }
 	r = c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
 	require.Equal(t, 202, r.Code, r.Body.String())
 	late := servertest.Read[cases.FilingResult](t, r)

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
@@ -17,20 +16,19 @@ func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.AlsoHolds("clerk", "XW-SG", procedure.AdmissionMember)
-	add := func(unit string, change func(*record.Task)) string {
-		task := w.TaskRows[1]
-		task.ID, task.Holder.Unit = fmt.Sprintf("%s.%d", task.Case, 10+len(w.TaskRows)), unit
-		change(&task)
-		w.TaskRows = append(w.TaskRows, task)
-		return task.ID
+	const number = servertest.SampleNumber
+	add := func(unit, stage string) string {
+		task := servertest.SampleTask()
+		task.Holder.Unit, task.Stage = unit, stage
+		return w.OpenTask(number, task)
 	}
-	waited := add("A", func(*record.Task) {})
-	add("XW-SG", func(*record.Task) {}) // the sender's own, in another post
-	add("B", func(t *record.Task) { t.State, t.ClosedAt = record.TaskDone, &w.Now })
-	add("C", func(t *record.Task) { t.Unmanned = true })
-	add("D", func(t *record.Task) { t.UrgedAt = &w.Now })
-	add("E", func(t *record.Task) { t.Stage = "handover" })
-	add("F", func(t *record.Task) { t.State = record.TaskBlocked })
+	waited := add("A", "review")
+	add("XW-SG", "review") // the sender's own, in another post
+	w.AnswerTask(add("B", "review"), "street")
+	w.Record(number, procedure.TaskUnmanned, procedure.Tasked{Task: add("C", "review")})
+	w.Record(number, procedure.TaskUrged, procedure.Urged{Task: add("D", "review")})
+	add("E", "handover")
+	w.Record(number, procedure.TaskBlocked, procedure.Tasked{Task: add("F", "review")})
 
 	c, path := w.As("clerk"), w.TaskPath(w.TaskID)+"/actions"
 	require.Equal(t, http.StatusOK, c.Do(http.MethodPost, path, `{"action":"urge"}`).Code)
@@ -61,20 +59,12 @@ func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
 
 func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
 	t.Parallel()
-	v := servertest.NewStored(t)
-	filed := servertest.Command("filed", "director")
-	filed.Case, filed.Action, filed.Request = servertest.PollNumber, procedure.ActCopy, "digest"
-	_, _, err := v.Store.SubmitCommand(t.Context(), filed)
-	require.NoError(t, err)
-	v.Exec("INSERT INTO filings (case_number, command, title, form, form_hash, reapplies, files, at) VALUES (?, 'filed', '', '{}', '', '', '[]', 0)", filed.Case)
+	v := servertest.NewVote(t)
 	open := func(n int) {
 		number := fmt.Sprintf("XW-DZ-2026-%03d", n)
 		filing := procedure.Filing{Case: number, Kind: "party", Version: 1, District: "XW", Initiator: procedure.Actor{Unit: "0101", Role: procedure.PartySecretary}}
-		started := procedure.NewEvent(procedure.CaseStarted, servertest.Monday, procedure.SystemEngine, "", procedure.Started{Filing: filing, Title: "换届"})
-		started.Case, started.Seq = number, 1
-		_, err := v.Store.Append(t.Context(), number, []procedure.Event{started})
-		require.NoError(t, err)
-		v.Happens(procedure.ChildOpened, procedure.Child{Key: number, Case: number})
+		v.Record(number, procedure.CaseStarted, procedure.Started{Filing: filing, Title: "换届"})
+		v.Record(servertest.PollNumber, procedure.ChildOpened, procedure.Child{Key: number, Case: number})
 	}
 	says := func() string {
 		c := v.As("director")
@@ -83,7 +73,9 @@ func TestAParentWaitsForTheCountOfItsChildren(t *testing.T) {
 		return detail.Sentence.Text
 	}
 	open(1)
-	v.Happens(procedure.WaitOpened, procedure.Waiting{Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time})
+	v.Record(servertest.PollNumber, procedure.WaitOpened, procedure.Waiting{
+		Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time,
+	})
 	require.Equal(t, "现在等 XW-DZ-2026-001办结。", says())
 	open(2)
 	require.Equal(t, "现在等 子办件办完（共 2 件，还差 2 件）。", says())

@@ -30,18 +30,20 @@ func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
 		{person, left, ofPerson, person.Title() + "已没有岗位。", " 已没有岗位，"},
 		{post, func(*servertest.World, string) {}, ofPost, ofPost + "。", "无人可办"}, // he is back: either may have been the cause
 	} {
-		w := servertest.NewStored(t)
+		w := servertest.NewVote(t)
 		const task = servertest.PollNumber + ".2"
-		w.Happens(procedure.TaskOpened, procedure.Opened{Task: task, Stage: consent.Scheme.Name, Title: consent.Scheme.Title, Holder: c.holder})
-		w.Happens(procedure.TaskUnmanned, procedure.Tasked{Task: task, Text: c.recorded})
-		c.happens(w.World, "director")
+		w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
+			Task: task, Stage: consent.Scheme.Name, Title: consent.Scheme.Title, Holder: c.holder,
+		})
+		w.Record(servertest.PollNumber, procedure.TaskUnmanned, procedure.Tasked{Task: task, Text: c.recorded})
+		c.happens(w, "director")
 		reader, path := w.As("street"), "/cases/"+servertest.PollNumber
 		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.line+`"`)
-		w.Happens(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+		w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
 		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.recorded+`。"`, "a closed case does not follow the posts")
 
-		pages := servertest.New(t)
-		pages.TaskRows[1].Holder, pages.TaskRows[1].Unmanned = c.holder, true
+		pages := servertest.New(t, servertest.HeldBy(c.holder))
+		pages.Record(servertest.SampleNumber, procedure.TaskUnmanned, procedure.Tasked{Task: pages.TaskID})
 		c.happens(pages, "director")
 		reader = pages.As("operator")
 		require.Contains(t, servertest.Read[cases.CaseDetail](t, reader.Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)).Sentence.Text, c.sentence)

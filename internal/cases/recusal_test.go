@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
@@ -20,12 +19,10 @@ type accusing struct {
 
 func (a *accusing) Parties(context.Context, []byte) ([]procedure.Party, error) { return a.parties, nil }
 
-// withParties is a world in which every stage excludes those who are accused.
-func withParties(t *testing.T, parties ...procedure.Party) *servertest.World {
-	for i := range parties {
-		parties[i].Kind, parties[i].Why = "accused", "是被投诉人"
-	}
-	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = &accusing{parties: parties} })
+// withParty is a world in which a party is accused, and every stage excludes those who are.
+func withParty(t *testing.T, party procedure.Party, change ...func(*servertest.Config)) *servertest.World {
+	party.Kind, party.Why = "accused", "是被投诉人"
+	w := servertest.New(t, append(change, func(o *servertest.Config) { o.Intakes["admission"] = &accusing{parties: []procedure.Party{party}} })...)
 	for i := range w.Kind.Stages {
 		w.Kind.Stages[i].Excludes = []procedure.PartyKind{"accused"}
 	}
@@ -34,7 +31,7 @@ func withParties(t *testing.T, parties ...procedure.Party) *servertest.World {
 
 func TestAPartyDoesNotActAndHisColleagueDoes(t *testing.T) {
 	t.Parallel()
-	w := withParties(t, procedure.Party{Name: "示例-李 四", Unit: "XW-CZ"})
+	w := withParty(t, procedure.Party{Name: "示例-李 四", Unit: "XW-CZ"})
 	const agree = `{"action":"answer","answer":"agree"}`
 	path := w.TaskPath(w.TaskID) + "/actions"
 	p := servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, agree), 403, "task.recused")
@@ -49,8 +46,8 @@ func TestAnAnswerNamesNoParty(t *testing.T) {
 	t.Parallel()
 	const dispatch = `{"action":"answer","answer":"assign","target":{"unit":"0101"}}`
 	for accused, status := range map[string]int{"director": http.StatusUnprocessableEntity, "witness": http.StatusOK} {
-		w := withParties(t, procedure.Party{User: accused})
-		w.TaskRows[1].Options = []procedure.Option{{Answer: "assign", Label: "派给…", Effect: procedure.Forward, To: &procedure.Addressee{Role: procedure.CommunityDirector}}}
+		option := procedure.Option{Answer: "assign", Label: "派给…", Effect: procedure.Forward, To: &procedure.Addressee{Role: procedure.CommunityDirector}}
+		w := withParty(t, procedure.Party{User: accused}, servertest.WithOptions(option))
 		r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", dispatch)
 		require.Equal(t, status, r.Code, r.Body.String())
 		if status != http.StatusOK {
@@ -65,15 +62,17 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 	director := procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 	for name, row := range map[string]struct {
 		accused string
-		hand    func(*record.Task)
-		to      procedure.Role // empty: it stays
+		stage   string
+		seat    *procedure.Holder // from which the task was transferred
+		to      procedure.Role    // empty: it stays
 	}{
-		"nobody is a party": {"witness", func(t *record.Task) { t.Stage, t.Holder = "handover", director }, ""},
-		"the only holder":   {"director", func(t *record.Task) { t.Stage, t.Holder = "handover", director }, procedure.StreetOffice},
-		"a transferee":      {"director", func(t *record.Task) { t.Seat, t.Holder = new(t.Holder), director }, procedure.AdmissionMember},
+		"nobody is a party": {"witness", "handover", nil, ""},
+		"the only holder":   {"director", "handover", nil, procedure.StreetOffice},
+		"a transferee":      {"director", "review", new(servertest.SampleTask().Holder), procedure.AdmissionMember},
 	} {
-		w := withParties(t, procedure.Party{User: row.accused})
-		row.hand(&w.TaskRows[1])
+		w := withParty(t, procedure.Party{User: row.accused}, servertest.HeldBy(director), func(c *servertest.Config) {
+			c.Task.Stage, c.Task.Seat = row.stage, row.seat
+		})
 		w.App.Cases.FormChanged(t.Context(), number)
 		if row.to == "" {
 			require.Empty(t, w.Sent, name)

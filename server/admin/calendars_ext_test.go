@@ -20,12 +20,12 @@ import (
 // late is the sample case, whose deadline rests on a table with a mistake: it ends a week too late.
 func late(w *servertest.World) {
 	w.Stock()
-	d := servertest.Deadlines(w.T)
-	d[0].Deadline.Day = d[0].Deadline.Day.AddDays(7)
-	d[0].Deadline.Due = d[0].Deadline.Day.End()
-	display := d[0]
-	display.Clock = "notice"
-	w.Fake.Deadlines["XW-ZR-2026-014"] = append(d, display)
+	clock := servertest.ApprovalClock(w.T)
+	clock.Deadline.Day = clock.Deadline.Day.AddDays(7)
+	clock.Deadline.Due = clock.Deadline.Day.End()
+	w.Record(servertest.SampleNumber, procedure.ClockRedated, clock)
+	clock.Clock = "notice"
+	w.Record(servertest.SampleNumber, procedure.ClockStarted, clock)
 }
 
 func TestReadCalendar(t *testing.T) {
@@ -58,8 +58,9 @@ func TestPreviewCalendar(t *testing.T) {
 	got := servertest.Read[admin.CalendarChanges](t, c.Do(http.MethodPost, "/calendars/2026/preview", body()))
 	require.Equal(t, []string{"2026-09-22"}, got.Off)
 	require.Empty(t, got.Work)
-	require.Equal(t, []admin.DeadlineChange{{Case: "XW-ZR-2026-014", Clock: "approval", Title: "审批时限", From: "2026-10-05", To: "2026-09-29"}}, got.Deadlines,
-		"a display that was announced stays")
+	require.Equal(t, []admin.DeadlineChange{
+		{Case: "XW-ZR-2026-014", CaseTitle: "摸底登记", Clock: "approval", Title: "审批时限", From: "2026-10-05", To: "2026-09-29"},
+	}, got.Deadlines, "a display that was announced stays")
 	require.Equal(t, 1, got.Total)
 	require.Empty(t, w.Sent, "nothing is done")
 
@@ -90,25 +91,21 @@ func TestRedate(t *testing.T) {
 	require.Equal(t, []any{procedure.ActRedate, "XW-ZR-2026-014", "admin", procedure.Admin, "误把 9 月 29 日列为放假"},
 		[]any{sent.Action, sent.Case, sent.Actor.User, sent.Actor.Role, sent.Opinion})
 
-	w.OnSend = func(record.Command) (procedure.Receipt, error) {
-		return procedure.Receipt{}, rest.Conflict("redate.same", "不必重算")
+	w.OnSend = func(record.Command) error {
+		return rest.Conflict("redate.same", "不必重算")
 	}
 	require.Equal(t, admin.Redating{Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "不必重算。"}}}, order(`{"all":true,"reason":"误载"}`))
-	w.OnSend = func(record.Command) (procedure.Receipt, error) { return procedure.Receipt{}, errors.New("no engine") }
+	w.OnSend = func(record.Command) error { return errors.New("no engine") }
 	require.Equal(t, admin.Redating{Pending: 1, Refused: []admin.RedateRefusal{}}, order(`{"all":true,"reason":"误载"}`), "housekeeping sends it again")
 }
 
 // A deadline that was provisional and has kept its day is shown as firm once the year is loaded: nothing was recorded about it.
 func TestProvisionalNoMore(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	w.Stock()
-	d := servertest.Deadlines(t)
-	d[0].Deadline.Provisional, d[0].Deadline.CalendarVersion = true, "2025-1+2026-1@195b2d988e98"
-	w.Fake.Deadlines["XW-ZR-2026-014"] = d
-	for i := range w.TaskRows {
-		w.TaskRows[i].Provisional, w.TaskRows[i].Day = true, "2026-09-23"
-	}
+	w := servertest.New(t, func(c *servertest.Config) { c.Task.Provisional = true })
+	clock := servertest.ApprovalClock(t)
+	clock.Deadline.Provisional, clock.Deadline.CalendarVersion = true, "2025-1+2026-1@195b2d988e98"
+	w.Record(servertest.SampleNumber, procedure.ClockStarted, clock)
 	got := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil))
 	require.False(t, got.Deadlines[0].Deadline.Deadline.Provisional)
 	require.NotContains(t, got.Sentence.Text, "暂定")
@@ -116,7 +113,8 @@ func TestProvisionalNoMore(t *testing.T) {
 		require.False(t, task.Provisional)
 	}
 	// One that will move keeps the mark until it has.
-	d[0].Deadline.Day = d[0].Deadline.Day.AddDays(1)
+	clock.Deadline.Day = clock.Deadline.Day.AddDays(1)
+	w.Record(servertest.SampleNumber, procedure.ClockRedated, clock)
 	got = servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil))
 	require.True(t, got.Deadlines[0].Deadline.Deadline.Provisional)
 }

@@ -59,8 +59,8 @@ func TestCustomPostIsRefused(t *testing.T) {
 
 func TestCustomPostWithOpenTasksStays(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
-	c := holdsCustomPost(t, w.World, "witness", "0101", "副主任", procedure.CommunityDirector, procedure.GridWorker)
+	w := servertest.NewVote(t)
+	c := holdsCustomPost(t, w, "witness", "0101", "副主任", procedure.CommunityDirector, procedure.GridWorker)
 	w.Awaits(consent.Scheme)
 	administrator, path := w.As("admin"), "/post-types/"+c.ID
 	change := func(duty procedure.Role) admin.CustomPostInput {
@@ -94,8 +94,8 @@ func TestWhoReadsTheCasesOfACommunity(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := servertest.NewStored(t)
-			holdsCustomPost(t, w.World, "clerk", c.unit, "领导", c.duties...)
+			w := servertest.NewVote(t)
+			holdsCustomPost(t, w, "clerk", c.unit, "领导", c.duties...)
 			task, reader := w.Awaits(consent.Scheme), w.As("clerk")
 			require.Equal(t, c.reads, strings.Contains(reader.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber))
 			require.Contains(t, servertest.Read[auth.Me](t, reader.Do(http.MethodGet, "/session", nil)).Menu, "stats")

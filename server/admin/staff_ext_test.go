@@ -39,10 +39,12 @@ func TestStaffFromATable(t *testing.T) {
 
 func TestHandover(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t)
 	w.Awaits(consent.Roll)
 	for _, unit := range []string{"0101", "0101", "HC"} {
-		w.Happens(procedure.TaskMoved, procedure.Moved{Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: unit, User: "director"}})
+		w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
+			Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: unit, User: "director"},
+		})
 	}
 	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "director", Unit: "XW", Role: procedure.Auditor, From: "2026-01-01"}))
 	w.Shuts("colleague")
@@ -54,9 +56,9 @@ func TestHandover(t *testing.T) {
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "stranger", Reason: "调离"}), 404, "user.not_found")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/users/stranger/handover", nil), 404, "user.not_found")
 
-	w.OnSend = func(record.Command) (procedure.Receipt, error) {
+	w.OnSend = func(record.Command) error {
 		w.OnSend = nil
-		return procedure.Receipt{}, rest.Conflict("case.suspended", "办件已挂起。")
+		return rest.Conflict("case.suspended", "办件已挂起。")
 	}
 	told := w.Rows("outbox")
 	done := servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))

@@ -94,15 +94,15 @@ func TestAStandingClockNamesTheUnit(t *testing.T) {
 	w := servertest.New(t)
 	w.Stock()
 	n := "XW-ZR-2026-014"
-	clocks := servertest.Deadlines(t)
-	clocks[0].State, clocks[0].Ground, clocks[0].WaitFor = "paused", "supplement", procedure.Applicant
-	w.Deadlines[n] = clocks
+	pause := procedure.Clocked{Clock: "approval", Ground: "supplement", Wait: procedure.Applicant}
+	w.Record(n, procedure.ClockPaused, pause)
 	d := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
 	require.Contains(t, d.Sentence.Text, "已暂停计时：等 区统计局 补正")
 	require.NotContains(t, d.Sentence.Text, procedure.Applicant)
 	require.Equal(t, "区统计局", d.Deadlines[0].WaitFor)
 
-	clocks[0].WaitFor = "专家组" // any other name stays
+	pause.Wait = "专家组" // any other name stays
+	w.Record(n, procedure.ClockPaused, pause)
 	d = servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
 	require.Contains(t, d.Sentence.Text, "已暂停计时：等 专家组 补正")
 }

@@ -14,10 +14,10 @@ import (
 )
 
 // streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits for a second person.
-func streetWithRules(t *testing.T) *servertest.Stored {
+func streetWithRules(t *testing.T) *servertest.World {
 	t.Helper()
-	w := servertest.NewStored(t)
-	loneStreet(t, w.World)
+	w := servertest.NewVote(t)
+	loneStreet(t, w)
 	w.Hires("dg.mon", "示例-东三", "DG", procedure.Operator)
 	v := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("dg.admin"), 0, votingPeriod(45)))
 	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'proposal.%'"), "neither the proposer nor another district is told")
@@ -59,8 +59,8 @@ func TestAStreetThatJoinsDoesNotGovernTheDistrict(t *testing.T) {
 
 func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
-	loneStreet(t, w.World)
+	w := servertest.NewVote(t)
+	loneStreet(t, w)
 	setup := func(login string) string { return w.As(login).Do(http.MethodGet, "/setup", nil).Body.String() }
 	require.Contains(t, setup("dg.admin"), "还没有部门：")
 	require.Equal(t, http.StatusOK, w.As("dg.admin").Do(http.MethodPost, "/units", `{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code)

@@ -20,13 +20,15 @@ const otherCase = "XW-TZ-2026-001"
 
 // withOther adds a case of another procedure beside the one of the world: with a task at the same post, and a copy to it.
 func withOther(w *servertest.World) {
-	finance := w.TaskRows[1].Holder
-	w.CaseRows[otherCase] = record.Case{Number: otherCase, Kind: "revision", State: procedure.Running, District: "XW", Unit: "XW-TJ", Seq: 7}
-	w.Paths[otherCase] = "/YT/XW/XW-TJ/"
-	task := w.TaskRows[1]
-	task.ID, task.Case, task.Kind = otherCase+".7", otherCase, "revision"
-	w.TaskRows = append(w.TaskRows, task)
-	w.CopyRows = append(w.CopyRows, record.Copy{ID: "XW-ZR-2026-014.6", Case: "XW-ZR-2026-014", To: finance}, record.Copy{ID: otherCase + ".6", Case: otherCase, To: finance})
+	other := servertest.SampleCase()
+	other.Filing.Kind, other.Prefix = "revision", "TZ"
+	require.Equal(w.T, otherCase, w.FileCase(other))
+	task := servertest.SampleTask()
+	task.Task = otherCase + ".7"
+	w.OpenTask(otherCase, task)
+	for _, number := range []string{servertest.SampleNumber, otherCase} {
+		w.Record(number, procedure.CaseCopied, procedure.Copied{Copy: number + ".6", To: task.Holder})
+	}
 }
 
 // TestLimitedDelegation: a delegation for one procedure (委托授权) shows and allows that procedure only, everywhere. One for all
@@ -91,10 +93,10 @@ func TestLimitedDelegationLive(t *testing.T) {
 	w.Delegates(g)
 	l := w.Listen("street2", "")
 	require.Equal(t, ": ok", l.First())
-	w.Change(1, "XW-ZR-2026-014", 8, procedure.TaskAnswered)
-	w.Change(2, otherCase, 8, procedure.TaskAnswered)
+	w.Touch(servertest.SampleNumber)
+	id := w.Touch(otherCase)
 	m := l.Next()
-	require.Equal(t, "2", m.Id)
+	require.Equal(t, fmt.Sprint(id), m.Id)
 	require.Contains(t, m.Data, otherCase)
 	m = l.Next()
 	require.Equal(t, "counts", m.Event)

@@ -3,7 +3,6 @@ package caseapi_test
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -50,13 +49,16 @@ func TestBuiltinTemplates(t *testing.T) {
 
 func TestApprovalFormShowsWhatTheReaderMayRead(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
+	const rest = `"phone":"13800138000","day":"2026-11-22","where":["0101"],"how":"door","staff":[{"name":"{{表名}}<b>"}]}`
+	w := servertest.New(t, servertest.WithForm(`{"fee":800000,`+rest))
 	w.Kind.Schema = []byte(`{"properties":{"phone":{"title":"联系电话"},"fee":{"title":"经费"},"day":{"title":"开始","format":"date"},"where":{"title":"社区"},
 		"how":{"title":"方式","oneOf":[{"const":"door","title":"入户"}]},"staff":{"title":"人员","items":{"properties":{"name":{"title":"姓名"},"paid":{"title":"有补贴","type":"boolean"}}}}}}`)
 	w.Kind.UI = []byte(`{"only":{"phone":["file"]},"sections":[{"fields":["fee"]}],"widgets":{"fee":"money","where":"units:community"}}`)
-	const rest = `"phone":"13800138000","day":"2026-11-22","where":["0101"],"how":"door","staff":[{"name":"{{表名}}<b>"}]}`
-	form := []byte(`{"fee":960000,` + rest)
-	w.Filed = record.Filing{Form: form, Versions: []record.FormVersion{{Version: 1, Form: []byte(`{"fee":800000,` + rest)}, {Version: 2, Form: form, By: "示例-孙一", At: w.Now}}}
+	correction := servertest.NewCommand("clerk", admissionCase)
+	correction.Fields = []byte(`{"fee":960000,` + rest)
+	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
+		Task: w.OpenTask(admissionCase, servertest.CorrectionTask()), Amends: &procedure.Amends{Version: 2, Title: "摸底登记"},
+	})
 	text := wordText(t, w.As("clerk").Do(http.MethodGet, approvalFile, nil))
 	require.Contains(t, text, "经费 | 9,600.00 元\n联系电话 | 13800138000\n开始 | 2026年11月22日（周日）\n社区 | 槐荫社区\n方式 | 入户\n人员 | 1. 姓名：{{表名}}<b>；有补贴：否\n附件 | 无")
 	require.Contains(t, text, "当前环节：会审")
@@ -93,14 +95,13 @@ func slips() document.Kind {
 
 func TestDocumentsOfAKind(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
+	w := servertest.New(t, servertest.WithForm(`{"phone":"1"}`))
 	w.App.Cases.DocumentKinds = []document.Kind{slips()}
 	w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"phone":{}}}`), []byte(`{"only":{"phone":["file"]}}`)
-	w.Filed = record.Filing{Form: []byte(`{"phone":"1"}`)}
-	const second, file = "XW-ZR-2026-015", "/documents/slip/docx?case=" + admissionCase
-	other := w.CaseRows[admissionCase]
-	other.Number = second
-	w.CaseRows[second], w.Paths[second] = other, w.Paths[admissionCase]
+	const file = "/documents/slip/docx?case=" + admissionCase
+	other := servertest.SampleCase()
+	other.Form = `{"phone":"1"}`
+	second := w.FileCase(other)
 	clerk := w.As("clerk")
 
 	list := servertest.Read[caseapi.DocumentList](t, clerk.Do(http.MethodGet, "/cases/"+admissionCase+"/documents", nil)).Items
@@ -123,11 +124,8 @@ func TestADistrictReplacesATemplate(t *testing.T) {
 	w := servertest.New(t)
 	admin, clerk := w.As("admin"), w.As("clerk")
 	changed := func(after time.Duration) {
-		defer w.Lock()()
-		w.Now = w.Now.Add(time.Minute)
-		c := w.CaseRows[admissionCase]
-		c.ChangedAt = w.Now.Add(after)
-		w.CaseRows[admissionCase] = c
+		w.After(time.Minute)
+		w.AppendEvents(admissionCase, procedure.NewEvent(procedure.TaskRead, w.Now.Add(after), procedure.SystemEngine, "", procedure.Tasked{Task: w.TaskID}))
 	}
 	changed(-time.Second)
 	kind := func() caseapi.DocumentKind {
@@ -166,20 +164,9 @@ func TestADistrictReplacesATemplate(t *testing.T) {
 	require.Equal(t, "template.moved", procedure.AsError(err).Code)
 }
 
-// emptyForm gives the stored case of the fixture a form.
-type emptyForm struct{ servertest.Reader }
-
-func (emptyForm) CaseFiling(context.Context, string) (record.Filing, error) {
-	return record.Filing{Form: []byte(`{}`)}, nil
-}
-
-func (emptyForm) CaseForm(context.Context, string) (json.RawMessage, error) { return []byte(`{}`), nil }
-
-func withFiling(c *servertest.Config) { c.Reader = emptyForm{c.Reader} }
-
 func TestDocumentsJoinTheArchive(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t, withFiling)
+	w := servertest.NewVote(t)
 	bulk := slips()
 	bulk.NoArchive = true
 	w.App.Cases.DocumentKinds = append(w.App.Cases.DocumentKinds, bulk)
@@ -204,8 +191,8 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 
 func TestIssuedPapersKeepTheNameOfTheirDay(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t, withFiling)
-	w.Happens(procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
+	w := servertest.NewVote(t)
+	w.Record(servertest.PollNumber, procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
 	w.Later(time.Hour)
 	r := w.As("admin").Do(http.MethodPut, "/units/0101", `{"name":"书香社区"}`)
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())

@@ -25,15 +25,13 @@ func TestForecastRefusals(t *testing.T) {
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/procedures/admission/forecast", `{"form":{"title":"商户扫码率"}}`), 422, "case.blocked")
 	w.App.CaseAPI.Forecaster = nil
 	require.Equal(t, 404, c.Do(http.MethodPost, path, `{}`).Code)
-	kase := w.CaseRows["XW-ZR-2026-014"]
-	kase.State = procedure.Completed
-	w.CaseRows[kase.Number] = kase
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, `{}`), 409, procedure.CaseOver().Code)
 }
 
 func TestNewPackLeavesRunningCases(t *testing.T) {
 	t.Parallel()
-	administrator := servertest.NewStored(t).As("admin")
+	administrator := servertest.NewVote(t).As("admin")
 	same := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", servertest.PackWith(nil)))
 	require.NotEmpty(t, same.Name)
 	require.Empty(t, same.Figures)
@@ -47,8 +45,8 @@ func TestNewPackLeavesRunningCases(t *testing.T) {
 
 func TestWhereCasesStand(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
-	w.Happens(procedure.StageEntered, procedure.Entered{Stage: consent.Roll.Name, Segment: consent.Roll.Segment, Round: 1})
+	w := servertest.NewVote(t)
+	w.Record(servertest.PollNumber, procedure.StageEntered, procedure.Entered{Stage: consent.Roll.Name, Segment: consent.Roll.Segment, Round: 1})
 	for login, n := range map[string]int{"director": 1, "stranger": 0} {
 		got := servertest.Read[[]record.Standing](t, w.As(login).Do(http.MethodGet, "/procedures/consent/standing", nil))
 		require.Len(t, got, len(consent.Procedure().Segments))

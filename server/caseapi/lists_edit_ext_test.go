@@ -20,12 +20,11 @@ import (
 func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.ListRows = nil
 	office := w.As("office")
 	starter := servertest.Read[[]lists.ListEntry](t, office.Do(http.MethodGet, "/lists/starter", nil))
 	r := office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Items: starter})
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	require.Len(t, w.ListRows[0].Items, len(starter))
+	require.Len(t, w.ListOf("").Items, len(starter))
 
 	for q, want := range map[string]string{"开具亲属关系证明": "不可以", "动员居民下载反诈APP": "与负面清单的事项相近，请核对", "调解邻里纠纷": "已在职责清单中",
 		"配合区教育局统计困境儿童并每周填表": "清单中有相近的事项，请核对", "突发事件信息每日报送系统填报": "清单中有相近的事项，请核对",
@@ -34,8 +33,12 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 		require.Equal(t, want, answer.Title, q)
 	}
 
-	base := w.ListRows[0].Version
-	w.ListRows[0].Items = append(w.ListRows[0].Items, procedure.ListItem{No: "90", Title: "网点登记", Kind: "assist", Case: "XW-ZR-2026-001"})
+	base, former, err := w.AllocateListVersion(t.Context(), "XW", 2026, servertest.SampleNumber)
+	require.NoError(t, err)
+	admitted := procedure.ListItem{No: "90", Title: "网点登记", Kind: "assist", Case: servertest.SampleNumber}
+	w.Record(servertest.SampleNumber, procedure.ListPublished, procedure.Published{
+		District: "XW", Version: base, Base: former, Changes: []procedure.ListChange{{Op: "add", Item: admitted}},
+	})
 	kept := lists.ListEntry{No: "5", Title: "调解民间纠纷", Kind: "duty", Department: "区司法局", ValidUntil: "2027-12-31"}
 	with := func(more ...lists.ListEntry) caseapi.ListEdit {
 		return caseapi.ListEdit{Base: base, Items: append([]lists.ListEntry{kept}, more...)}
@@ -57,11 +60,11 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	twoLines := with()
 	twoLines.Why = "甲\n乙"
 	require.Equal(t, 422, office.Do(http.MethodPost, "/lists/XW/edits", twoLines).Code)
-	require.Len(t, w.ListRows, 1)
+	require.Equal(t, base, w.ListOf("").Version)
 
 	r = office.Do(http.MethodPost, "/lists/XW/edits", with(lists.ListEntry{Title: "替部门值夜班", Kind: "negative"}))
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	items := w.ListRows[0].Items
+	items := w.ListOf("").Items
 	require.Equal(t, []string{"5", "24", "90"}, slices.Collect(func(yield func(string) bool) {
 		for _, item := range items {
 			yield(item.No)
@@ -77,12 +80,11 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 	t.Parallel()
 	for communities, want := range map[string][]string{`"0101","0109"`: {"已在协助清单中", "已在协助清单中"}, `"0101"`: {"已在协助清单中", "只对部分社区准入"},
 		`"0109"`: {"没有对本社区准入", "只对部分社区准入"}} {
-		w := servertest.New(t)
+		w := servertest.New(t, servertest.WithForm(`{"communities":[`+communities+`]}`))
 		require.NoError(t, w.Store.AddUnit(t.Context(), record.Unit{Code: "0109", Name: "文化社区", Level: procedure.Community, Parent: "XW-01",
 			Path: "/YT/XW/XW-01/0109/", District: "XW"}))
-		w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{{No: "1", Title: "人民调解", Kind: "duty"},
-			{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001"}}}}
-		w.Filed.Form = []byte(`{"communities":[` + communities + `]}`)
+		w.AddList("2026.2", procedure.ListItem{No: "1", Title: "人民调解", Kind: "duty"},
+			procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
 		for i, login := range []string{"director", "office"} {
 			answer := servertest.Read[caseapi.ListAnswer](t, w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
 			require.Equal(t, want[i], answer.Title, login+communities)
@@ -95,11 +97,10 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
 	t.Parallel()
 	for days, want := range map[int]string{0: "已在协助清单中", 1: "已经准入，还没有开始"} {
-		w := servertest.New(t)
+		w := servertest.New(t, servertest.WithForm(`{"communities":["0101"]}`))
 		start := calendar.DateOf(w.Now).AddDays(days)
-		item := procedure.Work{From: start.String()}.On(procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001"})
-		w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{{No: "1", Title: "人民调解", Kind: "duty"}, item}}}
-		w.Filed.Form = []byte(`{"communities":["0101"]}`)
+		item := procedure.Work{From: start.String()}.On(procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
+		w.AddList("2026.2", procedure.ListItem{No: "1", Title: "人民调解", Kind: "duty"}, item)
 		answer := servertest.Read[caseapi.ListAnswer](t, w.As("director").Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
 		require.Equal(t, want, answer.Title)
 		if days > 0 {
@@ -114,8 +115,8 @@ func TestTheCurrentListHasPresentNames(t *testing.T) {
 	require.NoError(t, w.Store.AddUnit(t.Context(), record.Unit{Code: "0109", Name: "文化社区", Level: procedure.Community, Parent: "XW-01",
 		Path: "/YT/XW/XW-01/0109/", District: "XW"}))
 	require.NoError(t, w.Store.ChangeUnit(t.Context(), "0109", record.UnitChange{Name: new("文苑社区")}))
-	w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.2", Items: []procedure.ListItem{
-		{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: "XW-ZR-2026-001", Communities: []string{"文化社区"}}}}}
+	w.AddList("2026.2",
+		procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber, Communities: []string{"文化社区"}})
 	for _, version := range []string{"current", "2026.2"} {
 		list := servertest.Read[record.ListVersion](t, w.As("office").Do(http.MethodGet, "/lists/XW/versions/"+version, nil))
 		require.Equal(t, []string{"文苑社区"}, list.Items[0].Communities)

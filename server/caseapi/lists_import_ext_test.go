@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/record"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 )
@@ -14,6 +13,7 @@ import (
 func TestAListIsBrought(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
+	w.AddSampleLists()
 	office := w.As("office")
 	table := []byte("事项,类别,社区做什么\n下载率指标,负面,拒绝\n")
 
@@ -22,27 +22,26 @@ func TestAListIsBrought(t *testing.T) {
 	report := servertest.Read[caseapi.ListReport](t, r)
 	require.Equal(t, "2026.3", report.Base)
 	require.Len(t, report.Changes, 3, "one is new, two are taken off")
-	require.Len(t, w.ListRows, 2, "a check stores nothing")
+	require.Equal(t, 2, w.Rows("list_versions"), "a check stores nothing")
 
 	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"base": "2026.3"}), 422, "list.accept")
 	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"accept": "true", "base": "2026.2"}), 409, "list.moved")
 	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", []byte("事项,类别\n甲,职责/协助\n"), map[string]string{"accept": "true", "base": "2026.3"}), 422, "list.bad_lines")
 	servertest.RefusedWith(t, office.Roll("/lists/LH/check", "清单.csv", table, nil), 403, "list.district")
-	require.Len(t, w.ListRows, 2)
+	require.Equal(t, 2, w.Rows("list_versions"))
 
 	r = office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"accept": "true", "base": "2026.3"})
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	require.Len(t, w.ListRows, 3)
-	require.NotEmpty(t, w.ListRows[0].By)
-	require.Equal(t, []string{"下载率"}, w.ListRows[0].Items[0].Keywords)
+	require.Equal(t, 3, w.Rows("list_versions"))
+	require.NotEmpty(t, w.ListOf("").By)
+	require.Equal(t, []string{"下载率"}, w.ListOf("").Items[0].Keywords)
 }
 
 func TestWithoutAListThereIsNoAnswer(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.ListRows = nil
 	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404, "list.not_found")
 	require.Contains(t, p.Detail, "本区还没有清单")
-	w.ListRows = []record.ListVersion{{District: "XW", Version: "2026.1"}}
+	w.AddList("2026.1")
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404, "list.not_found")
 }

@@ -18,15 +18,32 @@ import (
 func TestNotices(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	page := servertest.Read[record.Page[cases.NoticeView]](t, w.As("stranger").Do(http.MethodGet, "/notices?kind=case&district=XW&text=x&open=true&after=c&limit=2", nil))
-	require.Equal(t, record.NoticeFilter{Kind: "case", District: "XW", Text: "x", Open: true, Today: "2026-09-21", After: "c", Limit: 2}, w.Asked)
-	require.Equal(t, "more", page.Next)
-	require.Equal(t, []cases.NoticeView{
-		{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
-			ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, Body: []noticedoc.Block{}},
-		{Notice: page.Items[1].Notice, DistrictName: "星梧区", Body: []noticedoc.Block{}},
-	}, page.Items)
-	require.Equal(t, []string{"XW-ZR-2026-014.n6", "XW.2026.2"}, []string{page.Items[0].ID, page.Items[1].ID})
+	w.AddSampleLists()
+	list := func(query string) (page record.Page[cases.NoticeView], ids []string) {
+		page = servertest.Read[record.Page[cases.NoticeView]](t, w.As("stranger").Do(http.MethodGet, "/notices?"+query, nil))
+		for _, n := range page.Items {
+			ids = append(ids, n.ID)
+		}
+		return page, ids
+	}
+	const ofCase, current, replaced = "XW-ZR-2026-014.n6", "XW.2026.3", "XW.2026.2"
+	first, _ := list("limit=2")
+	for query, want := range map[string][]string{
+		"district=XW":         {ofCase, current, replaced},
+		"district=HC":         nil,
+		"kind=case":           {ofCase},
+		"text=2026.2":         {replaced},
+		"open=true":           {ofCase, current},
+		"limit=2":             {ofCase, current},
+		"after=" + first.Next: {replaced},
+	} {
+		_, ids := list(query)
+		require.Equal(t, want, ids, query)
+	}
+	page, _ := list("")
+	require.Equal(t, cases.NoticeView{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
+		ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, Body: []noticedoc.Block{}}, page.Items[0])
+	require.Equal(t, cases.NoticeView{Notice: page.Items[2].Notice, DistrictName: "星梧区", Body: []noticedoc.Block{}}, page.Items[2])
 
 	for login, visible := range map[string]bool{"clerk": true, "stranger": false} {
 		n := servertest.Read[cases.NoticeView](t, w.As(login).Do(http.MethodGet, "/notices/XW-ZR-2026-014.n6", nil))

@@ -67,14 +67,13 @@ func TestPreparedFiling(t *testing.T) {
 	require.Equal(t, 201, signer.Do(http.MethodPost, "/cases", submit).Code, "a repeated request")
 	servertest.RefusedWith(t, second.Do(http.MethodPost, "/cases", submit), 409, "preparation.submitted")
 	servertest.RefusedWith(t, assistant.Do(http.MethodDelete, path, nil), 409, "preparation.submitted")
-	require.Len(t, w.Commands, 1)
+	require.Len(t, w.Commands(), 1)
 	require.Empty(t, servertest.Read[cases.PreparationView](t, assistant.Do(http.MethodGet, path, nil)).Content)
 }
 
 func TestPreparedAnswer(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Paths["XW-ZR-2026-014"] = "/YT/XW/XW-CZ/"
 	holdsOnly(w, "street", "XW-CZ", "科员", procedure.Assistant)
 	holdsOnly(w, "street2", "XW-CZ", "干事", procedure.Assistant)
 	holdsOnly(w, "witness", "XW-CZ", "局长", procedure.UnitReader)

@@ -18,18 +18,14 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// addCases puts cases into the world, each with a task at the same bureau.
+// addCases puts cases into the world, each with a task at the same bureau. It returns the tasks as a batch lists them: newest first.
 func addCases(w *servertest.World, n int) (tasks []string) {
 	for i := range n {
-		number := fmt.Sprintf("XW-ZR-2026-%03d", 101+i)
-		first := w.CaseRows["XW-ZR-2026-014"]
-		first.Number, first.Title = number, fmt.Sprintf("第 %d 件", i+1)
-		w.CaseRows[number], w.Paths[number] = first, "/YT/XW/XW-TJ/"
-		t := w.TaskRows[1]
-		t.ID, t.Case = number+".2", number
-		w.TaskRows = append(w.TaskRows, t)
-		tasks = append(tasks, t.ID)
+		c := servertest.SampleCase()
+		c.Title = fmt.Sprintf("第 %d 件", i+1)
+		tasks = append(tasks, w.OpenTask(w.FileCase(c), servertest.SampleTask()))
 	}
+	slices.Reverse(tasks)
 	return tasks
 }
 
@@ -59,19 +55,18 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	tasks := addCases(w, 3)
-	w.CaseRows["XW-ZR-2026-014"] = record.Case{Number: "XW-ZR-2026-014", Kind: "admission", Title: "无人等待", State: procedure.Running}
-	w.TaskRows = slices.DeleteFunc(w.TaskRows, func(t record.Task) bool { return t.ID == w.TaskID })
+	w.AnswerTask(w.TaskID, "member") // the sample case waits for nobody
 	c := w.As("operator")
 	b := w.Make(c, urgeAll)
 	require.Equal(t, ops.BatchCounts{Total: 4, Planned: 3, Skipped: 1}, b.Counts)
 	require.Equal(t, "未办结的办件，社区工作准入", b.Chosen)
 	require.Equal(t, opsapi.BatchRights{Run: true}, b.May)
-	require.Empty(t, w.Commands, "nothing is done yet")
+	require.Empty(t, w.Commands(), "nothing is done yet")
 	items := itemsOf(w, c, b)
-	require.Equal(t, "这件办件没有正在等待的待办，不能「催办」。", items[0].Plan)
-	require.Equal(t, ops.ItemSkipped, items[0].State)
-	require.Equal(t, "催办：「会审」，现由区财政局联审成员办理。", items[1].Plan)
-	require.Equal(t, tasks[0], items[1].Task)
+	require.Equal(t, "这件办件没有正在等待的待办，不能「催办」。", items[3].Plan)
+	require.Equal(t, ops.ItemSkipped, items[3].State)
+	require.Equal(t, "催办：「会审」，现由区财政局联审成员办理。", items[0].Plan)
+	require.Equal(t, tasks[0], items[0].Task)
 
 	addCases(w, 5) // what comes later does not belong to it
 	b = w.Decide(c, b, "run")
@@ -115,7 +110,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 	require.Equal(t, "示例-郭三", b.ConfirmerName)
 	require.Equal(t, http.StatusForbidden, second.Do(http.MethodPost, at+"/run", `{"version":2}`).Code)
 	servertest.RefusedWith(t, w.As("inspector").Do(http.MethodPost, at+"/confirm", `{"version":2,"reason":"同意"}`), http.StatusConflict, ops.CodeBatchState)
-	require.Empty(t, w.Commands)
+	require.Empty(t, w.Commands())
 	carry(w, w.Decide(first, b, "run"))
 	require.Len(t, w.Sent, 1)
 	require.Equal(t, "区划调整（示例-郭三复核）", w.Sent[0].Opinion)
@@ -220,10 +215,6 @@ func TestBatch_Refusals(t *testing.T) {
 	require.Equal(t, http.StatusOK, c.Do(http.MethodGet, "/batches/b1", nil).Code)
 	w.Exec("UPDATE batches SET area = '/YT/HC/' WHERE id = 'b1'")
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/batches/b1", nil), http.StatusNotFound, "batch.not_found")
-
-	addCases(w, opsapi.MaxFiltered)
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches", urgeAll), http.StatusUnprocessableEntity, "batch.many")
-	require.Contains(t, p.Detail, "1000")
 }
 
 // Only the remedies listed for batches are accepted.

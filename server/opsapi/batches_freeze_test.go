@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -12,27 +14,42 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )
 
+// recordCases appends n cases, numbered after from, without filings or tasks. Concurrent appends share their transactions.
+func recordCases(w *servertest.World, from, n int) {
+	started := procedure.NewEvent(procedure.CaseStarted, w.Now, procedure.SystemEngine, "", procedure.Started{Filing: servertest.SampleCase().Filing})
+	started.Seq = 1
+	var all sync.WaitGroup
+	for i := range n {
+		all.Go(func() {
+			if _, err := w.Append(w.T.Context(), fmt.Sprintf("XW-PL-2026-%04d", from+i+1), []procedure.Event{started}); err != nil {
+				w.T.Error(err)
+			}
+		})
+	}
+	all.Wait()
+}
+
 func TestABatchHasALimit(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	addCases(w, opsapi.MaxBatched-len(w.CaseRows))
+	recordCases(w, 0, opsapi.MaxBatched-1)
 	freeze := func(remedy ops.Remedy, stage string) error {
 		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), opsapi.BatchOrder{Remedy: remedy, Cases: &opsapi.BatchCases{Kind: "admission", Stage: stage}})
 		return err
 	}
-	second := w.TaskRows[1]
-	second.ID += "0"
-	w.TaskRows = append(w.TaskRows, second)
+	w.OpenTask(servertest.SampleNumber, servertest.SampleTask())
 	require.NoError(t, freeze(ops.Reconcile, ""))
 	require.ErrorContains(t, freeze(ops.Urge, ""), "一批至多", "one task too many")
 
-	addCases(w, opsapi.MaxFiltered)
-	w.TaskRows = w.TaskRows[:2]
-	require.ErrorContains(t, freeze(ops.Urge, second.Stage), "一批至多", "too many to look through")
+	recordCases(w, opsapi.MaxBatched, opsapi.MaxFiltered-opsapi.MaxBatched+1)
+	require.ErrorContains(t, freeze(ops.Urge, "review"), "一批至多", "too many to look through")
+	p := servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, "/batches", urgeAll), http.StatusUnprocessableEntity, "batch.many")
+	require.Contains(t, p.Detail, "1000")
 }
 
 // crowded has incidents that hold as many cases as it says.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,25 +19,19 @@ import (
 func TestBatch_MovedOn(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	tasks := addCases(w, 4)
-	w.TaskRows = slices.DeleteFunc(w.TaskRows, func(t record.Task) bool { return t.ID == w.TaskID })
-	delete(w.CaseRows, "XW-ZR-2026-014")
 	c := w.As("operator")
 	b := w.Decide(c, w.Make(c, urgeAll), "run")
-	for i := range w.TaskRows {
-		if w.TaskRows[i].ID == tasks[0] {
-			w.TaskRows[i].State, w.TaskRows[i].ActorName, w.TaskRows[i].Label = record.TaskDone, "示例-李四", "同意"
-		}
-	}
+	w.AnswerTask(tasks[0], "member")
 	refused := procedure.Errorf(procedure.Conflict, "task.closed", "刚刚办结")
-	w.OnSend = func(c record.Command) (procedure.Receipt, error) {
+	w.OnSend = func(c record.Command) error {
 		if c.Task == tasks[1] {
-			return procedure.Receipt{}, refused
+			return refused
 		}
-		return procedure.Receipt{}, nil
+		return nil
 	}
-	delete(w.Paths, "XW-ZR-2026-103") // out of sight
-	w.TaskRows = slices.DeleteFunc(w.TaskRows, func(t record.Task) bool { return t.ID == tasks[2] })
+	w.Exec("DELETE FROM case_areas WHERE case_number = 'XW-ZR-2026-016'") // out of sight
 	carry(w, b)
 	items := itemsOf(w, c, b)
 	require.Equal(t, []ops.ItemState{ops.ItemSkipped, ops.ItemSkipped, ops.ItemSkipped, ops.ItemDone},
@@ -48,17 +41,13 @@ func TestBatch_MovedOn(t *testing.T) {
 		require.Equal(t, procedure.FullStop(it.Text), it.Text)
 	}
 	require.Equal(t, "刚刚办结。", items[1].Text)
-	require.Equal(t, record.CommandRefused, w.Commands[w.Sent[0].ID].State)
+	require.Equal(t, record.CommandRefused, w.Commands()[w.Sent[0].ID].State)
 	require.Zero(t, w.Rows("drafts"))
 
 	// Of a case as a whole: the tasks that were open are not those that are open now.
 	body := `{"cases":{"text":"第"},"remedy":"copy","reason":"请协调","target":{"unit":"XW-01","role":"street.office"}}`
 	b = w.Decide(c, w.Make(c, body), "run")
-	for i := range w.TaskRows {
-		if w.TaskRows[i].ID == tasks[3] {
-			w.TaskRows[i].State = record.TaskDone
-		}
-	}
+	w.AnswerTask(tasks[3], "member")
 	carry(w, b)
 	items = itemsOf(w, c, b)
 	require.Contains(t, items[len(items)-1].Text, "有了新的进展")
@@ -72,12 +61,12 @@ func TestBatch_NoAnswer(t *testing.T) {
 	addCases(w, 2)
 	c := w.As("operator")
 	b := w.Decide(c, w.Make(c, urgeAll), "run")
-	silent := "XW-ZR-2026-101"
-	w.OnSend = func(c record.Command) (procedure.Receipt, error) {
+	silent := "XW-ZR-2026-015"
+	w.OnSend = func(c record.Command) error {
 		if c.Case == silent {
-			return procedure.Receipt{}, errors.New("no answer")
+			return errors.New("no answer")
 		}
-		return procedure.Receipt{}, nil
+		return nil
 	}
 	carry(w, b)
 	require.Equal(t, 1, servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil)).Counts.Sent)
@@ -91,7 +80,7 @@ func TestBatch_NoAnswer(t *testing.T) {
 	now = servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil))
 	require.Equal(t, ops.BatchCounts{Total: 3, Done: 3}, now.Counts)
 	require.Equal(t, ops.BatchDone, now.State)
-	require.Len(t, w.Commands, 3, "one command a case, however often it was sent")
+	require.Len(t, w.Commands(), 3, "one command a case, however often it was sent")
 }
 
 // Whoever died after the command and before its result is found again by the id of the command: it is not done again, and it is not
@@ -105,9 +94,7 @@ func TestBatch_DiedBetween(t *testing.T) {
 	require.Len(t, w.Sent, 1)
 	w.Exec("UPDATE batch_items SET state = 'planned'")
 	w.Exec("UPDATE batches SET state = 'running', body = json_set(body, '$.state', 'running')")
-	for i := range w.TaskRows {
-		w.TaskRows[i].State = record.TaskDone
-	}
+	w.AnswerTask(w.TaskID, "member")
 	carry(w, b)
 	require.Equal(t, ops.ItemDone, itemsOf(w, c, b)[0].State)
 	require.Len(t, w.Sent, 1)

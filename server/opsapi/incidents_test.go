@@ -3,6 +3,7 @@ package opsapi_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"testing"
 	"time"
@@ -11,7 +12,6 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
 )
@@ -145,11 +145,13 @@ func TestStream_Incidents(t *testing.T) {
 	watcher, member := w.Listen("operator", ""), w.Listen("member", "")
 	require.Equal(t, ": ok", watcher.First())
 	require.Equal(t, ": ok", member.First())
-	w.Change(1, "", 0, ops.ChangeType)
+	w.Stuck(ops.Overdue, "XW-CZ", servertest.SampleNumber)
+	id, err := w.LastChange(t.Context())
+	require.NoError(t, err)
 	m := watcher.Next()
 	require.Equal(t, "incidents", m.Event)
-	require.Equal(t, "1", m.Id)
-	w.Change(2, "XW-ZR-2026-014", 2, procedure.TaskAnswered)
+	require.Equal(t, fmt.Sprint(id), m.Id)
+	w.Touch(servertest.SampleNumber)
 	require.Equal(t, "change", member.Next().Event, "of the list nothing was said")
 	require.Equal(t, "change", watcher.Next().Event)
 }

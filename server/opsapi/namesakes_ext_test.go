@@ -14,7 +14,7 @@ import (
 
 func TestNamesakesAreToldApart(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t)
 	w.Hires("twin", "示例-冯九", "XW-TJ", procedure.DepartmentClerk)
 	w.Hires("twin2", "示例-郑八", "XW-TJ", procedure.DepartmentClerk)
 	c := w.As("operator")

@@ -22,8 +22,8 @@ import (
 // subKeyOf is the id of the one command there is.
 func subKeyOf(t *testing.T, w *servertest.World) string {
 	t.Helper()
-	require.Len(t, w.Commands, 1)
-	for id := range w.Commands {
+	require.Len(t, w.Commands(), 1)
+	for id := range w.Commands() {
 		return id
 	}
 	return ""
@@ -48,16 +48,16 @@ func TestRemedy_OnACase(t *testing.T) {
 	require.False(t, r.Mended)
 	require.Equal(t, ops.Stands, r.Outcome)
 	require.Equal(t, "已办 1 件；原因尚在：卡住了。催办只是提醒，办理以后原因才会消除。", r.Text)
-	stored := w.Commands[subKeyOf(t, w)]
+	stored := w.Commands()[subKeyOf(t, w)]
 	require.Equal(t, procedure.ActUrge, stored.Action)
 	require.Equal(t, "operator", stored.Actor.User)
 	require.Equal(t, "群众来电", stored.Opinion)
 
 	// The second operator has read an older incident: nothing of his is done.
-	n := len(w.Commands)
+	n := len(w.Commands())
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, late+"/remedies", `{"remedy":"urge","version":1,"reason":"再催"}`), http.StatusConflict, ops.CodeStale)
 	require.Contains(t, p.Detail, "示例-冯九")
-	require.Len(t, w.Commands, n)
+	require.Len(t, w.Commands(), n)
 }
 
 // The second person reads what exactly is to be done; where several cases are concerned each is sent back by itself.
@@ -96,9 +96,7 @@ func TestRemedy_LooksFirst(t *testing.T) {
 
 	r := servertest.Read[opsapi.RemedyResult](t, propose("file"))
 	before = past()
-	closed := w.CaseRows["XW-ZR-2026-014"]
-	closed.State = procedure.Completed
-	w.CaseRows["XW-ZR-2026-014"] = closed
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`), http.StatusConflict, "remedy.impossible")
 	require.Equal(t, before, past())
 	require.Len(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)), 1, "it can be declined")
@@ -136,30 +134,30 @@ func TestRemedy_Republish(t *testing.T) {
 		require.Equal(t, ops.Republish, o.Remedy)
 		return o
 	}
-	roll := record.Notice{ID: "n1", Title: "听雨花园：名册公示", What: "roll", Text: "全文", Until: "2026-09-12"}
-	w.NoticeRows = []record.Notice{roll, {ID: "n2", Title: "听雨花园：表决公告", What: "vote", Until: "2026-09-20"}}
+	refused := func(why string) {
+		o := offer()
+		require.False(t, o.Allowed, why)
+		require.Contains(t, o.WhyNot, "「清册公示」没有公示过，没有正文可以补。", why)
+	}
+	refused("none")
+	w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "听雨花园：表决公告", What: "vote", Until: "2026-09-20"})
+	refused("another one")
+
+	roll := procedure.Posted{Notice: "n1", Title: "听雨花园：名册公示", What: "roll", Text: "全文", Until: "2026-09-12"}
+	w.Record(servertest.SampleNumber, procedure.NoticePosted, roll)
 	o := offer()
 	require.True(t, o.Allowed)
 	require.Equal(t, []cases.NoticeRef{{Notice: "n1", Title: "听雨花园：名册公示", Until: "2026-09-12"}}, o.Needs.Notice)
 	require.Equal(t, 15, o.Needs.Least)
 	require.Equal(t, procedure.MaxDisplay, o.Needs.Days)
 
-	for name, notices := range map[string][]record.Notice{"none": nil, "another one": w.NoticeRows[1:]} {
-		w.NoticeRows = notices
-		o := offer()
-		require.False(t, o.Allowed, name)
-		require.Contains(t, o.WhyNot, "「清册公示」没有公示过，没有正文可以补。", name)
-	}
-	w.NoticeRows = []record.Notice{roll}
 	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, short+"/remedies", `{"remedy":"republish","version":1,"reason":"公示不足","notice":"n1","days":15}`))
 	require.True(t, r.Results[0].Done, r.Results[0].Text)
-	stored := w.Commands[subKeyOf(t, w)]
+	stored := w.Commands()[subKeyOf(t, w)]
 	require.Equal(t, &procedure.Posted{What: "roll", Title: roll.Title, Text: roll.Text}, stored.Notice)
 	require.Equal(t, 15, stored.Days)
 
-	closed := w.CaseRows["XW-ZR-2026-014"]
-	closed.State = procedure.Completed
-	w.CaseRows["XW-ZR-2026-014"], w.NoticeRows = closed, nil
+	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	require.Equal(t, "办件已结束，不能再操作。", offer().WhyNot, "what says more comes first")
 }
 

@@ -30,12 +30,12 @@ func (votesTopic) Module() module.Module {
 }
 
 // busyDistrict has a vote in 梧桐里街道 whose program has crashed, and n overdue applications at 望潮街道.
-func busyDistrict(t *testing.T, n int) *servertest.Stored {
-	w := servertest.NewStored(t, func(c *servertest.Config) {
+func busyDistrict(t *testing.T, n int) *servertest.World {
+	w := servertest.NewVote(t, func(c *servertest.Config) {
 		c.Features = append(c.Features, func(*servertest.World) servertest.Feature { return votesTopic{} })
 	})
 	w.Hires("head", "示例-街道负责人", "XW-01", procedure.StreetHead)
-	w.Happens(procedure.StageEntered, procedure.Entered{Stage: "roll", Segment: "清册", Round: 1})
+	w.Record(servertest.PollNumber, procedure.StageEntered, procedure.Entered{Stage: "roll", Segment: "清册", Round: 1})
 	w.Stuck(ops.Code, "", servertest.PollNumber)
 	for i := range n {
 		by := procedure.Actor{User: "clerk", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
@@ -52,7 +52,7 @@ func TestOverview(t *testing.T) {
 	t.Parallel()
 	w := busyDistrict(t, 4)
 	var district, street, chosen reporting.OverviewView
-	shows(w.World, "office", "/overview", &district)
+	shows(w, "office", "/overview", &district)
 	require.Equal(t, reporting.OverviewCounts{Open: 5, Late: 4, Stuck: 1}, district.Total)
 	require.Len(t, district.Late, 3)
 	require.Equal(t, []reporting.OverviewCause{{Focus: record.FocusFault, Title: "系统故障", Cases: 1}}, district.Causes)
@@ -67,12 +67,12 @@ func TestOverview(t *testing.T) {
 		"open=true&kind=" + string(consent.Kind) + "&segment=" + url.QueryEscape("清册"): 1,
 	} {
 		var list record.Page[cases.CaseRow]
-		shows(w.World, "office", "/cases?"+query, &list)
+		shows(w, "office", "/cases?"+query, &list)
 		require.Len(t, list.Items, want, query)
 	}
 
-	shows(w.World, "head", "/overview", &street)
-	shows(w.World, "office", "/overview?area=XW-01", &chosen)
+	shows(w, "head", "/overview", &street)
+	shows(w, "office", "/overview?area=XW-01", &chosen)
 	for _, v := range []reporting.OverviewView{street, chosen} {
 		require.Equal(t, []any{"梧桐里街道办事处", reporting.OverviewCounts{Open: 1, Stuck: 1}}, []any{v.Name, v.Total})
 		require.Empty(t, v.Streets)
@@ -82,8 +82,8 @@ func TestOverview(t *testing.T) {
 	}
 	servertest.RefusedWith(t, w.As("head").Do(http.MethodGet, "/cases?focus=odd", nil), 422, "input.invalid")
 	var head, director auth.Me
-	shows(w.World, "head", "/session", &head)
-	shows(w.World, "director", "/session", &director)
+	shows(w, "head", "/session", &head)
+	shows(w, "director", "/session", &director)
 	require.Contains(t, head.Menu, "overview")
 	require.NotContains(t, director.Menu, "overview")
 	for _, board := range []string{procedure.Polls, procedure.Elections} {
@@ -94,30 +94,30 @@ func TestOverview(t *testing.T) {
 
 func TestACrashedCaseSaysSo(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(storetest.StreetB, 1)
 	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
 	require.NoError(t, err)
 	var crashed, late cases.CaseDetail
-	shows(w.World, "office", "/cases/"+s.Number, &late)
+	shows(w, "office", "/cases/"+s.Number, &late)
 	require.Contains(t, late.Sentence.Text, storetest.StreetB.UnitName)
 	w.Stuck(ops.Code, "", s.Number)
-	shows(w.World, "office", "/cases/"+s.Number, &crashed)
+	shows(w, "office", "/cases/"+s.Number, &crashed)
 	require.Contains(t, crashed.Sentence.Text, "系统故障，办件已停住")
 	require.NotContains(t, crashed.Sentence.Text, storetest.StreetB.UnitName)
 }
 
 func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}, 1)
 	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
 	require.NoError(t, err)
 	halted := func() bool {
 		var page record.Page[cases.TaskRow]
-		shows(w.World, "street", "/tasks?box=todo&kind=admission", &page)
+		shows(w, "street", "/tasks?box=todo&kind=admission", &page)
 		require.Len(t, page.Items, 1)
 		return page.Items[0].Halted
 	}
@@ -128,7 +128,7 @@ func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
 
 func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now.AddDate(0, -1, 0), "{}")
 	s.Task(storetest.StreetB, -9)
 	_, err := w.Store.Append(t.Context(), s.Number, s.Events)

@@ -13,7 +13,7 @@ import (
 
 func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t, func(c *servertest.Config) { c.Reader = storedCases{c.Reader.(*servertest.Fake)} })
+	w := servertest.New(t)
 	d, only := flow.Template("simple"), []string{"review"}
 	card := flow.Field{Name: "card", Title: "号码", Type: procedure.FieldID}
 	d.Form = []flow.Field{

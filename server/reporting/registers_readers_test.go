@@ -2,7 +2,6 @@ package reporting_test
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -27,25 +26,6 @@ const (
 	othersNumber = "110101196208150022"
 )
 
-// storedCases reads cases from the database, where the registers find them too.
-type storedCases struct{ *servertest.Fake }
-
-func (s storedCases) Case(ctx context.Context, scope record.Scope, number string) (record.Case, error) {
-	return s.Store.Case(ctx, scope, number)
-}
-
-func (s storedCases) CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error) {
-	return s.Store.CaseDesk(ctx, scope, number)
-}
-
-func (s storedCases) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
-	return s.Store.CaseForm(ctx, number)
-}
-
-func (s storedCases) Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error) {
-	return s.Store.Visible(ctx, scope, numbers)
-}
-
 // payments is a district with a procedure that writes payments to persons into a register.
 type payments struct {
 	*servertest.World
@@ -54,7 +34,7 @@ type payments struct {
 }
 
 func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
-	w := servertest.New(t, func(c *servertest.Config) { c.Reader = storedCases{c.Reader.(*servertest.Fake)} })
+	w := servertest.New(t)
 	d := flow.Template("simple")
 	d.Form = []flow.Field{
 		{Name: "matter", Title: "申请人", Type: procedure.FieldText},

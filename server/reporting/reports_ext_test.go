@@ -3,9 +3,8 @@ package reporting_test
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"net/http"
-	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -27,32 +26,85 @@ func shows(w *servertest.World, who, path string, into any) {
 	require.NoError(w.T, json.Unmarshal(r.Body.Bytes(), into))
 }
 
-func spell(unit string, days, count, late int) record.SpellSum {
-	return record.SpellSum{
-		What: record.SpellTask, Kind: "admission", Stage: "review", Unit: unit, Days: days, Count: count, Dated: count, Late: late, Red: late,
+func september(day int) calendar.Date {
+	return calendar.Date{Year: 2026, Month: time.September, Day: day}
+}
+
+// addDue opens n tasks of a unit in the vote, due on a day of September. rung, if set, is the reminder that each has had.
+func addDue(w *servertest.World, unit string, day, n int, rung procedure.Rung) {
+	for range n {
+		task := procedure.Opened{Holder: procedure.Holder{Unit: unit}, Due: new(september(day).End()), Day: september(day).String()}
+		id := w.OpenTask(servertest.PollNumber, task)
+		if rung != "" {
+			w.Record(servertest.PollNumber, procedure.TaskReminded, procedure.Reminded{Task: id, Rung: rung})
+		}
+	}
+}
+
+// addSpell appends events to a case on 18 September, except that the first happens some working days before.
+func addSpell(w *servertest.World, number string, days int, events ...procedure.Event) {
+	begin := september(18)
+	for calendar.Official().WorkdaysBetween(begin, september(18)) < days || !calendar.Official().IsWorkday(begin) {
+		begin = begin.AddDays(-1)
+	}
+	for i := range events {
+		events[i].At = september(18).Start()
+	}
+	events[0].At = begin.Start()
+	w.AppendEvents(number, events...)
+}
+
+func event(kind procedure.EventType, payload any) procedure.Event {
+	return procedure.NewEvent(kind, time.Time{}, procedure.SystemEngine, "", payload)
+}
+
+// addAnswers files a case with n tasks that XW-CZ has answered after some working days. A late one has had a red card.
+func addAnswers(w *servertest.World, days, n int, answer procedure.Answered) {
+	number := w.FileCase(servertest.SampleCase())
+	for i := range n {
+		task := servertest.SampleTask()
+		task.Task = fmt.Sprintf("%s.%d", number, i)
+		answer.Task = task.Task
+		events := []procedure.Event{event(procedure.TaskOpened, task)}
+		if answer.Late {
+			events = append(events, event(procedure.TaskReminded, procedure.Reminded{Task: task.Task, Rung: procedure.RungRed}))
+		}
+		addSpell(w, number, days, append(events, event(procedure.TaskAnswered, answer))...)
+	}
+}
+
+// addWaits files a case of XW-CZ that has waited for an outside body, each time for some working days.
+func addWaits(w *servertest.World, court string, days ...int) {
+	c := servertest.SampleCase()
+	c.Filing.Initiator = servertest.Actor("member")
+	number := w.FileCase(c)
+	wait := procedure.Waiting{Wait: "outside", Court: court}
+	for _, n := range days {
+		addSpell(w, number, n, event(procedure.WaitOpened, wait), event(procedure.WaitClosed, wait))
 	}
 }
 
 func TestDueBoard(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t) // Monday, 21 September 2026, 10:00
-	w.Figures.Cells = []record.DueCell{
-		{Unit: "XW-CZ", Column: "2026-09-22", Count: 3, Yellow: 2}, {Unit: "XW-CZ", Column: "overdue", Count: 1, Red: 1},
-		{Unit: "XW-01", Column: "2026-09-22", Count: 4},
-	}
+	w := servertest.NewVote(t) // Monday, 21 September 2026, 10:00
+	addDue(w, "XW-CZ", 22, 2, procedure.RungYellow)
+	addDue(w, "XW-CZ", 22, 1, "")
+	addDue(w, "XW-CZ", 20, 1, procedure.RungRed)
+	addDue(w, "XW-01", 22, 4, "")
+	addDue(w, "XW-02", 28, 1, "")
+	addDue(w, "XW-02", 29, 1, "")
 	var v, own reporting.DueBoardView
 	shows(w, "office", "/board/deadlines?days=7", &v)
 	require.Equal(t, "2026-09-21", v.Today)
 	require.Len(t, v.Days, 8)
 	require.Equal(t, reporting.DueDay{Day: "2026-09-25", Off: true}, v.Days[4], "中秋节")
 	require.Equal(t, reporting.DueDay{Day: "2026-09-28"}, v.Days[7])
-	require.Equal(t, "2026-09-28", w.Figures.Due.Last)
-	require.Equal(t, w.Now.UTC(), w.Figures.Due.Now.UTC())
-	require.Equal(t, []string{"XW-01", "XW-CZ"}, []string{v.Units[0].Unit, v.Units[1].Unit}, "as the tree is written")
-	require.Equal(t, "区财政局", v.Units[1].Name)
-	require.Equal(t, 4, v.Units[1].Count)
-	require.Equal(t, []reporting.DueCell{{Column: "2026-09-22", Count: 7, Yellow: 2}, {Column: "overdue", Count: 1, Red: 1}}, slices.SortedFunc(
-		slices.Values(v.Total.Cells), func(a, b reporting.DueCell) int { return strings.Compare(a.Column, b.Column) }))
+	require.Equal(t, []string{"XW-01", "XW-02", "XW-CZ"}, []string{v.Units[0].Unit, v.Units[1].Unit, v.Units[2].Unit}, "as the tree is written")
+	require.Equal(t, "区财政局", v.Units[2].Name)
+	require.Equal(t, 4, v.Units[2].Count)
+	require.ElementsMatch(t, []reporting.DueCell{
+		{Column: "2026-09-22", Count: 7, Yellow: 2}, {Column: "2026-09-28", Count: 1}, {Column: "later", Count: 1}, {Column: "overdue", Count: 1, Red: 1},
+	}, v.Total.Cells)
 
 	// A street sees its own subtree only.
 	shows(w, "street", "/board/deadlines", &own)
@@ -64,31 +116,36 @@ func TestDueBoard(t *testing.T) {
 
 func TestDueTasks(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	var p record.Page[reporting.DueTask]
-	shows(w, "member", "/board/deadlines/tasks?column=2026-09-22&holder=XW-CZ&unit=XW&days=30", &p)
-	require.Equal(t, "2026-09-22", w.Figures.Due.Column)
-	require.Equal(t, "XW-CZ", w.Figures.Due.Holder)
-	require.Equal(t, "XW", w.Figures.Due.Unit)
-	require.Equal(t, "2026-10-21", w.Figures.Due.Last)
-	require.NotEmpty(t, p.Items)
-	for _, one := range p.Items {
-		require.Equal(t, "XW-CZ", one.Holder.Unit)
+	w := servertest.NewVote(t)
+	addDue(w, "XW-CZ", 22, 1, "")
+	addDue(w, "XW-CZ", 30, 1, "")
+	addDue(w, "XW-01", 22, 2, "")
+	list := func(login, query string) (units []string) {
+		var p record.Page[reporting.DueTask]
+		shows(w, login, "/board/deadlines/tasks?"+query, &p)
+		for _, task := range p.Items {
+			units = append(units, task.Holder.Unit)
+		}
+		return units
 	}
+	require.Equal(t, []string{"XW-CZ"}, list("member", "column=2026-09-22&unit=XW"))
+	require.Equal(t, []string{"XW-CZ"}, list("office", "column=2026-09-22&holder=XW-CZ"))
+	require.Equal(t, []string{"XW-01", "XW-01"}, list("office", "column=2026-09-22&unit=XW-01"))
+	require.Equal(t, []string{"XW-CZ"}, list("office", "column=later&days=8"))
+	require.Empty(t, list("office", "column=later&days=9"))
 	servertest.RefusedWith(t, w.As("member").Do(http.MethodGet, "/board/deadlines/tasks", nil), 422, "input.invalid")
 }
 
 func TestPerformance(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	w.Figures.Cells = []record.DueCell{{Unit: "XW-01", Column: record.DueOverdue, Count: 2}, {Unit: "XW-01", Column: "2026-09-22", Count: 9}}
-	returned := spell("XW-CZ", 5, 1, 0)
-	returned.Returned = 1
-	w.Figures.Sums = []record.SpellSum{
-		spell("XW-CZ", 1, 6, 0), spell("XW-CZ", 3, 2, 0), returned, spell("XW-CZ", 9, 1, 1),
-		{What: record.SpellWait, Kind: "admission", Unit: "XW-CZ", Court: "专家评审", Days: 4, Count: 2},
-		{What: record.SpellWait, Kind: "admission", Unit: "XW-CZ", Court: "专家评审", Days: 7, Count: 1},
-	}
+	w := servertest.NewVote(t)
+	addDue(w, "XW-01", 18, 2, "")
+	addDue(w, "XW-01", 22, 1, "")
+	addAnswers(w, 1, 6, procedure.Answered{})
+	addAnswers(w, 3, 2, procedure.Answered{})
+	addAnswers(w, 5, 1, procedure.Answered{Answer: procedure.Return, ReturnTo: "file"})
+	addAnswers(w, 9, 1, procedure.Answered{Late: true})
+	addWaits(w, "专家评审", 4, 4, 7)
 	var v, chosen, own reporting.PerformanceView
 	shows(w, "office", "/reports/performance", &v)
 	require.Equal(t, "2026-07-01", v.From, "the quarter so far")
@@ -107,12 +164,14 @@ func TestPerformance(t *testing.T) {
 	require.Equal(t, reporting.UnitFigures{Unit: "XW-01", Name: "梧桐里街道办事处", OverdueNow: 2}, v.Units[0])
 	require.Equal(t, []reporting.WaitFigures{{Court: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7}}, v.Waits)
 
-	shows(w, "office", "/reports/performance?from=2026-09-01&to=2026-09-30&kind=refusal&unit=XW-CZ", &chosen)
-	require.Contains(t, w.Figures.Spells, record.SpellFilter{
-		From: calendar.Date{Year: 2026, Month: time.September, Day: 1}, To: calendar.Date{Year: 2026, Month: time.September, Day: 30},
-		Kind: procedure.Kind("refusal"), Unit: "XW-CZ",
-	})
+	shows(w, "office", "/reports/performance?from=2026-09-18&to=2026-09-18&kind=admission&unit=XW-CZ", &chosen)
+	require.Equal(t, want, chosen.Figures)
 	require.Equal(t, "区财政局", chosen.Name)
+	for _, query := range []string{"from=2026-09-01&to=2026-09-17", "from=2026-09-19&to=2026-09-30", "kind=consent", "unit=XW-01"} {
+		var none reporting.PerformanceView
+		shows(w, "office", "/reports/performance?"+query, &none)
+		require.Zero(t, none.Figures.Count, query)
+	}
 	for _, bad := range []string{"from=2026-09-01", "to=2026-09-01", "from=2026-9-1&to=2026-09-02", "from=2026-02-30&to=2026-03-01"} {
 		servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/reports/performance?"+bad, nil), 422, "report.period")
 	}
@@ -130,7 +189,9 @@ func TestPerformanceXLSX(t *testing.T) {
 	w := servertest.New(t)
 	name := "=HYPERLINK(\"http://example.invalid\")"
 	require.NoError(t, w.ChangeUnit(t.Context(), "XW-CZ", record.UnitChange{Name: &name}))
-	w.Figures.Sums = []record.SpellSum{spell("XW-CZ", 2, 3, 1), {What: record.SpellWait, Unit: "XW-CZ", Court: "+1", Days: 4, Count: 2}}
+	addAnswers(w, 2, 2, procedure.Answered{})
+	addAnswers(w, 2, 1, procedure.Answered{Late: true})
+	addWaits(w, "+1", 4, 4)
 	r := w.As("office").Do(http.MethodGet, "/reports/performance.xlsx?from=2026-09-01&to=2026-09-30&unit=XW-CZ", nil)
 	require.Equal(t, 200, r.Code)
 	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", r.Header().Get("Content-Type"))

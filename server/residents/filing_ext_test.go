@@ -39,8 +39,8 @@ func TestAReportIsFiledOnceAndNamesNobody(t *testing.T) {
 	require.Regexp(t, `^\d{16}$`, first.Code)
 	require.Equal(t, first, servertest.Read[residents.PublicReceipt](t, w.Client().Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t))))
 	servertest.RefusedWith(t, w.Client().Reports(servertest.LampKey, "xw-report", strings.Replace(servertest.LampForm, "3-1", "3-2", 1), photo(t)), 409, "idempotency.conflict")
-	require.Len(t, w.Commands, 1)
-	for id, c := range w.Commands {
+	require.Len(t, w.Commands(), 1)
+	for id, c := range w.Commands() {
 		require.Equal(t, procedure.ResidentOf("0101"), c.Actor)
 		require.NotContains(t, id+w.Kept(), servertest.LampKey, "who reads the record cannot make the code")
 		require.NotContains(t, w.Kept(), first.Code)
@@ -71,7 +71,7 @@ func TestWhatAResidentCannotFile(t *testing.T) {
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p[:len(p)-20]), 422, "picture.unreadable")
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, huge), 422, "picture.large")
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, p, p), 422, "picture.many")
-	require.Empty(t, w.Commands)
+	require.Empty(t, w.Commands())
 	require.Equal(t, http.StatusOK, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, b.Bytes()).Code)
 
 	another := servertest.Object{"kind": "xw-report", "form": json.RawMessage(servertest.LampForm)}
@@ -157,8 +157,8 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	last := w.Sent[len(w.Sent)-1]
 	require.Equal(t, []any{procedure.ResidentOf("0101"), "又灭了"}, []any{last.Actor, last.Opinion})
 
-	w.OnSend = func(record.Command) (procedure.Receipt, error) {
-		return procedure.Receipt{}, rest.Conflict("task.closed", "示例-叶运已先一步办理。")
+	w.OnSend = func(record.Command) error {
+		return rest.Conflict("task.closed", "示例-叶运已先一步办理。")
 	}
 	require.NotContains(t, servertest.RefusedWith(t, answer("t3", "satisfied", ""), 409, "resident.not_asked").Detail, "叶运")
 }
@@ -173,6 +173,6 @@ func TestAnOversizedReportIsRefusedAsItArrives(t *testing.T) {
 	servertest.RefusedWith(t, report(strings.Repeat(" ", 2<<20), 0), 413, "input.too_large")
 	servertest.RefusedWith(t, report(servertest.LampForm, 6<<20), 422, "picture.large")
 	servertest.RefusedWith(t, report(servertest.LampForm, 21<<20), 413, "file.too_large")
-	require.Empty(t, w.Commands)
+	require.Empty(t, w.Commands())
 	require.Equal(t, 200, report(servertest.LampForm, 4<<20).Code)
 }

@@ -49,15 +49,17 @@ type Reader interface {
 type Config struct {
 	Features []func(*World) Feature
 
+	// Case and Task are the sample case and its open task.
+	Case Case
+	Task procedure.Opened
+	// Procedures are the built-in procedures besides the sample one.
+	Procedures []procedure.Procedure
+	Intakes    map[procedure.Kind]procedure.Intake
+
 	Reader    Reader
-	Drafts    cases.Drafts
-	Logins    auth.Logins
+	Logins    auth.Logins // nil: the World's store
 	SSO       auth.IdentityProvider
 	Rehearser definitions.Rehearser
-	Catalog   func() []procedure.Procedure
-	Intakes   map[procedure.Kind]procedure.Intake
-	Now       func() time.Time
-	Clock     func() procedure.Clock
 
 	Demo       bool
 	DemoClock  server.DemoClock
@@ -73,6 +75,14 @@ type Config struct {
 	Measure        func(server.Answered)
 }
 
+// WithProcedure adds a built-in procedure with its intake.
+func WithProcedure(p procedure.Procedure, intake procedure.Intake) func(*Config) {
+	return func(c *Config) {
+		c.Procedures = append(c.Procedures, p)
+		c.Intakes[p.Kind] = intake
+	}
+}
+
 // Feature is the handlers of a feature.
 type Feature interface{ Module() module.Module }
 
@@ -80,6 +90,7 @@ type Feature interface{ Module() module.Module }
 // requests.
 type App struct {
 	Reader    Reader
+	Blobs     BlobStore
 	Clock     clock.Clock
 	Logger    *slog.Logger
 	PublicURL string
@@ -103,15 +114,20 @@ func FeatureOf[T Feature](w *World) T {
 }
 
 func (w *World) assemble(c Config) {
-	f := w.Fake
+	f := writer{w.Store, w}
+	catalog := func() []procedure.Procedure { return slices.Concat(w.builtIn(c.Procedures), w.Catalog()) }
+	if c.Logins == nil {
+		c.Logins = w.Store
+	}
 	proxies, err := rest.ReadProxies(c.TrustedProxies)
 	require.NoError(w.T, err)
-	k, log := clock.Clock{Engine: c.Now, Mapping: c.Clock, Wall: time.Now}, rest.Logger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
-	a := &App{Reader: c.Reader, Clock: k, Logger: log, PublicURL: c.PublicURL}
+	k := clock.Clock{Engine: w.engineTime, Mapping: w.caseClock, Wall: time.Now}
+	log := rest.Logger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
+	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
-	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: c.Catalog, Clock: k, Proxies: proxies}
-	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: c.Drafts, Files: f, Blobs: f, Inbox: f, Engine: f,
-		Catalog: c.Catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{f}, Clock: k, Logger: log}
+	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k, Proxies: proxies}
+	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
+		Catalog: catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
 		Clock: k, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
 	var features []module.Module

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/store"
 )
 
 // Rehearsing is a fake definitions.Rehearser. Real simulations are tested with
@@ -21,13 +22,8 @@ func (r *Rehearsing) Rehearse(_ context.Context, _ string, _ *flow.Definition, w
 	return []procedure.DiaryLine{{At: from, Text: way.End}}, r.Refuses
 }
 
-// Position implements cases.Engine. No workflow runs in the town.
-func (*Fake) Position(context.Context, string) (flow.Position, error) {
-	return flow.Position{}, procedure.CaseOver()
-}
-
 // formReads is what forms are judged by in the town.
-type formReads struct{ *Fake }
+type formReads struct{ *store.Store }
 
 func (formReads) UnitsAt(_ context.Context, district string, _ procedure.Level) ([]string, error) {
 	return map[string][]string{"XW": {"0101"}}[district], nil

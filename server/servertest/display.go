@@ -1,8 +1,9 @@
 package servertest
 
 import (
+	"github.com/stretchr/testify/require"
+
 	"gongzhi/calendar"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -21,10 +22,13 @@ func (w *World) Displays() {
 	show := flow.Line{Name: "shown", Show: &flow.Notice{Title: "公示", Text: "拟予批准。", For: &flow.Period{N: 7, Unit: calendar.Day}, Objections: stage}}
 	d.Format, d.Order = flow.Format, append([]flow.Line{show}, d.Order...)
 	w.Defines("xw-display", d, true)
-	w.CaseRows[DisplayCase] = record.Case{Number: DisplayCase, Kind: "xw-display", Version: 1, State: procedure.Running, District: "XW", Unit: "0101"}
-	w.Paths[DisplayCase] = w.Path("0101")
-	w.NoticeRows = append(w.NoticeRows, record.Notice{ID: DisplayID, Case: DisplayCase, Kind: "xw-display", District: "XW", Title: "公示", From: w.Now,
-		Until: "2026-09-28", Objections: "2026-09-28"})
-	w.TaskRows = append(w.TaskRows, record.Task{ID: DisplayCase + ".3", Case: DisplayCase, Kind: "xw-display", Stage: stage, State: record.TaskOpen,
-		Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}})
+	c := SampleCase()
+	c.Prefix = "DB"
+	c.Filing.Kind = "xw-display"
+	c.Filing.Initiator = Actor("director")
+	require.Equal(w.T, DisplayCase, w.FileCase(c))
+	w.Record(DisplayCase, procedure.NoticePosted, procedure.Posted{
+		Notice: DisplayID, Title: "公示", From: w.Now, Until: "2026-09-28", Objections: "2026-09-28",
+	})
+	w.OpenTask(DisplayCase, procedure.Opened{Stage: stage, Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}})
 }

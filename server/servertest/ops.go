@@ -2,7 +2,6 @@ package servertest
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -242,10 +241,6 @@ func (w *World) recorded(number string) {
 	if w.Number("SELECT count(*) FROM cases WHERE number = '"+number+"'") > 0 {
 		return
 	}
-	by := procedure.Actor{User: "clerk", Name: "示例-孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
-	e := procedure.NewEvent(procedure.CaseStarted, w.Now, by, "", procedure.Started{Title: "摸底登记", Filing: procedure.Filing{
-		Case: number, Kind: "admission", Version: 1, District: "XW", Initiator: by, Clock: procedure.RealClock(), Facts: json.RawMessage(`{}`)}})
-	e.Case, e.Seq = number, 1
-	_, err := w.Append(w.T.Context(), number, []procedure.Event{e})
-	require.NoError(w.T, err)
+	sample := SampleCase()
+	w.Record(number, procedure.CaseStarted, procedure.Started{Title: sample.Title, Filing: sample.Filing})
 }

@@ -11,13 +11,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -33,7 +30,8 @@ func (w *World) Kept() string {
 	w.T.Helper()
 	pools, err := w.Pools()
 	require.NoError(w.T, err)
-	all := fmt.Sprintln(len(w.Commands), len(w.Sent))
+	var all strings.Builder
+	fmt.Fprintln(&all, len(w.Sent))
 	for _, table := range strings.Fields(Ask[string](w, "SELECT group_concat(name, ' ') FROM sqlite_master WHERE type = 'table'")) {
 		if slices.Contains([]string{"sessions", "deeds", "deed_chain", "onces"}, table) {
 			continue
@@ -48,16 +46,16 @@ func (w *World) Kept() string {
 				values[i] = new(any)
 			}
 			require.NoError(w.T, rows.Scan(values...))
-			all += table
+			all.WriteString(table)
 			for _, v := range values {
-				all += fmt.Sprint(" ", *v.(*any))
+				fmt.Fprint(&all, " ", *v.(*any))
 			}
-			all += "\n"
+			all.WriteString("\n")
 		}
 		require.NoError(w.T, rows.Err())
 		require.NoError(w.T, rows.Close())
 	}
-	return all
+	return all.String()
 }
 
 // Confirms approves the only pending proposal as a user, and returns the result's text.
@@ -96,26 +94,36 @@ func (w *World) Answer(c *Client, key string, body map[string]any) (int, string)
 
 // Correcting returns a World in which the clerk has been asked to correct an application.
 func Correcting(t *testing.T) *World {
-	w := New(t)
+	supplement := procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}}
+	review := SampleTask()
+	review.Options = append(review.Options, supplement)
+	w := New(t, func(c *Config) { c.Task = review })
 	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
-	review := &w.Kind.Stages[0]
-	review.Options = append(casestest.Options(), procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}})
-	submit := []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}}
-	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Writes: []string{procedure.Application}, Options: submit,
-		Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
-	w.TaskRows[1].Options = review.Options
-	before := w.Now.Add(-w.Now.Sub(w.TaskRows[1].OpenedAt) / 2)
-	asked := w.TaskRows[1]
-	asked.ID = "XW-ZR-2026-014.8"
-	asked.State = record.TaskDone
-	asked.ClosedAt = &before
-	asked.Answer = procedure.Supplement
-	asked.Label = "退回补正"
-	asked.ActorName, asked.Opinion, asked.Disputed = "示例-李四", "事项写得不清", []string{"title"}
-	w.TaskRows = append(w.TaskRows, asked, record.Task{ID: "XW-ZR-2026-014.9", Case: asked.Case, Kind: asked.Kind, Stage: "correction", Title: "补正材料",
-		Does: "补正材料", State: record.TaskOpen, Options: submit, OpenedAt: w.Now,
-		Holder: procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk}})
+	w.Kind.Stages[0].Options = review.Options
+	correction := CorrectionTask()
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Writes: []string{procedure.Application},
+		Options: correction.Options, Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
+	asking := NewCommand("member", SampleNumber)
+	asking.Opinion = "事项写得不清"
+	asking.Fields = json.RawMessage(`{"disputed":["title"]}`)
+	w.RecordCommand(asking, procedure.TaskAnswered, procedure.Answered{
+		Task: w.OpenTask(SampleNumber, review), Stage: review.Stage, Round: 1, Answer: supplement.Answer, Label: supplement.Label,
+	})
+	correction.Task = CorrectionID
+	w.OpenTask(SampleNumber, correction)
 	return w
+}
+
+// CorrectionID is the id of the clerk's task in the World of Correcting.
+const CorrectionID = SampleNumber + ".10"
+
+// CorrectionTask returns that task without its id.
+func CorrectionTask() procedure.Opened {
+	return procedure.Opened{
+		Stage: "correction", Title: "补正材料", Does: "补正材料",
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}},
+		Holder:  procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk},
+	}
 }
 
 // foreseeing ends a case on the day that is assumed last. Real forecasts are tested with the workflows.
@@ -137,23 +145,6 @@ func PackWith(figures map[string]int64) string {
 	return string(body)
 }
 
-// Notices records the filter without applying it; the store's tests cover filtering.
-func (f *Fake) Notices(_ context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error) {
-	defer f.Lock()()
-	f.Asked = filter
-	return record.Page[record.Notice]{Items: f.NoticeRows, Next: "more"}, nil
-}
-
-func (f *Fake) Notice(_ context.Context, id string) (record.Notice, error) {
-	defer f.Lock()()
-	for _, n := range f.NoticeRows {
-		if n.ID == id {
-			return n, nil
-		}
-	}
-	return record.Notice{}, gone("notice")
-}
-
 func draft(id, user string) record.Draft {
 	return record.Draft{ID: id, User: user, Kind: "admission", Form: []byte(`{}`)}
 }
@@ -163,23 +154,9 @@ func Attachment(id, by string) record.Attachment {
 	return record.Attachment{ID: id, Name: "清单 \"一\".txt", Type: "text/plain", Size: 6, SHA256: "sha", By: by}
 }
 
-// Command returns a completed sample command of a user.
-func Command(id, user string) record.Command {
-	return record.Command{Command: procedure.Command{ID: id, Case: "XW-ZR-2026-014", Actor: procedure.Actor{User: user}}, State: record.CommandDone, Seq: 3}
-}
-
 // Delegation returns a sample delegation that is in force.
 func Delegation(id, from, to string) record.Delegation {
 	return record.Delegation{ID: id, From: from, FromName: "示例-李四", To: to, Begin: "2026-09-01", End: "2026-09-30"}
-}
-
-// Deadlines returns the running deadline of the sample case.
-func Deadlines(t *testing.T) []record.Deadline {
-	t.Helper()
-	d, err := calendar.Official().Deadline(time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone), calendar.Within(calendar.Workdays(15)), nil)
-	require.NoError(t, err)
-	d.Ledger = nil // as recorded
-	return []record.Deadline{{Case: "XW-ZR-2026-014", Clock: "approval", Title: "审批时限", State: "running", Deadline: d}}
 }
 
 // MultipartFile returns a multipart body with one file.
@@ -228,6 +205,9 @@ func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.R
 	return c.Keyed(key, http.MethodPost, "/public/cases", b.Bytes(), "Content-Type", m.FormDataContentType())
 }
 
+// ReportNumber is the number of the first report that is filed.
+const ReportNumber = "XW-BS-2026-001"
+
 // TakesReports publishes the procedure for residents' reports.
 func (w *World) TakesReports() { w.Defines("xw-report", flow.Template("report"), true) }
 
@@ -236,19 +216,20 @@ func (w *World) TakesReports() { w.Defines("xw-report", flow.Template("report"),
 func (w *World) CalledBack() {
 	w.TakesReports()
 	number := Read[residents.PublicReceipt](w.T, w.Client().Reports(LampKey, "xw-report", LampForm)).Number
-	kase := w.CaseRows[number]
-	kase.Version = 1
-	w.CaseRows[number] = kase
 	kind := flow.Template("report").Procedure()
-	for _, t := range []record.Task{
-		{ID: "t1", Stage: "grid", State: record.TaskDone, Answer: "up", Opinion: "内部的理由", ActorName: "示例-顾网"},
-		{ID: "t2", Stage: "local", State: record.TaskDone, Answer: "solved", Opinion: "已经修好", ActorName: "示例-郑八"},
-		{ID: "t3", Stage: "callback", State: record.TaskOpen},
-	} {
-		stage, _ := kind.Stage(t.Stage)
-		t.Case, t.Options, t.ClosedAt, t.Holder.UnitName = number, stage.Options, &w.Now, "槐荫社区"
-		w.TaskRows = append(w.TaskRows, t)
+	open := func(id, name string) {
+		stage, _ := kind.Stage(name)
+		w.OpenTask(number, procedure.Opened{Task: id, Stage: name, Options: stage.Options, Holder: procedure.Holder{UnitName: "槐荫社区"}})
 	}
+	answer := func(id, stage string, answer procedure.Answer, opinion string) {
+		open(id, stage)
+		c := NewCommand("director", number)
+		c.Opinion = opinion
+		w.RecordCommand(c, procedure.TaskAnswered, procedure.Answered{Task: id, Stage: stage, Answer: answer})
+	}
+	answer("t1", "grid", "up", "内部的理由")
+	answer("t2", "local", "solved", "已经修好")
+	open("t3", "callback")
 }
 
 // Calendar2026 returns the calendar's table for 2026 as JSON.
@@ -272,9 +253,11 @@ func (w *World) Stock() {
 	require.NoError(w.T, err)
 	w.Uploaded(Attachment("f1", "clerk"))
 	w.Blobs["sha"] = []byte("内容")
-	w.Commands["c1"] = Command("c1", "clerk")
+	command := NewCommand("clerk", SampleNumber)
+	command.ID = "c1"
+	w.RecordCommand(command, procedure.ClockStarted, ApprovalClock(w.T))
 	w.Delegates(Delegation("g1", "member", "colleague"))
-	w.Deadlines["XW-ZR-2026-014"] = Deadlines(w.T)
+	w.AddSampleLists()
 	w.StockOps()
 	w.StockMessages()
 }
@@ -285,4 +268,15 @@ func APIActions(w *World, schema string) (actions []procedure.Action) {
 		actions = append(actions, procedure.Action(a.(string)))
 	}
 	return actions
+}
+
+// Cosigning returns a World whose open task is one seat of a co-signing (会签). A user has signed in the other seat.
+func Cosigning(t *testing.T, other procedure.Holder, signer string) *World {
+	seat := SampleTask()
+	seat.Sign = procedure.All
+	w := New(t, func(c *Config) { c.Task = seat })
+	w.Kind.Stages[0].Sign = procedure.All
+	seat.Holder = other
+	w.AnswerTask(w.OpenTask(SampleNumber, seat), signer)
+	return w
 }

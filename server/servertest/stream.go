@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -115,8 +114,11 @@ func (l *Listener) Ended() {
 	}
 }
 
-// Change appends an entry to the change feed.
-func (w *World) Change(id int64, number string, seq int64, kind procedure.EventType) {
-	defer w.Lock()()
-	w.changes = append(w.changes, record.Change{ID: id, Case: number, Seq: seq, Type: kind})
+// Touch records an event without effect in a case, and returns its id in the change feed.
+func (w *World) Touch(number string) int64 {
+	w.T.Helper()
+	w.Record(number, procedure.CaseComplained, procedure.Complained{})
+	id, err := w.LastChange(w.T.Context())
+	require.NoError(w.T, err)
+	return id
 }

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"context"
+	"slices"
 
 	"github.com/stretchr/testify/require"
 
@@ -12,7 +13,36 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// town is a database with the units and people of the world, and with the case of the vote. Every test has a copy.
+// person is an account of the town with its one post.
+type person struct {
+	login, name, unit string
+	role              procedure.Role
+}
+
+var people = []person{
+	{"clerk", "示例-孙一", "XW-TJ", procedure.DepartmentClerk},
+	{"office", "示例-钱二", "XW-SG", procedure.AdmissionOffice},
+	{"member", "示例-李四", "XW-CZ", procedure.AdmissionMember},
+	{"colleague", "示例-王五", "XW-CZ", procedure.AdmissionMember},
+	{"street", "示例-周六", "XW-01", procedure.StreetOffice},
+	{"street2", "示例-吴七", "XW-02", procedure.StreetOffice},
+	{"director", "示例-郑八", "0101", procedure.CommunityDirector},
+	{"operator", "示例-冯九", "XW", procedure.Operator},
+	{"admin", "示例-陈十", "XW", procedure.Admin},
+	{"auditor", "示例-褚一", "XW", procedure.Auditor},
+	{"inspector", "示例-郭三", "XW", procedure.Supervision},
+	{"committee", "示例-沈四", "0101", procedure.ElectionCommittee},
+	{"witness", "示例-韩五", "0101", procedure.Witness},
+	{"stranger", "示例-卫二", "HC", procedure.AdmissionOffice},
+}
+
+// Actor returns one of the town's people as the record names them.
+func Actor(login string) procedure.Actor {
+	p := people[slices.IndexFunc(people, func(p person) bool { return p.login == login })]
+	return procedure.Actor{User: p.login, Name: p.name, Unit: p.unit, Role: p.role}
+}
+
+// town is a database with the units and people of the world. Every test has a copy.
 var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) error {
 	for _, u := range []record.Unit{
 		{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
@@ -33,30 +63,12 @@ var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) er
 	if err != nil {
 		return err
 	}
-	for _, p := range []struct {
-		login, name, unit string
-		role              procedure.Role
-	}{
-		{"clerk", "示例-孙一", "XW-TJ", procedure.DepartmentClerk},
-		{"office", "示例-钱二", "XW-SG", procedure.AdmissionOffice},
-		{"member", "示例-李四", "XW-CZ", procedure.AdmissionMember},
-		{"colleague", "示例-王五", "XW-CZ", procedure.AdmissionMember},
-		{"street", "示例-周六", "XW-01", procedure.StreetOffice},
-		{"street2", "示例-吴七", "XW-02", procedure.StreetOffice},
-		{"director", "示例-郑八", "0101", procedure.CommunityDirector},
-		{"operator", "示例-冯九", "XW", procedure.Operator},
-		{"admin", "示例-陈十", "XW", procedure.Admin},
-		{"auditor", "示例-褚一", "XW", procedure.Auditor},
-		{"inspector", "示例-郭三", "XW", procedure.Supervision},
-		{"committee", "示例-沈四", "0101", procedure.ElectionCommittee},
-		{"witness", "示例-韩五", "0101", procedure.Witness},
-		{"stranger", "示例-卫二", "HC", procedure.AdmissionOffice},
-	} {
+	for _, p := range people {
 		if err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role)); err != nil {
 			return err
 		}
 	}
-	return fileVote(ctx, s)
+	return nil
 }}
 
 // Post returns a post that a user has held since the start of the year.

@@ -1,5 +1,6 @@
 // Package servertest is the fixture of the API's tests: a small district on the real store, with a fake engine, behind the real server and the
-// modules of the core. It imports no feature; each feature has a package that adds itself.
+// modules of the core. It imports no feature; each feature has a package that adds itself. Tests arrange cases with builders that append
+// real events, and pass in the procedures that they need.
 package servertest
 
 import (
@@ -7,8 +8,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -19,75 +23,103 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases/casestest"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election"
 	"gongzhi/server/rest"
 	"gongzhi/store"
+	"gongzhi/store/storetest"
 )
 
 // Password is the password of every account.
 const Password = "Yunting-2026-xw"
 
+// Monday is the World's case time, 21 September 2026.
+var Monday = time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
+
 // World is a small district with one case in it, and a server in front of it.
 type World struct {
-	*Fake
+	*store.Store
+	Engine
 	T         *testing.T
 	App       *App
 	Log       *bytes.Buffer
-	Kind      procedure.Procedure
+	Kind      procedure.Procedure // of the sample case; a test may change it between two requests
+	TaskID    string              // the open task of the sample case
+	Broken    error               // what reading a case fails with
 	Vitals    fakeVitals
 	Inspector fakeInspector
 	Incident  string // one of those in stock
 	Robot     robot
-	TaskID    string
-	doneID    string
+	reader    reader
+
+	mu    sync.Mutex // guards the fields below
+	Now   time.Time  // engine time
+	Clock procedure.Clock
+	Blobs map[string][]byte
 }
 
-// New returns a World for one test. It has only the features that a change adds to Config.Features.
+// New returns a World with the sample case. It has only the features and built-in procedures that a change adds.
 func New(t *testing.T, change ...func(*Config)) *World {
 	t.Helper()
-	f := newFake()
-	w := &World{Fake: f, T: t, Log: &bytes.Buffer{}, Kind: casestest.Procedure(), TaskID: "XW-ZR-2026-014.7", doneID: "XW-ZR-2026-014.3"}
-	f.Now, f.Clock = time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone), procedure.RealClock()
-	now := func() time.Time { defer f.Lock()(); return f.Now }
-	f.Store = town.Copy(t, store.Options{Now: now, Kinds: map[procedure.Kind]string{consent.Kind: "改造事项表决", "admission": "社区工作准入"},
-		Intakes: map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(nil)}})
-	require.NoError(t, f.SealWith(t.Context(), [32]byte{1}))
-	number := "XW-ZR-2026-014"
-	f.CaseRows[number] = record.Case{Number: number, Kind: "admission", KindName: "社区工作准入", Title: "摸底登记", State: procedure.Running,
-		District: "XW", Unit: "XW-TJ", UnitName: "区统计局", Seq: 7}
-	f.Paths[number] = "/YT/XW/XW-TJ/"
-	finance := procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: procedure.AdmissionMember, RoleName: "联审成员"}
-	due, at := time.Date(2026, 9, 24, 0, 0, 0, 0, calendar.Zone), f.Now.Add(-time.Hour)
-	f.TaskRows = []record.Task{
-		{ID: w.doneID, Case: number, CaseTitle: "摸底登记", Kind: "admission", Stage: "file", Title: "补正", State: record.TaskDone,
-			Holder: procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk}, ClosedAt: &at, ActorName: "示例-孙一", Label: "提交"},
-		{ID: w.TaskID, Case: number, CaseTitle: "摸底登记", Kind: "admission", Stage: "review", Title: "会审", Does: "填报会审意见", Round: 1,
-			State: record.TaskOpen, Holder: finance, Options: casestest.Options(), Due: &due, Day: "2026-09-23", OpenedAt: at},
+	w, c := configure(t, change)
+	w.TaskID = sampleTaskID
+	if reflect.DeepEqual(c.Case, SampleCase()) && reflect.DeepEqual(c.Task, SampleTask()) {
+		w.open(&sampleTown, c)
+		return w
 	}
-	f.CopyRows = []record.Copy{{ID: number + ".5", Case: number, To: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}}}
-	f.NoticeRows = []record.Notice{
-		{ID: number + ".n6", Case: number, District: "XW", Title: "方案公示", From: at, Until: "2026-09-20", Objections: "2026-09-21"},
-		{ID: "XW.2026.2", District: "XW", Version: "2026.2", ReplacedBy: "2026.3", Title: "社区工作清单（2026.2）", From: at},
-	}
-	f.ListRows = []record.ListVersion{
-		{District: "XW", Version: "2026.3", Items: []procedure.ListItem{{No: "20", Title: "APP 下载率", Kind: "negative", Keywords: []string{"扫码率"}}, {No: "21", Title: "摸底", Kind: "assist"}}},
-		{District: "XW", Version: "2026.2", Items: []procedure.ListItem{{No: "20", Title: "APP 下载率", Kind: "negative"}, {No: "3", Title: "居务公开", Kind: "duty"}}},
-	}
+	w.open(&town, c)
+	require.NoError(t, fileSample(t.Context(), w.Store, c))
+	return w
+}
+
+// configure returns a World without a store, and its configuration after the changes.
+func configure(t *testing.T, change []func(*Config)) (*World, Config) {
+	w := &World{T: t, Log: &bytes.Buffer{}, Kind: casestest.Procedure(), Now: Monday, Clock: procedure.RealClock(), Blobs: map[string][]byte{}}
+	w.reader.w = w
 	c := Config{
-		Reader: f, Drafts: f, Logins: f, SSO: obliging{}, Rehearser: &Rehearsing{},
-		Catalog: func() []procedure.Procedure { return append([]procedure.Procedure{w.Kind}, f.Catalog()...) },
-		Intakes: map[procedure.Kind]procedure.Intake{"admission": Intake{}},
-		Now:     now, Clock: func() procedure.Clock { defer f.Lock()(); return f.Clock },
-		Demo: true, DemoClock: jumper{f}, DemoFaults: &fakeFaults{},
+		Case: SampleCase(), Task: SampleTask(), Intakes: map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake{}},
+		Reader: &w.reader, SSO: obliging{}, Rehearser: &Rehearsing{}, Demo: true, DemoClock: jumper{w}, DemoFaults: &fakeFaults{},
 	}
 	for _, apply := range change {
 		apply(&c)
 	}
+	return w, c
+}
+
+// open gives a World its copy of a database, and its services.
+func (w *World) open(database *storetest.Template, c Config) {
+	names := map[procedure.Kind]string{}
+	for _, p := range w.builtIn(c.Procedures) {
+		names[p.Kind] = p.Name
+	}
+	w.Store = database.Copy(w.T, store.Options{Now: w.engineTime, Kinds: names, Intakes: maps.Clone(c.Intakes)})
+	require.NoError(w.T, w.SealWith(w.T.Context(), storetest.SealKey))
+	w.Engine.store = w.Store
+	w.reader.Reader = w.Store.Reader()
 	w.assemble(c)
-	return w
+}
+
+// builtIn returns a test's procedures after the sample one, unless one of them takes its place.
+func (w *World) builtIn(procedures []procedure.Procedure) []procedure.Procedure {
+	if slices.ContainsFunc(procedures, func(p procedure.Procedure) bool { return p.Kind == w.Kind.Kind }) {
+		return procedures
+	}
+	return append([]procedure.Procedure{w.Kind}, procedures...)
+}
+
+// Lock locks the clocks and the blobs, and returns the function that unlocks them.
+func (w *World) Lock() func() {
+	w.mu.Lock()
+	return w.mu.Unlock
+}
+
+func (w *World) engineTime() time.Time {
+	defer w.Lock()()
+	return w.Now
+}
+
+func (w *World) caseClock() procedure.Clock {
+	defer w.Lock()()
+	return w.Clock
 }
 
 // lockedWriter lets several goroutines log.

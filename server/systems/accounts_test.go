@@ -37,9 +37,9 @@ func succeeds(c *servertest.Client, method, path string, body any) {
 	require.Less(c.T, r.Code, 300, r.Body.String())
 }
 
-func withHotline(t *testing.T, hosts string) *servertest.World {
+func withHotline(t *testing.T, hosts string, change ...func(*servertest.Config)) *servertest.World {
 	t.Helper()
-	w := servertest.New(t, servertest.WithSystems(hosts))
+	w := servertest.New(t, append(change, servertest.WithSystems(hosts))...)
 	succeeds(w.As("admin"), post, "/service-accounts", settings("code", "hotline"))
 	return w
 }
@@ -176,13 +176,13 @@ func TestRequestsAreLimited(t *testing.T) {
 
 func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	t.Parallel()
-	w := withHotline(t, "")
+	w := withHotline(t, "", servertest.FiledBy("street")) // the clerk is responsible for the systems, which would be recused from his case
 	_, c := issue(w, 1)
 	filing := func(title string) servertest.Object {
 		return servertest.Object{"kind": "admission", "reference": "RX-1", "form": servertest.Object{"title": title}}
 	}
 	filed := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底")))
-	by := w.Commands[filed.Command].Actor
+	by := w.Commands()[filed.Command].Actor
 	require.Equal(t, []string{"service:hotline", "12345 热线", "clerk"}, []string{by.User, by.Name, by.Responsible})
 	require.Equal(t, filed.Number, servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number, "under another key")
 	servertest.RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
@@ -192,7 +192,7 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	require.Empty(t, by.Issuer)
 	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "responsible", "member"))
 	later := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", servertest.Object{"kind": "admission", "form": servertest.Object{"title": "再摸底"}}))
-	recusal := procedure.Recusal{Applicant: new(w.Commands[later.Command].Actor)}
+	recusal := procedure.Recusal{Applicant: new(w.Commands()[later.Command].Actor)}
 	for user, recused := range map[string]bool{"clerk": true, "member": true, "office": false} {
 		require.Equal(t, recused, recusal.Reason(procedure.Person{User: user}, "") != "", user)
 	}
@@ -202,7 +202,8 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	servertest.RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
 	answer := servertest.Object{"action": "answer", "answer": "agree"}
 	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
-	w.TaskRows[1].Holder = procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
+	system := procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
+	w.Record(servertest.SampleNumber, procedure.TaskMoved, procedure.Moved{Task: w.TaskID, How: procedure.ActTransfer, Holder: system})
 	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "transfer", "target": servertest.Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")
 	succeeds(city, post, w.TaskPath(w.TaskID)+"/actions", answer)
 }

@@ -37,7 +37,7 @@ func TestAnAnswerThatNeedsItsForm(t *testing.T) {
 	w := servertest.Correcting(t)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Asks = []string{"title"}
 	answer := func(form string) *httptest.ResponseRecorder {
-		return w.As("clerk").Do(http.MethodPost, w.TaskPath("XW-ZR-2026-014.9")+"/actions", `{"action":"answer","answer":"submit"`+form+`}`)
+		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.CorrectionID)+"/actions", `{"action":"answer","answer":"submit"`+form+`}`)
 	}
 	servertest.RefusedWith(t, answer(""), 422, "form.required")
 	delete(w.App.Cases.Intakes, "admission")
@@ -103,9 +103,10 @@ func TestUploadsThatAreNone(t *testing.T) {
 func TestListsThatAreNotTaken(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
+	w.AddSampleLists()
 	const table = "事项,类别,社区做什么\n下载率指标,负面,拒绝\n"
 	bring := func(file string, more ...string) *httptest.ResponseRecorder {
-		return w.As("office").Brings("/lists/XW/versions", file, append(more, "accept", "true", "base", w.ListRows[0].Version)...)
+		return w.As("office").Brings("/lists/XW/versions", file, append(more, "accept", "true", "base", w.ListOf("").Version)...)
 	}
 	require.Equal(t, 4, bring(table, "answers", "{").Code/100)
 	require.Equal(t, 400, bring(table, "why", "一\n二").Code)
@@ -143,12 +144,12 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	r = register(map[string]any{"communities": []string{"01\n01"}})
 	require.Contains(t, r.Body.String(), "communities[0]", "two lines where one belongs, inside a list")
 
-	w.App.Cases.Intakes["admission"], w.Paths[purchasestest.Bought] = unsigned{}, "/YT/XW/XW-01/"
+	w.App.Cases.Intakes["admission"] = unsigned{}
+	w.CopyToStreet()
 	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": purchasestest.Bought}), 422, contracts.CodePurchase).Detail, "不是本街道")
-	kase := w.CaseRows[purchasestest.Bought]
-	kase.Unit = "XW-01"
-	w.CaseRows[purchasestest.Bought] = kase
-	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": purchasestest.Bought}), 409, contracts.CodePurchase).Detail, "还没有签订")
+	own := servertest.SampleCase()
+	own.Filing.Initiator = servertest.Actor("street")
+	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": w.FileCase(own)}), 409, contracts.CodePurchase).Detail, "还没有签订")
 
 	w = newWorld(t)
 	w.Exec("UPDATE units SET disabled = ? WHERE code = 'XW-01'", true)
@@ -159,7 +160,7 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 // TestWhatIsNotThere: the refusal names the cause. TestAccess has for each of these routes a request that passes.
 func TestWhatIsNotThere(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newWorld(t, servertest.FiledBy("street"))
 	w.Stock()
 	purchasestest.Proven(w)
 	const get, post = http.MethodGet, http.MethodPost

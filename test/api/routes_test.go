@@ -22,13 +22,16 @@ type sample struct {
 	upload, streaming bool
 	roll              map[string]string // fields of a form with the file of a roll
 	file              string            // another file than a roll
+	config            func(*servertest.Config)
 	prepare           func(*servertest.World)
 	vote              func(*testing.T) *pollstest.Voting // the vote that the route is about
-	election          func(*testing.T) *servertest.Stored
+	election          func(*testing.T) *servertest.World
 }
 
 // shared tells whether a sample needs nothing but what every world has in stock.
-func (s sample) shared() bool { return s.vote == nil && s.election == nil && s.prepare == nil }
+func (s sample) shared() bool {
+	return s.vote == nil && s.election == nil && s.config == nil && s.prepare == nil
+}
 
 // world is where a sample is tried. A receipt gets its number there.
 func (s sample) world(t *testing.T) (*servertest.World, sample) {
@@ -39,9 +42,13 @@ func (s sample) world(t *testing.T) (*servertest.World, sample) {
 		return v.World, s
 	}
 	if s.election != nil {
-		return s.election(t).World, s
+		return s.election(t), s
 	}
-	w := newWorld(t)
+	var change []func(*servertest.Config)
+	if s.config != nil {
+		change = append(change, s.config)
+	}
+	w := newWorld(t, change...)
 	w.Stock()
 	s.path = withIncident(w, s.path)
 	if s.prepare != nil {

@@ -316,11 +316,11 @@ func residentSamples() map[string]sample {
 		"filePublicly":      {path: "/public/cases", prepare: (*servertest.World).TakesReports, roll: map[string]string{"kind": "xw-report", "form": servertest.LampForm}},
 		"followCase":        {path: "/public/cases/follow", prepare: (*servertest.World).CalledBack, body: code + `}`},
 		"computeForm":       {path: "/public/forms/computed", prepare: (*servertest.World).TakesReports, body: `{"kind":"xw-report","form":"{}"}`},
-		"issueSlip":         {path: "/cases/" + servertest.CorrectedCase + "/slip", by: "director", prepare: (*servertest.World).AskedToCorrect},
+		"issueSlip":         {path: "/cases/" + servertest.ReportNumber + "/slip", by: "director", prepare: (*servertest.World).AskedToCorrect},
 		"correctAsResident": {path: "/public/cases/correction", prepare: (*servertest.World).AskedToCorrect, roll: map[string]string{
 			"code": residents.CodeOf(servertest.LampKey), "task": "t1", "answer": "submit", "form": servertest.LampForm, "opinion": "不用补"}},
 		"answerAsResident": {path: "/public/cases/answer", prepare: (*servertest.World).CalledBack, body: code + `,"task":"t3","answer":"satisfied"}`},
-		"residentLetter":   {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"1"}`},
+		"residentLetter":   {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"7"}`},
 	}
 }
 
@@ -353,7 +353,7 @@ func samples(w *servertest.World) map[string]sample {
 		"caseEvents":      {path: n + "/events", by: "member"},
 		"caseDeadline":    {path: n + "/deadlines/approval", by: "office"},
 		"verifyCase":      {path: n + "/verify", by: "auditor"},
-		"exportCase":      {path: n + "/archive.zip", by: "auditor", body: `{}`, prepare: func(w *servertest.World) { clear(w.EventRows) }},
+		"exportCase":      {path: n + "/archive.zip", by: "auditor", body: `{}`},
 		"archiveKey":      {path: "/public/archive-keys/XW-ZR-2026-014"},
 		"actOnCase":       {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
 		"tasks":           {path: "/tasks", by: "member"},
@@ -363,8 +363,8 @@ func samples(w *servertest.World) map[string]sample {
 		"actOnTask":       {path: w.TaskPath(w.TaskID) + "/actions", by: "member", body: `{"action":"answer","answer":"agree"}`},
 		"checkCorrection": {path: w.TaskPath(w.TaskID) + "/check", by: "member", body: `{"form":{}}`,
 			prepare: func(w *servertest.World) { w.Kind.Stages[0].Corrects = true }},
-		"copies":      {path: "/copies", by: "street"},
-		"readCopy":    {path: "/copies/XW-ZR-2026-014.5/read", by: "street"},
+		"copies":      {path: "/copies", by: "street", prepare: (*servertest.World).CopyToStreet},
+		"readCopy":    {path: "/copies/" + servertest.CopyID + "/read", by: "street", prepare: (*servertest.World).CopyToStreet},
 		"command":     {path: "/commands/c1", by: "clerk"},
 		"lists":       {path: "/lists", by: "street"},
 		"list":        {path: "/lists/XW/versions/current", by: "street"},
@@ -494,33 +494,41 @@ func signInSamples() map[string]sample {
 func offerSamples() map[string]sample {
 	evaluation := "/cases/" + purchasestest.Bought + "/evaluation"
 	path := "/cases/" + purchasestest.Bought + "/offers"
+	bought := servertest.FiledBy("street")
 	return map[string]sample{
 		"caseArchive":    {path: "/cases/" + purchasestest.Bought + "/archive", by: "clerk"},
 		"caseLots":       {path: "/cases/" + purchasestest.Bought + "/lots", by: "clerk"},
 		"casePlacements": {path: "/cases/" + purchasestest.Bought + "/placements", by: "clerk"},
-		"placeNotice": {path: "/cases/" + purchasestest.Bought + "/placements", by: "street", body: `{"notice":"n1","retract":true}`, prepare: func(w *servertest.World) {
-			purchasestest.Invites(w)
-			w.NoticeRows = []record.Notice{{ID: "n1", Case: purchasestest.Bought, Title: "采购公告"}}
-		}},
+		"placeNotice": {path: "/cases/" + purchasestest.Bought + "/placements", by: "street", body: `{"notice":"n1","retract":true}`,
+			config: bought, prepare: func(w *servertest.World) {
+				purchasestest.Invites(w)
+				w.Record(purchasestest.Bought, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "采购公告"})
+			}},
 		"caseLetters": {path: "/cases/" + purchasestest.Bought + "/letters", by: "clerk"},
-		"registerLetter": {path: "/cases/" + purchasestest.Bought + "/letters/LETTER", by: "street", body: `{"holds":true}`, status: 201, prepare: func(w *servertest.World) {
-			m := purchasestest.Invites(w)
-			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("steps", "评审有误").Code)
-			w.Exec("UPDATE supplier_letters SET id = 'LETTER'")
-		}},
-		"suppliers":            {path: "/suppliers", by: "street"},
-		"judgeMandate":         {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
-		"mandateFile":          {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", prepare: purchasestest.Proven},
-		"giveResetCode":        {path: "/suppliers/SUPPLIER/reset", by: "street", prepare: purchasestest.Proven},
+		"registerLetter": {path: "/cases/" + purchasestest.Bought + "/letters/LETTER", by: "street", body: `{"holds":true}`, status: 201,
+			config: bought, prepare: func(w *servertest.World) {
+				m := purchasestest.Invites(w)
+				require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("steps", "评审有误").Code)
+				w.Exec("UPDATE supplier_letters SET id = 'LETTER'")
+			}},
+		"suppliers": {path: "/suppliers", by: "street"},
+		"judgeMandate": {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`,
+			config: bought, prepare: purchasestest.Proven},
+		"mandateFile":          {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", config: bought, prepare: purchasestest.Proven},
+		"giveResetCode":        {path: "/suppliers/SUPPLIER/reset", by: "street", config: bought, prepare: purchasestest.Proven},
 		"requestSupplierReset": {path: "/supplier-resets", by: "street", body: `{"code":"` + purchasestest.Sunny + `"}`},
 		"supplierResets":       {path: "/supplier-resets", by: "street"},
-		"decideSupplierReset":  {path: "/supplier-resets/RESET", by: "inspector", body: `{"confirmed":true}`, prepare: purchasestest.Proven},
-		"caseEvaluation":       {path: evaluation, by: "clerk"},
-		"computeEvaluation":    {path: evaluation, by: "member", body: `{"form":{}}`, prepare: purchasestest.Evaluates},
-		"inviteMember":         {path: evaluation + "/links", by: "member", body: `{"name":"岑评","form":{"judges":[{"name":"岑评"}]}}`, prepare: purchasestest.Evaluates},
-		"changeMember":         {path: evaluation + "/members", by: "member", body: `{"name":"岑评","action":"replace","why":"生病"}`, status: 204, prepare: purchasestest.Evaluates},
-		"caseOffers":           {path: path, by: "clerk"},
-		"offerFile": {path: path + "/1/files/1", by: "street", prepare: func(w *servertest.World) {
+		"decideSupplierReset": {path: "/supplier-resets/RESET", by: "inspector", body: `{"confirmed":true}`,
+			config: bought, prepare: purchasestest.Proven},
+		"caseEvaluation": {path: evaluation, by: "clerk"},
+		"computeEvaluation": {path: evaluation, by: "member", body: `{"form":{}}`,
+			config: bought, prepare: purchasestest.Evaluates},
+		"inviteMember": {path: evaluation + "/links", by: "member", body: `{"name":"岑评","form":{"judges":[{"name":"岑评"}]}}`,
+			config: bought, prepare: purchasestest.Evaluates},
+		"changeMember": {path: evaluation + "/members", by: "member", body: `{"name":"岑评","action":"replace","why":"生病"}`, status: 204,
+			config: bought, prepare: purchasestest.Evaluates},
+		"caseOffers": {path: path, by: "clerk"},
+		"offerFile": {path: path + "/1/files/1", by: "street", config: bought, prepare: func(w *servertest.World) {
 			m := purchasestest.Invites(w)
 			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "", "响应.txt:明细").Code)
 			m.Opens()

@@ -17,7 +17,6 @@ func hasCashier(w *servertest.World) {
 func hasAssistant(w *servertest.World) {
 	w.Hires("aide", "示例-蒋拟", "XW-TJ", procedure.Assistant)
 	require.NoError(w.T, w.SavePost(w.T.Context(), record.Post{ID: "p-aide2", User: "aide", Unit: "XW-CZ", Role: procedure.Assistant, From: "2026-01-01"}))
-	w.Paths["XW-ZR-2026-014"] = "/YT/XW/XW-CZ/"
 	_, err := w.SavePreparation(w.T.Context(), record.Preparation{ID: "prepared", State: record.PreparationWaiting, Unit: "XW-TJ",
 		Role: procedure.DepartmentClerk, Kind: "admission", By: "aide", At: servertest.Monday})
 	require.NoError(w.T, err)

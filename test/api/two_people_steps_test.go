@@ -52,14 +52,9 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			return secondAct{v.World, "street", poll + "/certified", servertest.Certificate}
 		},
 		"co-signing": func(t *testing.T) secondAct {
-			w := servertest.New(t)
+			w := servertest.Cosigning(t, procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}, "street")
 			w.TakesOver("street")
 			w.TakesOver("member")
-			w.Kind.Stages[0].Sign, w.TaskRows[1].Sign = procedure.All, procedure.All
-			signed := w.TaskRows[1]
-			signed.ID, signed.State, signed.ActorUser, signed.ClosedAt = signed.Case+".8", record.TaskDone, "street", &w.Now
-			signed.Holder = procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
-			w.TaskRows = append(w.TaskRows, signed)
 			return secondAct{w, "member", w.TaskPath(w.TaskID) + "/actions", `{"action":"answer","answer":"agree"}`}
 		},
 		"batch": func(t *testing.T) secondAct {

@@ -19,11 +19,11 @@ import (
 	"gongzhi/server/servertest"
 )
 
-func entersCount(w *servertest.Stored, login string) *httptest.ResponseRecorder {
+func entersCount(w *servertest.World, login string) *httptest.ResponseRecorder {
 	return w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75))
 }
 
-func electionAccountNotes(w *servertest.Stored) []cases.AccountNote {
+func electionAccountNotes(w *servertest.World) []cases.AccountNote {
 	return servertest.Read[cases.CaseDetail](w.T, w.As("auditor").Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).AccountNotes
 }
 
@@ -116,9 +116,10 @@ func TestOneAdministratorDoesNotEnterAPaperBallotAlone(t *testing.T) {
 func TestAConfirmingStageNeedsAnotherPerson(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Kind.Stages[0].Confirms, w.TaskRows[0].ActorUser, w.TaskRows[0].Seq, w.TaskRows[0].ClosedAt = []string{"file"}, "clerk", 3, &w.Now
+	w.Kind.Stages[0].Confirms = []string{"file"}
 	w.TakesOver("clerk")
 	w.TakesOver("member")
+	w.AnswerTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "clerk")
 	answer := func(login string) *httptest.ResponseRecorder {
 		return w.As(login).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`)
 	}

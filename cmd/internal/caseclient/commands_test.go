@@ -63,14 +63,14 @@ func TestStartFilesOnceAlthoughAResponseIsLost(t *testing.T) {
 	for range 2 {
 		out, err := s.run(byteOrderMark+`{"title":"摸底"}`, "start", "admission", "--form", "-", "--reference", "RX-1", "--file", file)
 		require.NoError(t, err)
-		require.Equal(t, "XW-ZR-2026-002\n", out)
+		require.Equal(t, "XW-ZR-2026-015\n", out)
 	}
 	require.EqualValues(t, 3, filings.Load())
-	require.Len(t, w.Commands, 1)
+	require.Len(t, w.Commands(), 1)
 
 	out, err := s.run("", "list")
 	require.NoError(t, err)
-	require.Regexp(t, `^编号 .*\nXW-ZR-2026-002 .*\nXW-ZR-2026-014 .*摸底登记\n$`, out)
+	require.Regexp(t, `^编号 .*\nXW-ZR-2026-015 .*\nXW-ZR-2026-014 .*摸底登记\n$`, out)
 	out, err = s.run("", "show", "ＸＷ－ＺＲ－２０２６－０１４")
 	require.NoError(t, err)
 	require.Regexp(t, `待办 +XW-ZR-2026-014.7 .*「会审」`, out)

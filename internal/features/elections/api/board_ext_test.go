@@ -21,7 +21,7 @@ import (
 )
 
 // announce records a result as the workflow does once the witness has confirmed it.
-func announce(t *testing.T, w *servertest.Stored, number string, counted procedure.Counted) {
+func announce(t *testing.T, w *servertest.World, number string, counted procedure.Counted) {
 	t.Helper()
 	kase, err := w.Store.Case(t.Context(), access.Everything, number)
 	require.NoError(t, err)

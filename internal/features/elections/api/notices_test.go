@@ -23,7 +23,7 @@ import (
 )
 
 // hang appends events to the election, with the names that the recorder adds.
-func hang(v *servertest.Stored, t *testing.T, payloads ...any) {
+func hang(v *servertest.World, t *testing.T, payloads ...any) {
 	t.Helper()
 	for i, payload := range payloads {
 		kind := procedure.NoticePosted

@@ -19,18 +19,18 @@ import (
 
 const electionPath = "/elections/" + electionstest.ElectionNumber
 
-func enterSheet(t *testing.T, w *servertest.Stored, login, body string) electionapi.CountSheetView {
+func enterSheet(t *testing.T, w *servertest.World, login, body string) electionapi.CountSheetView {
 	t.Helper()
 	return servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, electionPath+"/ballots/1/sheets", body))
 }
 
-func firstBallot(t *testing.T, w *servertest.Stored, login string) electionapi.ElectionBallot {
+func firstBallot(t *testing.T, w *servertest.World, login string) electionapi.ElectionBallot {
 	t.Helper()
 	return servertest.Read[electionapi.ElectionBoard](t, w.As(login).Do(http.MethodGet, electionPath, nil)).Ballots[0]
 }
 
 // archivedSheets returns the texts of the count sheets in the archive that somebody exports.
-func archivedSheets(t *testing.T, w *servertest.Stored, login string) (text string) {
+func archivedSheets(t *testing.T, w *servertest.World, login string) (text string) {
 	t.Helper()
 	r := w.As(login).Do(http.MethodPost, "/cases/"+electionstest.ElectionNumber+"/archive.zip", "{}")
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())

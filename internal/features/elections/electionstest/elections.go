@@ -18,13 +18,13 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
-	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
+	"gongzhi/procedure/election/departure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/election/recall"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -36,7 +36,7 @@ const (
 )
 
 // OnTheDay returns an election on its day: the roll is settled, and nobody has voted yet.
-func OnTheDay(t *testing.T) *servertest.Stored {
+func OnTheDay(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Enrolled(t)
 	_, err := Store(w).SettleElectorate(t.Context(), ElectionNumber)
@@ -45,7 +45,7 @@ func OnTheDay(t *testing.T) *servertest.Stored {
 }
 
 // Refilling returns a by-election after that election, without a roll yet.
-func Refilling(t *testing.T) *servertest.Stored {
+func Refilling(t *testing.T) *servertest.World {
 	t.Helper()
 	w := OnTheDay(t)
 	form := byelection.Form{Size: 5, Stay: []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}}}
@@ -61,7 +61,7 @@ const VotersFile = "姓名,证件号码,居民小组,房号,类别,登记参选\
 	"示例-吴四,990101200811230043,2组,5-2-102,本地户籍,是\n"
 
 // Enrolled returns an election with an imported roll.
-func Enrolled(t *testing.T) *servertest.Stored {
+func Enrolled(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
 	Bring(w, t, "committee", ElectionNumber, VotersFile, map[string]string{"accept": "true"})
@@ -69,7 +69,7 @@ func Enrolled(t *testing.T) *servertest.Stored {
 }
 
 // Bring imports a roll through the API as a user.
-func Bring(v *servertest.Stored, t *testing.T, login, number, file string, fields map[string]string) {
+func Bring(v *servertest.World, t *testing.T, login, number, file string, fields map[string]string) {
 	t.Helper()
 	r := v.As(login).Roll("/elections/"+number+"/roll", "名单.csv", []byte(file), fields)
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
@@ -80,9 +80,9 @@ const ElectionNumber = "XW-XJ-2026-001"
 
 // Electing returns a world in which the residents of 槐荫 have voted, and nobody has entered a count
 // sheet yet.
-func Electing(t *testing.T) *servertest.Stored {
+func Electing(t *testing.T) *servertest.World {
 	t.Helper()
-	v := servertest.NewStored(t, With)
+	v := servertest.NewVote(t, With)
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
 	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,
@@ -91,41 +91,31 @@ func Electing(t *testing.T) *servertest.Stored {
 	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, ElectionNumber, Files(v, t, election.Kind, "XJ", form, facts))
-	told := procedure.NewEvent(procedure.CaseCopied, servertest.Monday, procedure.SystemEngine, "", procedure.Copied{Copy: ElectionNumber + ".2", Why: "请做好准备",
+	v.Record(ElectionNumber, procedure.CaseCopied, procedure.Copied{Copy: ElectionNumber + ".2", Why: "请做好准备",
 		To: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}})
-	told.Case, told.Seq = ElectionNumber, 2
-	_, err = v.Store.Append(t.Context(), ElectionNumber, []procedure.Event{told})
-	require.NoError(t, err)
 	acts, opening := Tallying(v, t)
 	require.NoError(t, acts.OpenBallot(t.Context(), opening))
 	return v
 }
 
 // Files files an election case as the street office, and returns its number.
-func Files(v *servertest.Stored, t *testing.T, kind procedure.Kind, prefix string, form, facts any) string {
+func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string, form, facts any) string {
 	t.Helper()
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
-	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
-	c := record.Command{Request: "digest"}
-	c.ID, c.Action, c.Actor, c.At = "file-"+string(kind), procedure.ActStart, by, servertest.Monday
-	c.Filing = &procedure.Filing{Kind: kind, Version: 1, District: "XW", Initiator: by, Pack: pack.ID, Clock: procedure.RealClock(), Figures: procedure.Figures(pack)}
-	c.Filing.Facts, err = json.Marshal(facts)
+	require.Contains(t, v.App.Cases.Intakes, kind, "With must add the procedure")
+	filing := procedure.Filing{Kind: kind, Version: 1, District: "XW", Initiator: servertest.Actor("street"), Pack: pack.ID,
+		Clock: procedure.RealClock(), Figures: procedure.Figures(pack)}
+	filing.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
-	stored, _, err := v.Store.StartCase(t.Context(), record.StartCase{Command: c, Prefix: prefix, Title: string(kind), Form: raw})
-	require.NoError(t, err)
-	started := procedure.NewEvent(procedure.CaseStarted, servertest.Monday, by, "", procedure.Started{Filing: *stored.Filing, Title: string(kind)})
-	started.Case, started.Seq = stored.Case, 1
-	_, err = v.Store.Append(t.Context(), stored.Case, []procedure.Event{started})
-	require.NoError(t, err)
-	return stored.Case
+	return v.FileCase(servertest.Case{Filing: filing, Prefix: prefix, Title: string(kind), Form: string(raw)})
 }
 
 // Tallying returns the activities and the input with which the workflow would open and count the first
 // ballot.
-func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Opening) {
+func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Opening) {
 	filing, err := v.Store.CaseFiling(t.Context(), ElectionNumber)
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
@@ -133,7 +123,9 @@ func Tallying(v *servertest.Stored, t *testing.T) (*count.Activities, count.Open
 	acts := &count.Activities{Store: Store(v), Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
 	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (electing.Elector, error) {
-		return struct{ electing.Elector }{catalog.Intakes(storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}})[k].(electing.Elector)}, nil // no RollChecker: this intake has nothing to read from
+		reads := storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}}
+		intakes := map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(reads), byelection.Kind: byelection.Intake(reads)}
+		return struct{ electing.Elector }{intakes[k].(electing.Elector)}, nil // no RollChecker: this intake has nothing to read from
 	}}
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
@@ -147,8 +139,12 @@ func CountSheet(returned int) string {
 	return string(raw)
 }
 
-// With adds elections to a world.
+// With adds elections to a world: the handlers, and the procedures that their tests file.
 func With(c *servertest.Config) {
+	servertest.WithProcedure(election.Procedure(), election.Intake(nil))(c)
+	servertest.WithProcedure(byelection.Procedure(), byelection.Intake(nil))(c)
+	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
+	servertest.WithProcedure(recall.Procedure(), recall.Intake(nil))(c)
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a, s := w.App, electionstore.New(w.Store)
 		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s,
@@ -169,7 +165,7 @@ func Voters(from, to int) []electorate.Elector {
 }
 
 // Store returns the store of elections on a world's database.
-func Store(v *servertest.Stored) *electionstore.Store { return electionstore.New(v.Store) }
+func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Store) }
 
 // storedRolls lets an intake read the voters' rolls, and nothing else.
 type storedRolls struct {

@@ -1,33 +1,23 @@
 package electionstest
 
 import (
-	"context"
 	"testing"
 
-	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/server/servertest"
+	"gongzhi/store"
 )
 
 // WithHistory is Electing with an intake that can read the election's event log.
-func WithHistory(t *testing.T) *servertest.Stored {
+func WithHistory(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
-	w.App.Cases.Intakes[election.Kind] = election.Intake(storedHistory{world: w})
+	w.App.Cases.Intakes[election.Kind] = election.Intake(storedHistory{Reader: w.Store.Reader()})
 	return w
 }
 
-// storedHistory lets an intake read events and the calendar, and nothing else.
+// storedHistory lets an intake read what the core store has, such as events and the calendar, and nothing else.
 type storedHistory struct {
-	procedure.Reads
-	world *servertest.Stored
-}
-
-func (h storedHistory) Events(ctx context.Context, number string, after int64, limit int) ([]procedure.Event, error) {
-	return h.world.Store.Events(ctx, number, after, limit)
-}
-
-func (h storedHistory) Calendar(ctx context.Context, version string) (*calendar.Calendar, error) {
-	return h.world.App.Reader.Calendar(ctx, version)
+	*store.Reader
+	otherReads
 }

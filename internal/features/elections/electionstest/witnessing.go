@@ -12,7 +12,7 @@ import (
 )
 
 // Witnessing returns an election whose ballot is counted and waits for the witness.
-func Witnessing(t *testing.T) *servertest.Stored {
+func Witnessing(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
 	for _, login := range []string{"street", "witness"} {
@@ -22,10 +22,8 @@ func Witnessing(t *testing.T) *servertest.Stored {
 	acts, opening := Tallying(w, t)
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
-	opened := procedure.NewEvent(procedure.TaskOpened, servertest.Monday, procedure.SystemEngine, "", procedure.Opened{Task: ElectionNumber + ".3",
-		Stage: election.Witnessing.Name, Title: election.Witnessing.Title, Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness}})
-	opened.Case, opened.Seq = ElectionNumber, 3
-	_, err = w.Store.Append(t.Context(), ElectionNumber, []procedure.Event{opened})
-	require.NoError(t, err)
+	w.OpenTask(ElectionNumber, procedure.Opened{
+		Stage: election.Witnessing.Name, Title: election.Witnessing.Title, Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness},
+	})
 	return w
 }

@@ -9,10 +9,8 @@ import (
 	"gongzhi/internal/cases"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/pollstest"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election"
 	"gongzhi/server/servertest"
 )
 
@@ -21,7 +19,9 @@ import (
 func TestNoticeLeadsToItsVote(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Over(t)
-	w.Happens(procedure.NoticePosted, procedure.Posted{Notice: servertest.PollNumber + ".n1", What: consent.PaperResult, Title: "表决结果公告", From: servertest.Monday})
+	w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{
+		Notice: servertest.PollNumber + ".n1", What: consent.PaperResult, Title: "表决结果公告", From: servertest.Monday,
+	})
 	c := w.As("stranger")
 	n := servertest.Read[cases.NoticeView](t, c.Do(http.MethodGet, "/notices/"+servertest.PollNumber+".n1", nil))
 	require.Equal(t, "/gs/"+servertest.PollNumber, n.PublicPage)
@@ -31,6 +31,6 @@ func TestNoticeLeadsToItsVote(t *testing.T) {
 	require.Len(t, p.Bars, 2)
 
 	f := servertest.New(t, pollstest.With)
-	f.NoticeRows = []record.Notice{{ID: "e1", Case: "XW-XJ-2026-001", Kind: election.Kind, What: election.PaperResult, Title: "选举结果"}}
+	f.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "e1", What: consent.PaperResult, Title: "选举结果"})
 	require.Empty(t, servertest.Read[cases.NoticeView](t, f.As("clerk").Do(http.MethodGet, "/notices/e1", nil)).PublicPage)
 }

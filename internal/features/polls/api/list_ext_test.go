@@ -47,7 +47,7 @@ func TestListOfVotes(t *testing.T) {
 
 	w.Counted()
 	due := time.Date(2026, 9, 25, 0, 0, 0, 0, calendar.Zone)
-	w.Happens(procedure.TaskOpened, procedure.Opened{Task: servertest.PollNumber + ".2", Stage: consent.Count.Name, Title: consent.Count.Title, Due: &due, Day: "2026-09-24",
+	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{Task: servertest.PollNumber + ".2", Stage: consent.Count.Name, Title: consent.Count.Title, Due: &due, Day: "2026-09-24",
 		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: "社区主任"}})
 	row = list(w, "director", "")[0]
 	require.Equal(t, []string{"over", "参与未达规定比例，表决不成立"}, []string{row.Prospects.Chance, row.Result})

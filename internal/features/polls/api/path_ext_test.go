@@ -21,7 +21,7 @@ func displays(v *pollstest.Voting, clock string) calendar.Deadline {
 	d, err := calendar.Official().Deadline(servertest.Monday, calendar.Within(calendar.Period{N: 15, Unit: calendar.Day}), nil)
 	require.NoError(v.T, err)
 	d.Ledger = nil // as recorded
-	v.Happens(procedure.ClockStarted, procedure.Clocked{Clock: clock, Title: "公示", Deadline: d})
+	v.Record(servertest.PollNumber, procedure.ClockStarted, procedure.Clocked{Clock: clock, Title: "公示", Deadline: d})
 	return d
 }
 

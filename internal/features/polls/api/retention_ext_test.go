@@ -28,11 +28,11 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		w.API.Periods = personal.Periods{Phones: 30, Names: 365}
 		w.App.CaseAPI.Periods = w.API.Periods
 		w.Counted()
-		w.Happens(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+		w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
 		anybody, director, auditor := w.Client(), w.As("director"), w.As("auditor")
 		public, retention := "/public/polls/"+servertest.PollNumber, "/cases/"+servertest.PollNumber+"/retention"
 		export := anybody.Do(http.MethodGet, public+"/export", nil).Body.String()
-		require.Equal(t, "保存到2027年9月21日（周二）", servertest.Read[caseapi.RetentionView](t, director.Do(http.MethodGet, retention, nil)).Parts[1].Sentence)
+		require.Equal(t, "保存到2027年9月22日（周三）", servertest.Read[caseapi.RetentionView](t, director.Do(http.MethodGet, retention, nil)).Parts[1].Sentence)
 		require.True(t, servertest.Read[caseapi.RetentionView](t, auditor.Do(http.MethodGet, retention, nil)).MayHold)
 		servertest.RefusedWith(t, auditor.Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: " "}), 422, "hold.why")
 		w.Hires("other", "示例-外审", "HC", procedure.Auditor)

@@ -27,7 +27,9 @@ func TestWhoOrganises(t *testing.T) {
 	require.Equal(t, pollapi.PollRights{}, may(w, "operator"))
 
 	// An operator can hand a task of the case to anybody, also to himself: with it come neither the roll nor the codes.
-	w.Happens(procedure.TaskOpened, procedure.Opened{Task: servertest.PollNumber + ".2", Title: "计票", Holder: procedure.Holder{Unit: "XW-TJ", Role: procedure.DepartmentClerk}})
+	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
+		Task: servertest.PollNumber + ".2", Title: "计票", Holder: procedure.Holder{Unit: "XW-TJ", Role: procedure.DepartmentClerk},
+	})
 	require.Equal(t, pollapi.PollRights{}, may(w, "clerk"))
 	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters", nil), 403, "poll.persons")
 	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`), 403, "poll.forbidden")

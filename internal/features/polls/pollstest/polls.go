@@ -24,7 +24,7 @@ func Secret() ballot.Secret { return ballot.Secret{1, 2, 3} }
 
 // Voting is a world in which the owners of an estate vote, on the real store. The engine is fake.
 type Voting struct {
-	*servertest.Stored
+	*servertest.World
 	Polls      *pollstore.Store
 	Activities *ballot.Activities
 	API        *pollapi.Handlers
@@ -45,7 +45,7 @@ func With(c *servertest.Config) {
 // NewVoting returns a world in which the vote is not yet prepared.
 func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
-	v := &Voting{Stored: servertest.NewStored(t, append(change, With)...)}
+	v := &Voting{World: servertest.NewVote(t, append(change, With)...)}
 	v.Polls = pollstore.New(v.Store)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,

@@ -9,18 +9,14 @@ import (
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
 
 // A purchase cannot end without its book, so the street that has taken over the buyer registers the contract and keeps it.
 func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, func(o *servertest.Config) { o.Intakes = map[procedure.Kind]procedure.Intake{"admission": buying{}} })
+	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = buying{} })
 	number := "XW-ZR-2026-014"
-	kase := w.CaseRows[number]
-	kase.Unit = "XW-01"
-	w.CaseRows[number], w.Paths[number] = kase, "/YT/XW/XW-02/XW-01/"
 	_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-01", To: "XW-02", Merge: true})
 	require.NoError(t, err)
 	w.App.Access.Forget()

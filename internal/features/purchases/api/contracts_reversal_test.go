@@ -53,11 +53,8 @@ func (published) TakenOver(context.Context, string, procedure.BookedMilestone) (
 
 func TestBookFollowsItsCase(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, func(o *servertest.Config) { o.Intakes = map[procedure.Kind]procedure.Intake{"admission": published{}} })
+	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = published{} })
 	const number = "XW-ZR-2026-014"
-	kase := w.CaseRows[number]
-	kase.Unit = "XW-01"
-	w.CaseRows[number], w.Paths[number] = kase, "/YT/XW/XW-01/"
 	id := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number}))).ID
 	write := func(body string) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries", body)
@@ -68,8 +65,7 @@ func TestBookFollowsItsCase(t *testing.T) {
 	require.True(t, servertest.Read[purchaseapi.ContractView](t, write(`{"undo":{"seq":2,"why":"结论选错"}}`)).Unrecorded)
 	require.Contains(t, servertest.RefusedWith(t, write(void), 409, contracts.CodeVoid).Detail, "更正验收和支付")
 
-	kase.State = procedure.Completed // an earlier release let a book be reopened after the archive
-	w.CaseRows[number] = kase
+	w.CloseCase(number, procedure.Completed) // an earlier release let a book be reopened after the archive
 	require.False(t, servertest.Read[purchaseapi.ContractView](t, write(purchasestest.AcceptedAll)).Closed)
 	require.Equal(t, 200, write(pay).Code)
 	v := servertest.Read[purchaseapi.ContractView](t, write(`{"refund":{"kind":"performance","day":"2026-09-21"}}`))

@@ -97,11 +97,8 @@ func (b signedAnew) SignedContract(ctx context.Context, number string) (*purchas
 // A street finds the contracts that its purchases have led to, until they are registered.
 func TestAwaitedContracts(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, func(o *servertest.Config) { o.Intakes = map[procedure.Kind]procedure.Intake{"admission": buying{}} })
+	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = buying{} })
 	number := "XW-ZR-2026-014"
-	kase := w.CaseRows[number]
-	kase.Unit = "XW-01"
-	w.CaseRows[number], w.Paths[number] = kase, "/YT/XW/XW-01/"
 	awaited := func(login string) []purchaseapi.ContractAwaited {
 		return servertest.Read[[]purchaseapi.ContractAwaited](t, w.As(login).Do(http.MethodGet, "/contracts/awaited", nil))
 	}
@@ -188,7 +185,7 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 // A credit code that another supplier has proven is refused, until an official finds that account false.
 func TestContractUnderAnothersCode(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t)
+	w := purchasestest.New(t, servertest.FiledBy("street"))
 	w.Stock()
 	ctx, accounts := t.Context(), purchasestest.Store(w)
 	const code = "91350100M000100Y43"

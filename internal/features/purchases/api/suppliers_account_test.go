@@ -61,10 +61,7 @@ func TestNoLetterWhenItIsOver(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	b := m.Registers(purchasestest.Sunny)
-	kase := m.CaseRows[purchasestest.Bought]
-	kase.State = procedure.Lapsed
-	m.CaseRows[purchasestest.Bought] = kase
-	m.Happens()
+	m.CloseCase(purchasestest.Bought, procedure.Lapsed)
 	refuses(t, b.Writes("inquiry", "几点开标？"), http.StatusConflict, "不能再询问")
 }
 

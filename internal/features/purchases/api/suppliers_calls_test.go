@@ -10,7 +10,6 @@ import (
 
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/purchasestest"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -30,7 +29,7 @@ func TestProposalFromPage(t *testing.T) {
 	t.Parallel()
 	m := calls(newMarket(t))
 	b, firm := m.Registers(near), m.Registers(purchasestest.Sunny)
-	m.NoticeRows = []record.Notice{{Title: "拟资助名单公示", Text: "1. 甲<b>"}}
+	m.Record(purchasestest.Bought, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "拟资助名单公示", Text: "1. 甲<b>"})
 	page := get(b, "/gys/cg/"+purchasestest.Bought)
 	require.Contains(t, page, "<summary>拟资助名单公示</summary><p class=\"text\">1. 甲&lt;b&gt;</p>")
 	require.Contains(t, page, "槐荫社区 · 为老：<span class=\"text\">独居老人没人说话&lt;b&gt;</span>")
@@ -66,7 +65,7 @@ func TestProposalFromPage(t *testing.T) {
 	require.Equal(t, []purchaseapi.BudgetLine{{Name: "志愿者补贴", Fen: 12_000_00}, {Name: "物资", Fen: 8_000_50}}, open[0].Lines)
 
 	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{Until: m.Tender.Rounds[0].Until.AddDate(0, 0, 9), Taking: true})
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	require.Equal(t, http.StatusSeeOther, proposes(b, "助行", "1", "补贴 1").Code)
 	extended := caseOffers(m, "street")
 	require.Equal(t, "sealed", extended.State)

@@ -64,7 +64,7 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 	require.NotContains(t, check("960000"), "高于")
 	require.Contains(t, check("960000.01"), "高于预算 960,000.00 元")
 	m.Tender.Ceiling = 900_000_00
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	page := check("91.2万")
 	require.Contains(t, page, "高于最高限价 900,000.00 元")
 	require.Zero(t, m.Rows("offers"), "nothing is sealed yet")
@@ -134,7 +134,7 @@ func finalMarket(t *testing.T, others ...procedure.FinalBidder) (m purchasestest
 	round := &m.Tender.Rounds[0]
 	round.Finals = []procedure.FinalRound{{From: round.Until, Until: round.Until.Add(time.Hour), Note: "含两次回访",
 		Bidders: append(others, procedure.FinalBidder{Name: "示例-供应商91"}, procedure.FinalBidder{Name: "示例-供应商52", Code: near})}}
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	return m, a, b
 }
 
@@ -179,7 +179,7 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 
 	round := &m.Tender.Rounds[0]
 	round.Finals = append(round.Finals, round.Finals[0])
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	refuses(t, finalPrice(b, "5"), 403, "没有退出")
 	require.Equal(t, http.StatusSeeOther, finalPrice(a, "880000").Code)
 	require.Equal(t, int64(880_000_00), caseOffers(m, "street").Finals[1].Prices[0].Fen)
@@ -192,7 +192,7 @@ func TestFinalPricesWaitForAPaperBidderUntilTheTime(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, finalPrice(b, "870000").Code)
 	require.Equal(t, "sealed", caseOffers(m, "street").Finals[0].State)
 	m.Tender.Rounds[0].Finals[0].Bidders[0].PaperFen = 890_000_00
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	require.Equal(t, "paper", caseOffers(m, "street").Finals[0].Prices[0].How)
 }
 
@@ -201,10 +201,10 @@ func TestLateFinalPrice(t *testing.T) {
 	m, a, b := finalMarket(t)
 	call := &m.Tender.Rounds[0].Finals[0]
 	call.Ended = true
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	refuses(t, finalPrice(a, "880000"), 409, "不再接收最后报价")
 	call.Ended = false
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	m.At(call.Until.Add(-time.Second))
 	require.Equal(t, http.StatusSeeOther, finalPrice(a, "880000").Code)
 	m.At(call.Until)

@@ -50,7 +50,7 @@ func TestConsortiumOffer(t *testing.T) {
 	require.NotContains(t, get(lead, tenderPage), "以联合体参加")
 	refuses(t, offersJointly(t, lead, jointForm(nil)), 422, "不接受联合体")
 	m.Tender.Consortia = true
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	require.Contains(t, get(lead, tenderPage), "以联合体参加")
 
 	for words, changed := range map[string]map[string]string{
@@ -96,12 +96,12 @@ func TestReservedPurchaseTurnsOrganisationsAway(t *testing.T) {
 	firm, organisation := m.Registers(purchasestest.Sunny), m.Registers(near)
 	withOrganisation := jointForm(map[string]string{"member2_code": near, "member2_small": ""})
 	m.Tender.Consortia = true
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	require.NotContains(t, get(organisation, tenderPage), "不能参加")
 	require.Equal(t, http.StatusSeeOther, offersJointly(t, firm, withOrganisation).Code)
 
 	m.Tender.Reserved = true
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	page := get(organisation, tenderPage)
 	require.Contains(t, page, "是社会组织，不是企业，不能参加")
 	require.NotContains(t, page, `name="price"`)

@@ -32,10 +32,8 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	registers("52510100MJ0000018W", "13800000003")
 	told := func(kind procedure.EventType, payload any, age time.Duration) (phones []string) {
 		*sent = nil
-		m.Happens()
-		e, kase := procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload), m.CaseRows[purchasestest.Bought]
-		e.Seq, kase.ChangedAt = kase.Seq, m.App.Clock.Now()
-		m.CaseRows[kase.Number], m.EventRows[kase.Number] = kase, []procedure.Event{e}
+		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload))
+		m.Touch(purchasestest.Bought)
 		for range 2 {
 			require.NoError(t, service.TellSuppliers(t.Context()))
 		}
@@ -52,7 +50,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	m.Opens()
 	round := &m.Tender.Rounds[0]
 	round.Finals = []procedure.FinalRound{{Until: round.Until.Add(time.Hour), Bidders: []procedure.FinalBidder{{Name: "示例-供应商91"}}}}
-	require.Equal(t, both[:1], told(procedure.TaskAnswered, procedure.Answered{Stage: purchasing.FinalCallStage, Answer: procedure.Submit}, 0))
+	require.Equal(t, both[:1], told(procedure.TaskAnswered, procedure.Answered{Task: m.TaskID, Stage: purchasing.FinalCallStage, Answer: procedure.Submit}, 0))
 	require.Contains(t, (*sent)[0].Text, "01:00 截止")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "result-1"}, 0))
 }

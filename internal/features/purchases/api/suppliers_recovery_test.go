@@ -21,7 +21,7 @@ const newPassword = "Neu-2026-xingwu"
 // reopens starts another round of the purchase.
 func reopens(m purchasestest.Market, from time.Time) {
 	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{From: from, Until: from.AddDate(0, 0, 20), Taking: true})
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 }
 
 func suppliers(m purchasestest.Market, login string) []purchaseapi.KnownSupplier {
@@ -161,7 +161,7 @@ func TestBuyerLearnsNoBidder(t *testing.T) {
 	require.Equal(t, before, view())
 
 	m.Tender.Rounds[1].Opened, m.Tender.Rounds[1].Taking = true, false
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	after := suppliers(m, "street")
 	require.Equal(t, []bidding.Trust{bidding.Waiting, bidding.Waiting}, []bidding.Trust{after[0].Trust, after[1].Trust})
 	require.Empty(t, suppliers(m, "street2"))

@@ -30,7 +30,7 @@ const near = "52110108MJ01234562"
 
 func newMarket(t *testing.T) purchasestest.Market {
 	t.Helper()
-	return purchasestest.Invites(purchasestest.New(t))
+	return purchasestest.Invites(purchasestest.New(t, servertest.FiledBy("street")))
 }
 
 func get(b *purchasestest.Browser, path string) string {
@@ -137,10 +137,10 @@ func TestOfferRefusals(t *testing.T) {
 	refuses(t, b.Send(http.MethodGet, "/gys/cg/XW-CG-2026-999", "", ""), 404, "没有这个采购")
 	refuses(t, b.Send(http.MethodGet, "/gys/nowhere", "", ""), 404, "没有这个页面")
 	m.Tender.Rounds[0].Taking = false
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	refuses(t, b.Offers("5", "服务"), 409, "已经终止")
 	m.Tender.Rounds = nil
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	refuses(t, b.Offers("5", "服务"), 404, "没有这个采购")
 }
 
@@ -260,9 +260,9 @@ func TestLetterFromPage(t *testing.T) {
 	require.NotEmpty(t, first.Number)
 	require.Equal(t, first.Number, again.Number, "it is one case")
 	var form procedure.Letter
-	require.NoError(t, json.Unmarshal(m.Form, &form))
+	require.NoError(t, json.Unmarshal(m.FormOf(first.Number), &form))
 	require.Equal(t, procedure.Letter{Case: purchasestest.Bought, By: all[0].Supplier, Code: purchasestest.Sunny, Received: calendar.DateOf(m.Now), About: procedure.AboutDocuments, Points: "资格条件过高。<b>"}, form)
-	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands["letter."+all[0].ID].Actor)
+	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands()["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, letters(m, "street")[0].Case)
 
 	for i := range bidding.MaxLetters - 1 {

@@ -116,7 +116,7 @@ func TestMandateFromPage(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:清楚的委托").Code)
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code)
 	m.Tender.Rounds[2].Opened, m.Tender.Rounds[2].Taking = true, false
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":true}`), 409, bidding.CodeMandate)
 }
 
@@ -132,7 +132,7 @@ func TestEarlierRounds(t *testing.T) {
 	m.Opens()
 	next := m.Tender.Rounds[0].Until.AddDate(0, 0, 7)
 	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{From: next, Until: next.AddDate(0, 0, 20), Taking: true})
-	m.Happens()
+	m.Touch(purchasestest.Bought)
 	m.At(next.Add(time.Hour))
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "第一次的问题")
 	page := get(b, "/gys/cg/"+purchasestest.Bought+"/rounds")

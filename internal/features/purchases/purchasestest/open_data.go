@@ -17,7 +17,7 @@ func (d disclosing) Disclose([]byte, []procedure.Event) (purchasing.Disclosure, 
 
 // Discloses gives the case Bought a public notice of its need.
 func Discloses(w *servertest.World) {
-	kind := w.CaseRows[Bought].Kind
+	kind := w.Kind.Kind
 	w.App.Cases.Intakes[kind] = disclosing{w.App.Cases.Intakes[kind],
 		purchasing.Notice{ID: Bought + "-2", At: w.Now, Step: purchasing.Planned, Buyer: "梧桐里街道", Process: Bought, Title: "助餐", Need: "每日送餐"}}
 }

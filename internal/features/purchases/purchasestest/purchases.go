@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/contracts"
@@ -63,7 +64,7 @@ func Confirm(w *servertest.World, id string) {
 const AcceptedAll = `{"acceptance":{"milestone":1,"day":"2026-09-20","items":[{"item":1,"verdict":"passed"}],"asked":20,"satisfied":19,"opinion":"菜可以再软一些","why_early":"全年的份数已经送完"}}`
 
 // Bought is the case number of the sample purchase.
-const Bought = "XW-ZR-2026-014" // the case of the world, as a purchase
+const Bought = servertest.SampleNumber
 
 // Sunny is a valid credit code of a supplier.
 const Sunny = "91350100M000100Y43"
@@ -88,16 +89,16 @@ type Market struct {
 	Tender *procedure.Tender
 }
 
-// Invites turns the world's sample case into a purchase that accepts offers.
+// Invites turns the sample case into a purchase that accepts offers. The world needs servertest.FiledBy("street").
 func Invites(w *servertest.World) Market {
+	kase, err := w.Case(w.T.Context(), access.Everything, Bought)
+	require.NoError(w.T, err)
+	require.Equal(w.T, "XW-01", kase.Unit, "the street must have filed the case")
 	tender := &procedure.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
 		Rounds: []procedure.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
 	w.App.Cases.Intakes["admission"] = inviting{tender: tender}
 	w.Kind.Also = []procedure.Role{procedure.StreetOffice}
 	m := Market{w, tender}
-	kase := m.CaseRows[Bought]
-	kase.Unit, kase.UnitName = "XW-01", "梧桐里街道办事处"
-	m.CaseRows[Bought], m.Paths[Bought] = kase, "/YT/XW/XW-01/"
 	m.Uploaded(servertest.Attachment("f9", "street"))
 	m.Blobs["sha"] = []byte("磋商文件")
 	return m
@@ -107,15 +108,7 @@ func Invites(w *servertest.World) Market {
 func (m Market) Opens() {
 	m.At(m.Tender.Rounds[0].Until)
 	m.Tender.Rounds[0].Opened, m.Tender.Rounds[0].Taking = true, false
-	m.Happens()
-}
-
-// Happens increments the case's sequence number, as a new event would.
-func (m Market) Happens() {
-	defer m.Lock()()
-	kase := m.CaseRows[Bought]
-	kase.Seq++
-	m.CaseRows[Bought] = kase
+	m.Touch(Bought)
 }
 
 // At sets case time.
@@ -221,7 +214,7 @@ func Proven(w *servertest.World) {
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a := w.App
-		safe := bidding.Safe{Store: Store(w), Blobs: w.Fake, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
+		safe := bidding.Safe{Store: Store(w), Blobs: a.Blobs, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
 		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Committees: Store(w), Placements: Store(w), Outbox: w.Store,
 			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger})
 	})

@@ -1,4 +1,4 @@
-package admin_test
+package api
 
 import (
 	"encoding/json"
@@ -12,23 +12,33 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/purchase/small"
 	"gongzhi/server/admin"
+	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
 )
 
-func missing(needs []vacancy.PostNeed) (texts []string) {
-	for _, n := range needs {
-		if n.Missing() {
-			texts = append(texts, n.Text)
+// withCatalog gives a world every built-in procedure.
+func withCatalog(c *servertest.Config) { c.Procedures, c.Intakes = catalog.All(), catalog.Intakes(nil) }
+
+// TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's office is not named.
+func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t, servertest.WithProcedure(small.Procedure(), small.Intake(nil)))
+	var deciders []string
+	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, w.As("director").Do(http.MethodGet, "/procedures", nil)) {
+		if card.Kind == small.Kind {
+			deciders = card.WhoDecides
 		}
 	}
-	return texts
+	require.Equal(t, []string{"街道负责人"}, deciders)
 }
 
 // TestFirstDay imports a district of 130 communities from a table with titles that are not built in.
 func TestFirstDay(t *testing.T) {
 	t.Parallel()
-	w := servertest.NewStored(t)
+	w := servertest.NewVote(t, withCatalog)
 	require.NoError(t, w.AddUnit(t.Context(), record.Unit{Code: "LH", Name: "临河区", Level: procedure.District, Parent: "YT", Path: "/YT/LH/", District: "LH"}))
 	w.Hires("first", "示例-首任", "LH", procedure.Admin)
 	administrator := w.As("first")
@@ -44,7 +54,7 @@ func TestFirstDay(t *testing.T) {
 	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 
-	file, err := os.ReadFile("testdata/staff-as-first-written.xlsx")
+	file, err := os.ReadFile("../../server/admin/testdata/staff-as-first-written.xlsx")
 	require.NoError(t, err)
 	fields := map[string]string{}
 	check := func() admin.StaffReport {
@@ -85,4 +95,13 @@ func TestFirstDay(t *testing.T) {
 
 	again := check()
 	require.Equal(t, []int{2, 0, 614}, []int{len(again.Questions), again.Added, again.Same}, "the titles are known now; only the namesakes are asked about")
+}
+
+func missing(needs []vacancy.PostNeed) (texts []string) {
+	for _, n := range needs {
+		if n.Missing() {
+			texts = append(texts, n.Text)
+		}
+	}
+	return texts
 }

@@ -202,6 +202,7 @@ func (r *admissionRun) answer(t *Turn) {
 	}
 	if t.Answer == procedure.Return && r.detours != nil && r.W.Chance(50) { // a correction comes between two hearings
 		t.Body["return_to"] = "formal-review"
+		t.Body["mode"] = procedure.Straight // which the correction must override
 		r.detours["formal-review"] = []procedure.Answer{procedure.Supplement}
 	}
 }

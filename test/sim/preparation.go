@@ -10,9 +10,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// unprepared are the posts for which nobody prepares (docs/handbook/posts.md).
-var unprepared = append(procedure.Separated(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee, procedure.StreetCounsel,
-	procedure.PurchaseReview, procedure.Supervision)
+// isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/posts.md). The independent posts write their own, and so do
+// custom posts where a definition names them.
+func isPreparedFor(role procedure.Role) bool {
+	independent := append(procedure.Separated(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee,
+		procedure.StreetCounsel, procedure.PurchaseReview, procedure.Supervision)
+	return !role.Own() && !slices.Contains(independent, role)
+}
 
 // assistant is the clerk of a unit whose custom post carries only 代拟.
 func (w *World) assistant(unit string) *Actor {
@@ -89,7 +93,7 @@ func (p *preparation) signed(own Object) Object {
 
 // prepareFiling has the clerk of somebody's unit prepare his filing; nil: nobody tries.
 func (w *World) prepareFiling(by *Actor, body Object) *preparation {
-	if slices.Contains(unprepared, by.Role) || !w.quiet() {
+	if !isPreparedFor(by.Role) || !w.quiet() {
 		return nil
 	}
 	p := &preparation{clerk: w.assistant(by.Unit), signer: by, submitTo: "/cases", body: body}
@@ -117,7 +121,7 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	}
 	p.state = func() int64 { return c.page().Head.Seq }
 	p.handOver = func(*cases.PreparationRef) *Response { return p.clerk.Do(http.MethodPut, path+"/preparation", p.body) }
-	if h.User == "" && !slices.Contains(unprepared, h.Role) {
+	if h.User == "" && isPreparedFor(h.Role) {
 		if w.prepare(p); p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
 			p.refusal = nil // a stage that asks for a private field is not offered
 		}

@@ -22,7 +22,7 @@ func templatesModel() Model {
 	for _, name := range templateNames(false) {
 		kinds = append(kinds, templateKind(name))
 	}
-	return Model{Name: "templates", Kinds: kinds, Weight: 3, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition}
+	return Model{Name: "templates", Kinds: kinds, Weight: 4, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition}
 }
 
 // definitionsModel publishes random definitions, which open each other, and drives their cases.
@@ -174,9 +174,10 @@ func (w *World) fileAsResident(kind procedure.Kind, form Object) *Response {
 // definitionCase drives a case of any definition.
 type definitionCase struct {
 	*Case
-	def    *flow.Definition
-	filler formFiller
-	given  map[string]int // how often each answer of each stage was given
+	def         *flow.Definition
+	filler      formFiller
+	given       map[string]int // how often each answer of each stage was given
+	withdrawals scenario       // the lines whose first child is withdrawn
 
 	graph         lineGraph
 	aim           string          // the stage that the case is steered to; empty: none
@@ -191,7 +192,7 @@ func driveDefinition(c *Case) Driver {
 	}
 	def := versions[max(c.Case.Version, 1)-1]
 	d := &definitionCase{Case: c, def: def, filler: newFormFiller(c.W, def, c.Filing.Schema), given: map[string]int{},
-		graph: newLineGraph(def), aimed: map[string]bool{}}
+		graph: newLineGraph(def), aimed: map[string]bool{}, withdrawals: drawWithdrawals(c.W, def)}
 	driver := Driver{Step: d.step, Answer: d.answer, Check: d.check, Judges: d.judges}
 	if def.Template == "" {
 		driver.Coverage = NoCoverage
@@ -215,6 +216,7 @@ func (d *definitionCase) step() {
 	w := d.W
 	d.answerAsSystem()
 	d.oppose()
+	d.withdrawChild()
 	d.reviseAndMigrate()
 	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
 		var seen residents.Followed
@@ -315,10 +317,14 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 	if !w.Calm {
 		return offers[0]
 	}
+	patience := 6                              // the rounds of a stage that get its first answer
+	if w.Today().Year > lastFilingDay.Year+3 { // a yearly stage would outlast the world
+		patience = 1
+	}
 	cost := func(o cases.ActionView) int {
 		given := d.given[stage+"/"+string(o.Answer)] / max(1, len(d.roundTasks(stage)))
 		if o.Answer == offers[0].Answer {
-			return given / 6
+			return given / patience
 		}
 		return given + 1
 	}

@@ -32,12 +32,14 @@ func boundTemplatesModel() Model {
 	for _, name := range names {
 		kinds = append(kinds, templateKind(name))
 	}
-	return Model{Name: "bound-templates", Kinds: kinds, Weight: 1, Rounds: 2, MaxCalmSteps: 600, Drive: driveDefinition, File: func(w *World) {
+	return Model{Name: "bound-templates", Kinds: kinds, Weight: 5, Rounds: 2, MaxCalmSteps: 600, Drive: driveDefinition, File: func(w *World) {
 		if len(w.library().kinds) == 0 {
 			w.publishBound(Pick(w, names))
 		}
-		w.fileDefinition(w.library().kinds[0])
-		w.Observe()
+		for range 3 { // at once, because some take years
+			w.fileDefinition(w.library().kinds[0])
+			w.Observe()
+		}
 	}}
 }
 

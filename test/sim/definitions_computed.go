@@ -170,17 +170,20 @@ func (f formFiller) scattered(field flow.Field, usual int) int {
 // rows are a few rows. Where something is computed from them, their number and their figures vary.
 func (f formFiller) rows(field flow.Field, most int) any {
 	serial := f.w.Between(1, 800)
-	if len(f.computedFrom(field.Name)) == 0 {
-		return field.Sample(serial)
+	varied := len(f.computedFrom(field.Name)) > 0
+	if varied {
+		field.Least = max(field.Least, int64(f.w.Between(1, min(most, 6))))
+		field.Most = field.Least
 	}
-	field.Least = max(field.Least, int64(f.w.Between(1, min(most, 6))))
-	field.Most = field.Least
 	rows := field.Sample(serial).([]any)
 	for _, row := range rows {
 		cells := row.(map[string]any)
 		for _, column := range field.Columns {
-			if usual, numeric := cells[column.Name].(float64); numeric {
+			if usual, numeric := cells[column.Name].(float64); numeric && varied {
 				cells[column.Name] = float64(f.scattered(column, 3*int(usual)))
+			}
+			if column.Happened != "" { // the sample's day may lie ahead
+				cells[column.Name] = f.filed.String()
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 )
 
 // fileLinked prepares the answer with which a post files a child: it fills in what the parent leaves open.
@@ -32,4 +33,33 @@ func (d *definitionCase) fileLinked(t *Turn) {
 	})
 	// A deputy may not file it, and the child may refuse what the parent gives.
 	t.Body["form"], t.Doubtful = form, !w.Calm
+}
+
+// drawWithdrawals draws the lines of a template whose child ends without a decision. Random definitions have children that fail anyway.
+func drawWithdrawals(w *World, def *flow.Definition) scenario {
+	lines := scenario{}
+	for _, l := range def.Lines() {
+		if l.Open != nil && def.Template != "" {
+			lines.draw(w, 30, l.Name)
+		}
+	}
+	return lines
+}
+
+// withdrawChild has the applicant of a child withdraw it, where that was drawn.
+func (d *definitionCase) withdrawChild() {
+	if len(d.withdrawals) == 0 {
+		return
+	}
+	for _, e := range EventsOf[procedure.Child](d.Case, procedure.ChildOpened) {
+		child := d.W.Case(e.Value.Case)
+		if child == nil || !d.withdrawals.take(flow.LineOf(e.Value.Key)) {
+			continue
+		}
+		for _, by := range d.W.Holders(child.Case.Unit, child.Case.InitiatorRole) {
+			if by.User == child.Case.Initiator {
+				child.Act(by, Object{"action": procedure.ActWithdraw, "opinion": "方案还要修改。"})
+			}
+		}
+	}
 }

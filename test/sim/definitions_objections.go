@@ -30,7 +30,11 @@ const maxSimObjections = 4
 func (d *definitionCase) oppose() {
 	w := d.W
 	shown := slices.DeleteFunc(slices.Clone(d.Notices), func(n cases.NoticeView) bool { return n.Objections == "" })
-	if len(shown) == 0 || len(EventsOf[procedure.Objected](d.Case, procedure.ObjectionRaised)) >= maxSimObjections || !w.Chance(50) {
+	percent := 50
+	if d.aim != "" && !d.investigates(d.aim) { // objections lead back, and the stages after a display would seldom be reached
+		percent = 10
+	}
+	if len(shown) == 0 || len(EventsOf[procedure.Objected](d.Case, procedure.ObjectionRaised)) >= maxSimObjections || !w.Chance(percent) {
 		return
 	}
 	n, neighbour := shown[len(shown)-1], w.Stranger("neighbour")
@@ -55,9 +59,14 @@ func (d *definitionCase) oppose() {
 	}
 }
 
+// investigates tells whether the objections to a display lead to a stage.
+func (d *definitionCase) investigates(stage string) bool {
+	return slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool { return l.Show != nil && l.Show.Objections == stage })
+}
+
 // replyToObjections answers those that are open, which frees the answers of the turn.
 func (d *definitionCase) replyToObjections(t *Turn) {
-	if !slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool { return l.Show != nil && l.Show.Objections == t.Task.Stage }) {
+	if !d.investigates(t.Task.Stage) {
 		return
 	}
 	var all cases.CaseObjections

@@ -18,7 +18,8 @@ type ledger struct {
 	price, budget         int64
 	communities           []string
 	signed, from, until   calendar.Date
-	faulty                bool // the next item that is judged must be reworked
+	faulty                bool     // the next item that is judged must be reworked
+	rare                  scenario // see drawContractScenario
 
 	view                  contractView
 	acceptances, payments []movement
@@ -320,16 +321,21 @@ func (l *ledger) pay(milestone int, fen int64, day calendar.Date, number string,
 	}
 }
 
+// drawContractScenario draws the entries of a book that open an amendment of its case.
+func drawContractScenario(w *World) scenario { return drawScenario(w, 40, "supplement", "reversal") }
+
 // step does what happens to a contract between the tasks of its case.
 func (l *ledger) step() {
 	w, today := l.w, l.w.Today()
 	running := l.view.ID != "" && l.open() && !today.Before(l.from) && !today.After(l.until)
 	switch {
+	case l.mayCorrect() && len(l.payments) > 0 && len(l.acceptances) > 0 && l.rare.take("reversal"):
+		l.reverseAcceptance()
 	case w.Upset(20):
 		l.correct()
 	case w.Upset(12):
 		l.settle()
-	case running && l.channel != "grant" && l.added == 0 && w.Upset(8):
+	case running && l.channel != "grant" && l.added == 0 && (l.rare.take("supplement") || w.Upset(8)):
 		fen := l.price * int64(w.Between(5, 13)) / 100
 		milestone := Object{"name": "追加", "due": l.until.String(), "items": []Object{{"name": "追加的服务", "fen": fen}}}
 		if l.write("supplement", Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone}, fen > l.price/10 || l.heldToLimit()) {

@@ -21,10 +21,15 @@ func (l *ledger) undo(seq int, doubtful bool) bool {
 	return l.write("undo", Object{"seq": seq, "why": "登记有误"}, doubtful)
 }
 
+// mayCorrect tells whether the contract runs, with no reversed acceptance that is still to be made again.
+func (l *ledger) mayCorrect() bool {
+	return l.view.ID != "" && !l.terminated && l.spent == nil && l.reopened == 0 && !l.w.Today().Before(l.from)
+}
+
 // correct makes or finds a mistake, and reverses it.
 func (l *ledger) correct() {
 	w, today := l.w, l.w.Today()
-	if l.view.ID == "" || l.terminated || l.spent != nil || l.reopened > 0 || today.Before(l.from) {
+	if !l.mayCorrect() {
 		return
 	}
 	place := 1 + slices.IndexFunc(l.view.Stages, func(s stageView) bool { return openItem(s.Items[0].Verdict) })

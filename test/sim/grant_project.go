@@ -92,7 +92,7 @@ func (p *projectRun) answer(t *Turn) {
 	case "settlement":
 		if p.book.register(); p.book.spent == nil {
 			p.book.reaccept()
-			spent := p.form.Fen / 100 * int64(Pick(w, []int{100, w.Between(0, 100), w.Between(60, 100)}))
+			spent := p.form.Fen / 100 * int64(Pick(w, []int{100, w.Between(0, 30), w.Between(0, 100), w.Between(60, 100)}))
 			p.book.write("settlement", Object{"spent": spent, "day": w.Today().String(), "text": "票据已核对"}, false)
 			p.book.spent = &spent
 		}
@@ -187,7 +187,7 @@ func (p *projectRun) passed(stage string) {
 			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
 		}
 		p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: proposal.supplier, codeKnown: proposal.online, channel: "grant",
-			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until}
+			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until, rare: drawContractScenario(p.W)}
 	case "acceptance":
 		p.heard = p.book.heard
 	case "correction":

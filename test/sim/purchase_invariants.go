@@ -222,7 +222,7 @@ func (p *purchaseRun) checkSigning() {
 	}
 	p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: p.winner.supplier, codeKnown: p.row(p.winner)["code"] != nil || p.winner.online,
 		channel: p.form.Channel, price: p.winner.typed, budget: p.form.Budget, communities: p.form.Communities, signed: day, from: p.form.From, until: p.form.Until,
-		faulty: p.W.Chance(20)}
+		faulty: p.W.Chance(20), rare: drawContractScenario(p.W)}
 }
 
 // challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow (实施条例 art. 53).

@@ -13,7 +13,7 @@ import (
 
 // smallPurchaseModel drives 小额采购. Several purchases of few items run side by side, so that their sums meet.
 func smallPurchaseModel() Model {
-	return Model{Name: "small", Kinds: []procedure.Kind{"small-purchase"}, Weight: 1, Rounds: 2, File: fileSmallPurchases, Drive: driveSmallPurchase}
+	return Model{Name: "small", Kinds: []procedure.Kind{"small-purchase"}, Weight: 2, Rounds: 3, File: fileSmallPurchases, Drive: driveSmallPurchase}
 }
 
 // smallForm is what the model reads of the form.
@@ -33,7 +33,7 @@ type smallForm struct {
 const goodReason = "另外两家做不到这么快。"
 
 func fileSmallPurchases(w *World) {
-	if len(w.Cases) == 0 && w.Chance(40) {
+	if len(w.Cases) == 0 && w.Chance(50) {
 		w.adoptColleagueReview()
 	}
 	street := Pick(w, w.Streets).Code
@@ -42,6 +42,9 @@ func fileSmallPurchases(w *World) {
 			w.contractWithoutCase(street)
 		}
 		form := Object{"title": "社区活动", "item": w.usualItem(), "budget_line": "社区工作经费", "communities": w.someCommunities(street)}
+		if w.Chance(40) { // the sums of the usual items soon need a contract
+			form["item"] = Pick(w, purchaseItems)
+		}
 		doubtful := w.planSmallPurchase(form)
 		if _, r := w.File(w.Actor(street, procedure.StreetOffice), "small-purchase", form); !r.OK() && !doubtful && !r.Says("small.limit") {
 			w.Failf("refused.small-purchase", "", "%v is valid: %s", form, r)
@@ -87,11 +90,12 @@ func (w *World) planSmallPurchase(form Object) (doubtful bool) {
 type smallRun struct {
 	*Case
 	book *ledger // nil: no contract is signed
+	rare scenario
 	smallAudit
 }
 
 func driveSmallPurchase(c *Case) Driver {
-	p := &smallRun{Case: c}
+	p := &smallRun{Case: c, rare: drawScenario(c.W, 60, "overrun")}
 	p.colleague = c.W.Memory[colleagueReview] != nil
 	return Driver{Step: c.samplePapers, Answer: p.answer, Check: p.check, Judges: func(stage string) bool {
 		return slices.Contains([]string{"review", "approval", "meeting"}, strings.TrimPrefix(stage, "overrun_"))
@@ -154,10 +158,14 @@ func (p *smallRun) accept(t *Turn) {
 		t.Doubtful = true
 		t.Skip = t.Answer == procedure.Submit && !w.Upset(20)
 	}
-	if !w.Upset(55) {
+	switch {
+	case !t.Doubtful && p.rare.take("overrun"):
+		t.Form["final"] = Pick(w, []int64{f.Amount + 1, thirdTier})
+	case w.Upset(55):
+		t.Form["final"] = Pick(w, []int64{f.Amount / 2, f.Amount - 1, f.Amount + 1, secondTier, thirdTier, purchaseLimit})
+	default:
 		return
 	}
-	t.Form["final"] = Pick(w, []int64{f.Amount / 2, f.Amount - 1, f.Amount + 1, secondTier, thirdTier, purchaseLimit})
 	t.Form["why_over"], t.Form["why_unmet"] = "现场增加了数量", "当天来不及重新报批"
 	t.Doubtful = t.Doubtful || slices.ContainsFunc(t.precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
 }
@@ -185,6 +193,8 @@ func (p *smallRun) perform(t *Turn) {
 		l.terminate("refusal")
 	case !w.Today().Before(l.until):
 		l.accept(l.until)
+	default:
+		p.idle = 0 // the task has no timer, and waiting for the delivery is no dead end
 	}
 	if t.Skip = l.open() && !w.Upset(20); !l.open() {
 		l.close()

@@ -71,7 +71,7 @@ func driveElection(c *Case) Driver {
 	e.poll = newPaperPoll(c, e.community)
 	e.audit = newElectionAudit(e)
 	e.scenario = drawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
-	e.scenario.draw(c.W, 30, "review/object")
+	e.scenario.draw(c.W, 30, "review/object", "move_day")
 	e.scenario.draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
 	e.scenario.draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave", "late_leave, abandoned")
 	return Driver{Step: e.step, Answer: e.answer, Check: e.audit.check,
@@ -102,7 +102,8 @@ func (e *electionRun) step() {
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
 		e.objectToRoll()
 	}
-	if e.hasStage("move_day") && !e.At("move_day") && (e.late || e.audit.ballots == 0 && e.W.Upset(1)) {
+	drawn := e.At("vetting") && e.scenario.take("move_day")
+	if e.hasStage("move_day") && !e.At("move_day") && (e.late || drawn || e.audit.ballots == 0 && e.W.Upset(1)) {
 		e.Act(e.street(), Object{"action": "amend", "stage": "move_day"})
 	}
 	if e.Waiting("next_ballot") != nil && !e.At("move_next") && (e.scenario.take("move_next") || e.W.Upset(5)) {

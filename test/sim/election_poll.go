@@ -76,8 +76,12 @@ type paperPoll struct {
 }
 
 func newPaperPoll(c *Case, community *electionCommunity) *paperPoll {
-	return &paperPoll{Case: c, community: community, scenario: drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object",
-		stageAddStation, stageSuspend, stageVoidBox, stageRepoll, stageRevokeBox), log: boxLog{inForce: map[int]map[string][]string{}},
+	rare := drawScenario(c.W, 15, "thin turnout", "stuffed box", "witness/object", "write-in",
+		stageAddStation, stageSuspend, stageVoidBox, stageRepoll, stageRevokeBox)
+	if rare[stageRevokeBox] { // it needs a decision to revoke
+		rare[stageRepoll] = true
+	}
+	return &paperPoll{Case: c, community: community, scenario: rare, log: boxLog{inForce: map[int]map[string][]string{}},
 		apathy: Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
 		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, writtenIn: map[string]bool{}}
 }
@@ -250,7 +254,7 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 	electable := func(name string) bool { return p.tied || !p.ineligible(name) && !hasPerson(*favourites, name) }
 	fit := slices.DeleteFunc(Shuffled(w, names), func(name string) bool { return !electable(name) })
 	for _, r := range Shuffled(w, p.community.residents) {
-		if p.tied || len(fit) >= c.Seats && !w.Upset(15) {
+		if p.tied || len(fit) >= c.Seats && !p.scenario.take("write-in") && !w.Upset(15) {
 			break
 		}
 		woman, named := p.community.women[r.name]

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 )
 
 // partyModel drives 社区党组织换届选举.
@@ -13,10 +14,20 @@ func partyModel() Model {
 	return Model{Name: "party", Kinds: []procedure.Kind{"party"}, Weight: 2, Rounds: 4, File: fileParty, Drive: driveParty}
 }
 
+// fileParty has a secretary file an election. Sometimes the street deploys one, which it can only do in a programme.
 func fileParty(w *World) {
+	if w.Chance(4) && !slices.Contains(w.without, catalog.Elections) {
+		fileProgramme(w)
+		return
+	}
+	filePartyIn(w, Pick(w, w.Communities).Code)
+}
+
+func filePartyIn(w *World, community string) *Case {
 	form := Object{"term": w.Between(2, 9), "day": w.Today().AddDays(w.Between(20, 60)), "seats": Pick(w, []int{3, 5, 5, 7})}
-	_, r := w.File(w.Actor(Pick(w, w.Communities).Code, procedure.PartySecretary), "party", form)
+	c, r := w.File(w.Actor(community, procedure.PartySecretary), "party", form)
 	r.Must()
+	return c
 }
 
 type partyVote struct {

@@ -21,17 +21,47 @@ func fileRulings(w *World) {
 	community := Pick(w, w.Communities).Code
 	fileElection(w, community)
 	w.PlayOut()
-	community = w.successor(community)
-	street := func() *Actor { return w.Actor(w.StreetOf(community), procedure.StreetOffice) }
 	var elections struct{ Items []struct{ Number string } }
-	street().Get("/cases?kind=election").Into(&elections)
+	w.streetOffice(community).Get("/cases?kind=election").Into(&elections)
 	for _, e := range elections.Items {
-		about := Object{"community": community, "election": e.Number, "points": "唱票没有公开"}
-		w.File(street(), "election-void", about)
-		about["by"], about["received"], about["against_street"] = complainant, w.Today(), w.Chance(50)
-		w.File(street(), "election-complaint", about)
+		fileComplaints(w, community, e.Number)
+		if w.Chance(50) { // otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
+			w.PlayOut()
+		}
+		fileAnnulments(w, community, e.Number)
 	}
-	_, r := w.File(street(), "election-postponement", Object{"communities": []string{community}, "until": w.Today().AddMonths(72), "reason": "整体搬迁"})
+	filePostponement(w, community)
+}
+
+// streetOffice is a clerk of a community's street.
+func (w *World) streetOffice(community string) *Actor {
+	return w.Actor(w.StreetOf(community), procedure.StreetOffice)
+}
+
+// fileComplaints files a complaint that the street decides, and one against the street, which the district decides.
+func fileComplaints(w *World, community, election string) {
+	for _, againstStreet := range []bool{false, true} {
+		w.File(w.streetOffice(community), "election-complaint", Object{"community": w.successor(community), "election": election,
+			"points": "唱票没有公开", "by": complainant, "received": w.Today(), "against_street": againstStreet})
+	}
+}
+
+// fileAnnulments has the street and the district each take up the election of their own accord.
+func fileAnnulments(w *World, community, election string) {
+	for _, by := range []*Actor{w.streetOffice(community), w.Actor(DistrictCode+"-ZFB", procedure.GovernmentOffice)} {
+		w.File(by, "election-void", Object{"community": w.successor(community), "election": election, "points": "唱票没有公开"})
+	}
+}
+
+// filePostponement asks for a later 换届. A running Party election must follow it, and cannot while it is suspended.
+func filePostponement(w *World, community string) {
+	party := filePartyIn(w, community)
+	if w.Chance(70) {
+		party.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "等候延期的批复。"}).Must()
+	}
+	form := Object{"communities": []string{w.successor(community)}, "until": w.Today().AddMonths(72), "party_day": w.Today().AddDays(90),
+		"reason": "整体搬迁"}
+	_, r := w.File(w.streetOffice(community), "election-postponement", form)
 	r.Must()
 }
 
@@ -45,7 +75,10 @@ func driveRuling(c *Case) Driver {
 	w, seen := c.W, 0
 	form := func() (f rulingForm) { c.Decode(c.Filing.Form, &f); return f }
 	refused := false
+	rare := drawScenario(w, 60, "decide/recount", "decide_district/recount", "recount/annul", "recount_district/annul")
+	rare.draw(w, 50, "decide/annul", "decide_district/annul")
 	answer := func(t *Turn) {
+		rare.steer(t)
 		switch {
 		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "annul") && refused:
 			t.Answer = procedure.Abandon
@@ -81,7 +114,7 @@ func driveRuling(c *Case) Driver {
 func checkUnseated(c *Case, f rulingForm) {
 	w := c.W
 	var board electionapi.ElectionBoard
-	w.Actor(w.StreetOf(w.successor(f.Community)), procedure.StreetOffice).Get("/elections/" + f.Election).Into(&board)
+	w.streetOffice(f.Community).Get("/elections/" + f.Election).Into(&board)
 	for _, b := range board.Ballots {
 		if b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return f.Scope == "whole" || slices.Contains(f.Winners, s.Name) }) {
 			c.Failf("ruling.seated", "%s still seats %v", f.Election, b.Result.Seated)
@@ -93,7 +126,7 @@ func checkUnseated(c *Case, f rulingForm) {
 func checkPostponed(c *Case, f rulingForm) {
 	w := c.W
 	var terms electionapi.TermList
-	w.Actor(w.StreetOf(w.successor(f.Communities[0])), procedure.StreetOffice).Get("/terms").Into(&terms)
+	w.streetOffice(f.Communities[0]).Get("/terms").Into(&terms)
 	for _, t := range terms.Items {
 		if slices.Contains(f.Communities, t.Community) && t.Ends != f.Until.String() {
 			c.Failf("ruling.term", "the term of %s ends on %s, and %s was approved", t.Community, t.Ends, f.Until)

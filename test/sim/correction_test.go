@@ -15,7 +15,7 @@ func correct(by *Actor, c *Case, change func(form Object)) *Response {
 }
 
 func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
 		c := apply(w, clerk)
 		for !c.At("decision") {
@@ -43,7 +43,7 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 }
 
 func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
 		at := func(stage string) *Case {
 			c := apply(w, clerk)

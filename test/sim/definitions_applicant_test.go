@@ -58,7 +58,7 @@ order:
 `
 
 func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community, resident := publishFile(t, w, correctableAllowance), w.Communities[0].Code, w.Stranger("resident")
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		form := Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": "11010519491231002X"}

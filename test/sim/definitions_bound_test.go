@@ -13,7 +13,7 @@ func TestBoundTemplatesArePublishedAndRun(t *testing.T) {
 	t.Parallel()
 	for _, name := range templateNames(true) {
 		t.Run(name, func(t *testing.T) {
-			story(t, hasMembers, func(w *World) {
+			story(t, func(w *World) {
 				w.fileDefinition(w.publishBound(name))
 				w.Observe()
 				w.PlayOut()

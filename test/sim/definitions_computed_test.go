@@ -67,7 +67,7 @@ func TestRandomCasesWithComputedFields(t *testing.T) {
 }
 
 func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"file": allowance}).Into(&v)
 		require.True(t, w.publish(v))

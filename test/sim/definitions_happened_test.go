@@ -38,7 +38,7 @@ order:
 `
 
 func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, advanceAndMeeting), w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		file := func(earlier int, answer string) *Case {

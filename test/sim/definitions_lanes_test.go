@@ -57,7 +57,7 @@ order:
 `, "USUAL", "does: 办理, undated: 随时, basis: {text: 本区设定, tag: D}, answers: [{answer: done, label: 办完}")
 
 func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
-	story(t, func(w *World) bool { return len(w.Communities) > 1 }, func(w *World) {
+	story(t, func(w *World) {
 		v, a, b := publishFile(t, w, lanesFile), w.Communities[0].Code, w.Communities[1].Code
 		street := w.StreetOf(a)
 		office, counsel, party := only(w, street, procedure.StreetOffice), only(w, street, procedure.StreetCounsel), only(w, street, procedure.StreetParty)

@@ -15,7 +15,7 @@ import (
 
 // More cases move than one request takes, and then fill in a private field that their first version lacked.
 func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, stepsHead+stepsReview+"  - end: {state: completed, text: 已办结}\n"), w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		for range 21 {

@@ -25,7 +25,7 @@ const allowanceOnDisplay = stepsHead + "public: true\n" + stepsReview + `  - nam
 `
 
 func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
 		street := w.StreetOf(community)
 		clerk, office, head := only(w, community, procedure.CommunityDirector), only(w, street, procedure.StreetOffice), only(w, street, procedure.StreetHead)
@@ -116,7 +116,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 }
 
 func TestObjectionsFromOneAddressArePaced(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
 		office := only(w, w.StreetOf(community), procedure.StreetOffice)
 		w.fileAsResident(v.Kind, Object{"matter": "低保", "community": community}).Must()

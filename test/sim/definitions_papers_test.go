@@ -93,7 +93,7 @@ func (r relief) letters(by *Actor) map[string]string {
 }
 
 func TestPapersBelongToTheirSenderAndTheirField(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		r := newRelief(t, w)
 		file := func(form Object) *Response { return r.director.Post("/cases", Object{"kind": r.kind, "form": form}) }
 		hukou, photo, survey := r.director.Attach(), r.director.Attach(), r.office.Attach()
@@ -136,7 +136,7 @@ func TestPapersBelongToTheirSenderAndTheirField(t *testing.T) {
 }
 
 func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		r := newRelief(t, w)
 		w.fileAsResident(r.kind, r.form(newPaper)).Must()
 		w.Observe()

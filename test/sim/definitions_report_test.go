@@ -12,7 +12,7 @@ import (
 )
 
 func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
 		require.True(t, w.publish(v))

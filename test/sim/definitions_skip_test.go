@@ -32,7 +32,7 @@ order:
 `
 
 func TestARefusalIsGivenWithoutTheFieldsOfItsStage(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"file": refusedByLetter}).Into(&v)
 		require.True(t, w.publish(v))

@@ -62,7 +62,7 @@ func publishFile(t *testing.T, w *World, file string) (v definitions.DefinitionV
 }
 
 func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, liftByVote), w.Communities[0].Code
 		director := only(w, community, procedure.CommunityDirector)
 		w.fileAsResident(v.Kind, Object{"matter": "3 号楼", "community": community}).Must()
@@ -102,7 +102,7 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 }
 
 func TestAnAssistantPreparesTheFilingOfAChild(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		// The assistant may not read the phone number, which must not get into the form of the child.
 		file := strings.NewReplacer("public: true\n", "", "form: [", "form: [{name: phone, title: 电话, type: phone, only: [review]}, ").Replace(liftByVote)
 		v, community := publishFile(t, w, file), w.Communities[0].Code
@@ -128,7 +128,7 @@ func TestAnAssistantPreparesTheFilingOfAChild(t *testing.T) {
 }
 
 func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v, community := publishFile(t, w, strings.Replace(liftByVote, "public: true\n", "", 1)), w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		untilVote := func() (parent, vote *Case) {
@@ -173,7 +173,7 @@ func TestAnAnnulledElectionDecidesNothing(t *testing.T) {
 }
 
 func TestADefinitionOpensARealElection(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v := publishFile(t, w, byElection)
 		community := w.Communities[0].Code
 		c, _ := w.File(w.Actor(community, procedure.CommunityDirector), v.Kind, Object{"matter": "换届", "community": community})
@@ -183,7 +183,7 @@ func TestADefinitionOpensARealElection(t *testing.T) {
 }
 
 func TestAScheduleFilesOneCaseForEachUnitAndPeriod(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		month := calendar.Date{Year: w.Today().Year, Month: w.Today().Month, Day: 1}.AddMonths(1)
 		reach := func(months, day, periods int) {
 			t.Helper()

@@ -33,7 +33,7 @@ order:
 `
 
 func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		w.connectPlatform()
 		p, community := w.platform, w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)

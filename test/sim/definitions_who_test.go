@@ -15,7 +15,7 @@ import (
 
 // A case is filed in a post of the district's own, goes to a named person, to the mentors whom he chooses, and to a vote of all members.
 func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		here, there := w.Communities[0].Code, w.Communities[1].Code
 		var clerks, members record.CustomPost
 		w.Admin.Post("/post-types", Object{"title": "报账员", "level": "community"}).Into(&clerks)

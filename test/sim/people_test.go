@@ -26,30 +26,12 @@ const (
 	government = DistrictCode + "-ZFB"
 )
 
-// story plays a script in the first district that suits it.
-func story(t *testing.T, suits func(*World) bool, script func(*World)) {
+// story plays a script with the model of admissions.
+func story(t *testing.T, script func(*World)) {
 	t.Helper()
 	t.Parallel()
-	for seed, played := uint64(1), false; !played; seed++ {
-		require.Less(t, seed, uint64(200), "no district suits")
-		m := admissionModel()
-		m.Rounds = 1
-		m.File = func(w *World) {
-			if suits(w) {
-				played, w.Calm = true, true
-				script(w)
-			}
-			panic(abort{})
-		}
-		r, err := onSQLite(t.Context(), seed, m)
-		require.NoError(t, err)
-		for _, v := range r.Violations {
-			t.Error(&Finding{Violation: v, Count: 1})
-		}
-	}
+	playScript(t, scriptSeed, admissionModel(), script)
 }
-
-func hasMembers(w *World) bool { return len(w.Holders("", procedure.AdmissionMember)) > 0 }
 
 // only leaves a post with one new holder.
 func only(w *World, unit string, role procedure.Role) *Actor {
@@ -110,7 +92,7 @@ func recordOf(c *Case) string {
 }
 
 func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk, head, office := only(w, statistics, procedure.DepartmentClerk), only(w, statistics, procedure.DepartmentHead), only(w, social, procedure.AdmissionOffice)
 		task := apply(w, clerk).OpenTasks()[0].ID
 		for _, how := range []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter} {
@@ -132,7 +114,7 @@ func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
 }
 
 func TestRecusal_DeputiesAndSecondPosts(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk, office := only(w, statistics, procedure.DepartmentClerk), only(w, social, procedure.AdmissionOffice)
 		c := apply(w, clerk)
 		task, today := c.OpenTasks()[0].ID, w.Today().String()
@@ -159,7 +141,7 @@ func TestRecusal_DeputiesAndSecondPosts(t *testing.T) {
 }
 
 func TestRecusal_TheTaskGoesOneLevelUp(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk, office := only(w, statistics, procedure.DepartmentClerk), only(w, social, procedure.AdmissionOffice)
 		above := only(w, government, procedure.GovernmentOffice)
 		earlier := apply(w, clerk)
@@ -178,7 +160,7 @@ func TestRecusal_TheTaskGoesOneLevelUp(t *testing.T) {
 }
 
 func TestRecusal_WithNobodyAboveTheCaseSaysSoAndGoesOnAfterAnAppointment(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
 		for _, a := range slices.Concat(w.Holders(social, procedure.AdmissionOffice), w.Holders(government, "")) {
 			w.Dismiss(a)
@@ -198,7 +180,10 @@ func TestRecusal_WithNobodyAboveTheCaseSaysSoAndGoesOnAfterAnAppointment(t *test
 }
 
 func TestVacancy_ACountersignatureIsSeatedWithAllItsHolders(t *testing.T) {
-	story(t, func(w *World) bool { return !hasMembers(w) }, func(w *World) {
+	t.Parallel()
+	const seedWithoutMembers = 15
+	playScript(t, seedWithoutMembers, admissionModel(), func(w *World) {
+		require.Empty(t, w.Holders("", procedure.AdmissionMember))
 		c := apply(w, only(w, statistics, procedure.DepartmentClerk))
 		toJointReview(w, c)
 		require.Contains(t, c.Sentence.Text, "还没有任何单位设有「联审成员」岗位，请系统管理员任命")
@@ -221,7 +206,7 @@ func TestVacancy_ACountersignatureIsSeatedWithAllItsHolders(t *testing.T) {
 }
 
 func TestVacancy_TheSweepSeatsATermThatBeginsLater(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		office := only(w, social, procedure.AdmissionOffice)
 		c := apply(w, only(w, statistics, procedure.DepartmentClerk))
 		w.Dismiss(office)
@@ -266,7 +251,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 	t.Parallel()
 	for _, how := range []procedure.Action{procedure.ActAddBefore, procedure.ActDelegate, procedure.ActTransfer} {
 		t.Run(string(how), func(t *testing.T) {
-			story(t, hasMembers, func(w *World) {
+			story(t, func(w *World) {
 				c, office, other := overdue(w)
 				hand(office, c.OpenTasks()[0].ID, how, other).Must()
 				task := c.OpenTasks()[0]
@@ -292,7 +277,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 }
 
 func TestLateness_BeginsForTheNewHolderWhenHisDayEnds(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		c, _, other := overdue(w)
 		task := c.OpenTasks()[0].ID
 		hand(w.Operator, task, procedure.ActTransfer, other).Must()
@@ -310,7 +295,7 @@ func TestLateness_BeginsForTheNewHolderWhenHisDayEnds(t *testing.T) {
 }
 
 func TestLateness_NotOfASuccessorButOfWhoComesBack(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		c, office, other := overdue(w)
 		for _, disabled := range []bool{true, false} {
 			w.Admin.Do(http.MethodPut, "/users/"+office.User, Object{"disabled": disabled}).Must()
@@ -326,7 +311,7 @@ func TestLateness_NotOfASuccessorButOfWhoComesBack(t *testing.T) {
 }
 
 func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		office, signer := only(w, social, procedure.AdmissionOffice), w.Appoint(finance, procedure.PurchaseOffice)
 		c := apply(w, only(w, statistics, procedure.DepartmentClerk))
 		hand(office, c.OpenTasks()[0].ID, procedure.ActAddBefore, signer).Must()
@@ -339,7 +324,7 @@ func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
 }
 
 func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
-	story(t, func(*World) bool { return true }, func(w *World) {
+	story(t, func(w *World) {
 		for _, a := range w.Holders("", procedure.GovernmentOffice) {
 			w.Dismiss(a)
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		clerk, office := only(w, statistics, procedure.DepartmentClerk), only(w, social, procedure.AdmissionOffice)
 		above := only(w, government, procedure.GovernmentOffice)
 		secondPost(w, clerk, social, procedure.AdmissionOffice, w.Today().String())
@@ -40,7 +40,7 @@ func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 }
 
 func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
 		require.True(t, w.publish(v))
@@ -64,7 +64,7 @@ func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
 }
 
 func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		by := w.Actor(social, procedure.AdmissionOffice)
 		revise := func(changes ...Object) *Case {
 			c, r := w.File(by, "revision", Object{"title": "清单调整", "why": "社区反映", "changes": changes})

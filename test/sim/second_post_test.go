@@ -57,7 +57,7 @@ func TestOwnRequest(t *testing.T) {
 }
 
 func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		community := w.Communities[0]
 		filer := w.Appoint(community.Code, procedure.PartySecretary)
 		c, r := w.File(filer, "party", Object{"term": 5, "day": w.Today().AddDays(50), "seats": 5})

@@ -13,7 +13,7 @@ import (
 // Stories of one person with posts in a community and in its street.
 
 func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
 		secretary, office := only(w, community, procedure.PartySecretary), only(w, street, procedure.StreetOffice)
@@ -42,7 +42,7 @@ func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
 }
 
 func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
 		director, office := only(w, community, procedure.CommunityDirector), only(w, street, procedure.StreetOffice)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	jsonv1 "github.com/go-json-experiment/json/v1"
+
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -114,7 +116,7 @@ func (c *Case) refresh() (grown bool) {
 	// Reminders are most of the events, and change nothing that a driver reads.
 	if slices.ContainsFunc(c.Events[known:], func(e cases.EventView) bool { return e.Type != procedure.TaskReminded }) {
 		c.CaseDetail = cases.CaseDetail{}
-		c.W.Auditor.Get("/cases/" + c.Number).Into(&c.CaseDetail)
+		c.Decode(c.W.Auditor.Get("/cases/"+c.Number).Must().Body, &c.CaseDetail)
 	}
 	return grown
 }
@@ -139,9 +141,10 @@ func (c *Case) Form() (form Object) {
 	return form
 }
 
-// Decode reads JSON of the case: its form, or the data or fields of an event.
+// Decode reads JSON of the case: its page, its form, or the data or fields of an event. It follows the rules of encoding/json in about
+// half of its time.
 func (c *Case) Decode(raw json.RawMessage, into any) {
-	if err := json.Unmarshal(raw, into); err != nil {
+	if err := jsonv1.Unmarshal(raw, into); err != nil {
 		c.W.Fatalf("sim.response", c.Number, "%v in %s", err, raw)
 	}
 }

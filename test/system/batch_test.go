@@ -112,10 +112,8 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	wholeAndRebuilt(t, dir, numbers[:3])
 }
 
-// TestABatchThatEndsCases waits for a second person, and goes on where a case has ended meanwhile.
-func TestABatchThatEndsCases(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testABatchThatEndsCases waits for a second person, and goes on where a case has ended meanwhile.
+func testABatchThatEndsCases(t *testing.T, w *town) {
 	var numbers []string
 	for i := range 3 {
 		number := w.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("要终止的一件之 %d", i), "0101"))

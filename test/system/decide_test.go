@@ -55,10 +55,8 @@ func answers(t *testing.T, w *town, number, stage, command string) int {
 	return n
 }
 
-// TestTwoOfficialsDecideAtOnce: one is first; the other is told who, and loses nothing of what he wrote.
-func TestTwoOfficialsDecideAtOnce(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testTwoOfficialsDecideAtOnce: one is first; the other is told who, and loses nothing of what he wrote.
+func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 	names := map[int]string{0: "示例-钱二", 1: "示例-徐明"}
 	officials := []*person{w.as(t, "office.qian"), w.as(t, "office.xu")}
 	for round := range 8 {
@@ -95,10 +93,8 @@ func TestTwoOfficialsDecideAtOnce(t *testing.T) {
 	}
 }
 
-// TestSameKey: repeated it is the same answer and one effect; with other content it is a conflict.
-func TestSameKey(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testSameKey: repeated it is the same answer and one effect; with other content it is a conflict.
+func testSameKey(t *testing.T, w *town) {
 	clerk, office, key := w.as(t, "tjj.sun"), w.as(t, "office.qian"), rand.Text()
 
 	file := request{method: "POST", path: "/cases", body: filing(admission.Kind, application("只此一件")), key: key}
@@ -167,10 +163,8 @@ func repeat[T any](n int, v T) []T {
 	return out
 }
 
-// TestActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the record stays as it was.
-func TestActionsThatAreRefused(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the record stays as it was.
+func testActionsThatAreRefused(t *testing.T, w *town) {
 	number := w.file(t, "tjj.sun", admission.Kind, application("不该办的"))
 	done := w.task(t, number, "formal-review", "office.qian")
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")

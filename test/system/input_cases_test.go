@@ -110,10 +110,8 @@ func spoiledApplications(t *testing.T) []spoiled {
 	}
 }
 
-// TestBadApplications: each is refused with its reason, and nothing of it is kept.
-func TestBadApplications(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testBadApplications: each is refused with its reason, and nothing of it is kept.
+func testBadApplications(t *testing.T, w *town) {
 	clerk := w.as(t, "tjj.sun")
 	for _, c := range spoiledApplications(t) {
 		r := clerk.do(t, request{method: "POST", path: "/cases", body: c.body})
@@ -136,10 +134,8 @@ func TestBadApplications(t *testing.T) {
 	require.Equal(t, "XW-ZR-2026-014", w.file(t, "tjj.sun", admission.Kind, application("坏输入")), "a refused application took a number")
 }
 
-// TestBadRequests: what is wrong with a request before its content is looked at.
-func TestBadRequests(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testBadRequests: what is wrong with a request before its content is looked at.
+func testBadRequests(t *testing.T, w *town) {
 	clerk, foreign := w.as(t, "tjj.sun"), w.as(t, "swj.zhou")
 	number := w.file(t, "tjj.sun", admission.Kind, application("门外"))
 	task := w.task(t, number, "formal-review", "office.qian")
@@ -217,10 +213,8 @@ func TestBadRequests(t *testing.T) {
 	require.Len(t, w.events(t, number), int(w.look(t, number).Case.Seq))
 }
 
-// TestFiles: a file is what its name says, and its name is one line without folders.
-func TestFiles(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testFiles: a file is what its name says, and its name is one line without folders.
+func testFiles(t *testing.T, w *town) {
 	clerk := w.as(t, "tjj.sun")
 	png := []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x06\x00\x00\x00\x1f\x15\xc4\x89")
 	for name, c := range map[string]struct {

@@ -106,10 +106,8 @@ func (w *town) lapse(t *testing.T, number string) time.Time {
 	return time.Time{}
 }
 
-// TestOneClickRefusal: the receipt is valid at once, and everyone concerned confirms having read it.
-func TestOneClickRefusal(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testOneClickRefusal: the receipt is valid at once, and everyone concerned confirms having read it.
+func testOneClickRefusal(t *testing.T, w *town) {
 	number := w.file(t, "sq0101.tao", refusal.Kind, refusal.Form{Matter: "督促商户扫码率达到 95%", Department: "XW-SWJ", Demanded: "2026-09-04", Reason: refusal.Negative})
 	var receipt procedure.Issued
 	for _, e := range w.events(t, number) {

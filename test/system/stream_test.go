@@ -78,10 +78,8 @@ func (l *live) position() (last string, closed bool) {
 	return l.last, l.closed
 }
 
-// TestStreamReachesThoseWhoMaySee: what one person does arrives at another's screen, and never at a foreign unit's.
-func TestStreamReachesThoseWhoMaySee(t *testing.T) {
-	t.Parallel()
-	_, w := demonstration(t)
+// testStreamReachesThoseWhoMaySee: what one person does arrives at another's screen, and never at a foreign unit's.
+func testStreamReachesThoseWhoMaySee(t *testing.T, w *town) {
 	office := listen(t, w.as(t, "office.qian"), "")
 	owner := listen(t, w.as(t, "tjj.sun"), "")
 	foreign := listen(t, w.as(t, "swj.zhou"), "")

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -165,15 +166,22 @@ func (p *program) ends(t *testing.T) int {
 	return p.cmd.ProcessState.ExitCode()
 }
 
-// alarms are lines that no program may ever write: a panic, or a request that failed without a refusal.
-var alarms = regexp.MustCompile(`(?m)^.*(panic:|goroutine \d+ \[|request failed|fatal error|DATA RACE).*$`)
+var stackDump = regexp.MustCompile(`goroutine \d+ \[`)
+
+// isAlarm reports whether a line is one that no program may ever write: a panic, or a request that failed without a refusal.
+func isAlarm(line string) bool {
+	has := func(text string) bool { return strings.Contains(line, text) }
+	if has("context canceled") { // the caller went away
+		return false
+	}
+	return has("panic:") || has("request failed") || has("fatal error") || has("DATA RACE") || stackDump.MatchString(line)
+}
 
 // judge fails the test for an alarm in the output, and keeps the output of a failed test.
 func (p *program) judge(t *testing.T) {
-	for _, line := range alarms.FindAllString(p.out.String(), 5) {
-		if !strings.Contains(line, "context canceled") { // the caller went away
-			t.Errorf("%s: %.600s", p.name, line)
-		}
+	alarms := slices.DeleteFunc(strings.Split(p.out.String(), "\n"), func(line string) bool { return !isAlarm(line) })
+	for _, line := range alarms[:min(len(alarms), 5)] {
+		t.Errorf("%s: %.600s", p.name, line)
 	}
 	if !t.Failed() {
 		return

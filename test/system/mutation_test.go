@@ -148,7 +148,7 @@ func (m mutant) change(q request) request {
 // valid builds requests that would be taken, on the open task of a case.
 func valid(t *testing.T, number, task string) map[string]func() (string, request) {
 	t.Helper()
-	target := map[string]any{"unit": "XW-02", "role": "street_office"}
+	target := map[string]any{"unit": "XW-02", "role": procedure.StreetOffice}
 	post := func(login, path string, body any) func() (string, request) {
 		return func() (string, request) { return login, request{method: "POST", path: path, body: body} }
 	}
@@ -171,7 +171,7 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 		"delegation": post("jd01.jin", "/delegations", map[string]any{"to": "jd02.wei", "kinds": []string{"admission"}, "begin": "2026-09-07",
 			"end": "2026-09-30"}),
 		"user": post("admin.shui", "/users", map[string]any{"id": "mole", "name": "示例-变异", "password": "Nine-Rivers-2026"}),
-		"post": post("admin.shui", "/posts", map[string]any{"user": "sq0103.qi", "unit": "0102", "role": "community_director", "from": "2026-09-07", "to": "2026-09-30"}),
+		"post": post("admin.shui", "/posts", map[string]any{"user": "sq0103.qi", "unit": "0102", "role": procedure.CommunityDirector, "from": "2026-09-07", "to": "2026-09-30"}),
 		"unit": post("admin.shui", "/units", map[string]any{"code": "XW-77", "name": "变异局", "level": "department", "parent": "XW"}),
 		"calendar": func() (string, request) {
 			return "admin.shui", request{method: "PUT", path: "/calendars/2027", body: map[string]any{"year": 2027, "source": "变异",
@@ -187,7 +187,7 @@ func TestRandomMutations(t *testing.T) {
 	m := mutant{random(t)}
 	_, w := demonstration(t)
 	number, task := freshTask(t, w)
-	head := w.look(t, number).Head
+	last := w.lastEvent(t, number, 1)
 	refused, taken := 0, map[string]int{}
 	for round := range rounds {
 		requests := valid(t, number, task)
@@ -200,23 +200,33 @@ func TestRandomMutations(t *testing.T) {
 		if fault := r.fault(); fault != "" {
 			t.Errorf("%s\n  %s", what, fault)
 		}
-		now := w.look(t, number)
+		now := w.lastEvent(t, number, last.Seq)
 		switch {
 		case r.status >= 400:
 			refused++
-			require.Equal(t, head, now.Head, "refused, and yet something happened: %s\n  %s", what, r)
+			require.Equal(t, last.Hash, now.Hash, "refused, and yet something happened: %s\n  %s", what, r)
 		default:
 			taken[kind]++
 		}
-		if now.Head != head { // it was valid after all: go on with a fresh case
+		if now.Hash != last.Hash { // it was valid after all: go on with a fresh case
 			number, task = freshTask(t, w)
-			now = w.look(t, number)
+			last = w.lastEvent(t, number, 1)
 		}
-		head = now.Head
 	}
 	t.Logf("%d refused, taken: %v", refused, taken)
 	require.Greater(t, refused, rounds/2, "the mutations are too tame")
 	require.NotEmpty(t, taken, "the requests are not valid even before they are spoiled")
+}
+
+// lastEvent returns the last event of a case, which has at least seq events. It costs the program much less than the page of the case.
+func (w *town) lastEvent(t *testing.T, number string, seq int64) procedure.Event {
+	t.Helper()
+	var events []procedure.Event
+	w.as(t, "ops.bai").get(t, fmt.Sprintf("/cases/%s/events?after_seq=%d", number, seq-1), &events)
+	require.NotEmpty(t, events)
+	last := events[len(events)-1]
+	require.NotEmpty(t, last.Hash)
+	return last
 }
 
 // freshTask files a case and brings it to a hearing, where all its tasks stand.

@@ -109,7 +109,7 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	require.Empty(t, w.urged(t, other), "it came after the batch was made")
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
-	wholeAndRebuilt(t, dir, numbers[:3])
+	wholeAndRebuilt(t, dir)
 }
 
 // testABatchThatEndsCases waits for a second person, and goes on where a case has ended meanwhile.

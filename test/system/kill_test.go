@@ -218,11 +218,10 @@ func TestKilledAndStartedAgain(t *testing.T) {
 	for _, rung := range []procedure.Rung{procedure.RungYellow, procedure.RungDue, procedure.RungRed} {
 		require.True(t, reminded(t, w, alone, rung), rung)
 	}
-	numbers := column(t, db, "SELECT number FROM cases ORDER BY number")
 	require.NoError(t, db.Close())
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
-	wholeAndRebuilt(t, dir, numbers)
+	wholeAndRebuilt(t, dir)
 	noticesWhatIsMissing(t, dir, written)
 }
 
@@ -300,12 +299,9 @@ func reminded(t *testing.T, w *town, number string, rung procedure.Rung) bool {
 }
 
 // wholeAndRebuilt verifies every case of a stopped program, and that rebuilding changes nothing; both can notice the contrary.
-func wholeAndRebuilt(t *testing.T, dir string, numbers []string) {
+func wholeAndRebuilt(t *testing.T, dir string) {
 	t.Helper()
-	require.NotEmpty(t, numbers)
-	for _, number := range numbers {
-		require.Contains(t, must(t, "verify", "case", number, "--data", dir), "记录完整")
-	}
+	require.Contains(t, must(t, "verify", "all", "--data", dir), "记录完整")
 	before := dump(t, filepath.Join(dir, "gongzhi.db"))
 	require.Contains(t, must(t, "rebuild", "--data", dir), "重建")
 	require.Equal(t, before, dump(t, filepath.Join(dir, "gongzhi.db")), "rebuilding changed something")

@@ -93,5 +93,5 @@ func TestLinked_KilledBetween(t *testing.T) {
 	db = openFile(t, filepath.Join(dir, "gongzhi.db"))
 	_, err := db.ExecContext(t.Context(), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")
 	require.NoError(t, errors.Join(err, db.Close()))
-	wholeAndRebuilt(t, dir, []string{parent, first, second})
+	wholeAndRebuilt(t, dir)
 }

@@ -61,7 +61,7 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	code, _ := p.stop(t)
 	require.Zero(t, code, "%s", p.out)
-	wholeAndRebuilt(t, dir, []string{number, beside})
+	wholeAndRebuilt(t, dir)
 }
 
 func (w *town) inside(t *testing.T, number string) opsapi.InsideView {

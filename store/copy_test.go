@@ -75,14 +75,14 @@ func TestCopyKeepsEveryValue(t *testing.T) {
 	var got string
 	require.NoError(t, plainSQL(t, to).QueryRow(`SELECT string_agg(c::text, ' ' ORDER BY "order") FROM children c`).Scan(&got))
 	require.Equal(t, `(a,-1,f,"\\x00ff","𠮷 \\N") (b,0,,,) (b,1,t,"\\x74657874",a) (a,9223372036854775807,t,"\\x","")`, got)
-	refusal(t, db.Copy(t.Context(), from, to, smallSchema(), quietly()), db.CodeNotEmpty)
+	storetest.Refused(t, db.Copy(t.Context(), from, to, smallSchema(), quietly()), db.CodeNotEmpty)
 }
 
 func TestCopyRefuses(t *testing.T) {
 	t.Parallel()
 	to := pgtest.Schema(t)
 	target := plainSQL(t, to, "CREATE TABLE others (id BIGINT)")
-	refusal(t, db.CheckEmpty(t.Context(), to, smallSchema()), db.CodeNotEmpty)
+	storetest.Refused(t, db.CheckEmpty(t.Context(), to, smallSchema()), db.CodeNotEmpty)
 	plainSQL(t, to, "DROP TABLE others")
 	for change, code := range map[string]string{
 		`UPDATE children SET note = 'a' || char(0) || 'b'`: db.CodeValue,
@@ -93,7 +93,7 @@ func TestCopyRefuses(t *testing.T) {
 		`ALTER TABLE children ADD COLUMN own TEXT`:         db.CodeDiffers,
 		`ALTER TABLE children ADD COLUMN own REAL`:         db.CodeDiffers,
 	} {
-		refusal(t, db.Copy(t.Context(), smallSource(t, change), to, smallSchema(), quietly()), code)
+		storetest.Refused(t, db.Copy(t.Context(), smallSource(t, change), to, smallSchema(), quietly()), code)
 	}
 	require.ErrorContains(t, db.Copy(t.Context(), smallSource(t, `UPDATE children SET parent = 'none'`), to, smallSchema(), quietly()), "foreign key")
 
@@ -104,6 +104,6 @@ func TestCopyRefuses(t *testing.T) {
 	} {
 		_, err := target.Exec(change)
 		require.NoError(t, err)
-		refusal(t, db.Copy(t.Context(), smallSource(t), to, smallSchema(), quietly()), db.CodeDiffers)
+		storetest.Refused(t, db.Copy(t.Context(), smallSource(t), to, smallSchema(), quietly()), db.CodeDiffers)
 	}
 }

@@ -49,7 +49,7 @@ func TestControlsAreMigratedAndCleared(t *testing.T) {
 			require.Equal(t, []string{"li", "sun"}, []string{controls[0].User, controls[1].User})
 
 			auditor := record.WithAuditActor(t.Context(), as("auditor"))
-			refusal(t, s.ClearControls(auditor, controls, "电话"), "account.unclaimed")
+			storetest.Refused(t, s.ClearControls(auditor, controls, "电话"), "account.unclaimed")
 			require.Len(t, open(), 2)
 
 			require.NoError(t, s.BindIdentity(record.WithAuditActor(t.Context(), as("sun")), "city", "1", record.User{ID: "sun"}, false))

@@ -40,19 +40,12 @@ func TestBothDatabasesKeepTheSame(t *testing.T) {
 	compareRows(t, storetest.SQLite(t), pgtest.Schema(t))
 }
 
-func refusal(t *testing.T, err error, code string) {
-	t.Helper()
-	var refused *procedure.Error
-	require.ErrorAs(t, err, &refused)
-	require.Equal(t, code, refused.Code)
-}
-
 func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 	t.Parallel()
 	dsn := pgtest.Schema(t)
 	require.NoError(t, store.Migrate(t.Context(), dsn))
 	_, err := store.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off")})
-	refusal(t, err, db.CodeUnsafe)
+	storetest.Refused(t, err, db.CodeUnsafe)
 	s, err := store.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off"), AllowUnsafe: true})
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
@@ -66,14 +59,14 @@ func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 func TestOpenRefusesAnEmptyDatabase(t *testing.T) {
 	t.Parallel()
 	_, err := store.Open(t.Context(), store.Options{URL: pgtest.Schema(t)})
-	refusal(t, err, db.CodeUnmigrated)
+	storetest.Refused(t, err, db.CodeUnmigrated)
 	path := filepath.Join(t.TempDir(), "none.db")
 	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
-	refusal(t, err, db.CodeUnmigrated)
+	storetest.Refused(t, err, db.CodeUnmigrated)
 	require.NoFileExists(t, path, "looking creates nothing")
 	require.NoError(t, os.WriteFile(path, nil, 0o600))
 	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
-	refusal(t, err, db.CodeUnmigrated)
+	storetest.Refused(t, err, db.CodeUnmigrated)
 	require.NoError(t, os.WriteFile(path, []byte("this is no database, but it is long enough to be read"), 0o600))
 	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
 	require.Error(t, err)

@@ -18,8 +18,7 @@ func testOpsChildFailed(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + ".a", Stage: "review", Round: 1, Holder: storetest.Office, Subject: failed})
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + ".b", Stage: failed, Round: 1, Holder: storetest.Office, Subject: "表决未能发起"})
 	detect := func() []ops.Finding {
-		_, err := b.Append(t.Context(), s.Number, s.Events)
-		require.NoError(t, err)
+		storetest.AppendAll(t, b, s)
 		found, err := ops.ChildDetector{Tasks: b.Reader()}.Detect(t.Context(), storetest.Now)
 		require.NoError(t, err)
 		return found

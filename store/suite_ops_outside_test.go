@@ -41,7 +41,7 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	for _, wait := range []string{"expert", "term"} {
 		s.Add(procedure.WaitClosed, engine, "", procedure.Waiting{Wait: wait})
 	}
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, until.Add(time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b))
 
@@ -69,11 +69,11 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: storetest.Now, To: &at}}
 	s.Add(procedure.ClockResumed, storetest.Officer, "", resumed)
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, at.Add(time.Minute), detector)
 	require.Len(t, storetest.Live(t, b), 1)
 	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, at.Add(2*time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b), "a closed case waits for nobody")
 }
@@ -92,7 +92,7 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	minute := 0
 	look := func() []ops.Incident {
 		minute++
-		more(t, b, s)
+		storetest.AppendAll(t, b, s)
 		storetest.Sweep(t, b, s.Next.Add(time.Duration(minute)*time.Minute), detector)
 		return storetest.Live(t, b)
 	}

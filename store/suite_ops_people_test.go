@@ -21,13 +21,6 @@ func stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 	return procedure.Stage{Title: titles[name], Basis: procedure.Basis{Text: "准入办法第八条", Tag: "T"}}, titles[name] != ""
 }
 
-// more appends what was added to a script since it was appended the last time.
-func more(t *testing.T, b storetest.Bundle, s *storetest.Script) {
-	t.Helper()
-	_, err := b.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
-}
-
 // Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy stays on the list.
 func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
@@ -89,12 +82,12 @@ func testOpsOverdue(t *testing.T, b storetest.Bundle) {
 
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: task})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, due.AddDate(0, 0, 4), detector)
 	require.Contains(t, one(t, b).Sentence.Text, "超期 2 个工作日")
 	require.Contains(t, one(t, b).Sentence.Text, "最近一次查看：9月1日（周二） 16:00")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, due.AddDate(0, 0, 4).Add(time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b))
 	require.Equal(t, "原因已消除", storetest.Incidents(t, b, ops.Filter{State: ops.Resolved})[0].How)
@@ -145,14 +138,14 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 1), detector)
 	require.Equal(t, "「形式审查」无人可办：示例区准入办的「准入办」岗位空缺，2 项待办在等。", one(t, b).Sentence.Text)
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 1).Add(time.Minute), detector)
 	require.Equal(t, storetest.Now.Add(time.Hour).UTC(), one(t, b).Since, "the record knows it from the opening")
 
 	// Handed to somebody by name who has no post: another line, until that person has one.
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "2", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-09-01"}))
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: first, How: procedure.ActTransfer, Holder: storetest.Helper})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2), detector)
 	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已没有岗位。", one(t, b).Sentence.Text)
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-GV", Role: "supervision", RoleName: "督查", From: "2026-09-01"}))
@@ -161,7 +154,7 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 
 	// Held by a party, with nobody above.
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first, Recused: true})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(2*time.Minute), detector)
 	require.Contains(t, one(t, b).Sentence.Text, "应当回避，上级也没有人能接办")
 
@@ -214,7 +207,7 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 			first = s.Next
 		}
 		answer(s, c, "correction", round, storetest.StreetA, procedure.Submit, "")
-		more(t, b, s)
+		storetest.AppendAll(t, b, s)
 		if round < 3 {
 			require.Empty(t, look(), "round %d", round)
 			continue
@@ -226,14 +219,14 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, "XW-CZ", i.Unit)
 		// Taken back (撤回): two are left, until it is answered again.
 		s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: c})
-		more(t, b, s)
+		storetest.AppendAll(t, b, s)
 		require.Empty(t, look())
 		answer(s, c, "correction", round, storetest.StreetA, procedure.Submit, "")
-		more(t, b, s)
+		storetest.AppendAll(t, b, s)
 		require.Len(t, look(), 1)
 	}
 	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "a closed case goes nowhere")
 
 	// 退回 to a chosen stage, and four communities that each say once that the money is missing.
@@ -243,12 +236,12 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 	for range 4 {
 		answer(s, task(s, "handover", 1, storetest.StreetB, "funding"), "handover", 1, storetest.StreetB, procedure.Submit, "")
 	}
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "side by side is one round")
 	for round := 1; round <= 3; round++ {
 		answer(s, task(s, "decision", round, storetest.Office, ""), "decision", round, storetest.Office, procedure.Return, "review")
 	}
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	require.Equal(t, "在「形式审查」与「审定」之间退回 3 次。", look()[0].Sentence.Text)
 	rows := storetest.Dump(t, b, "cases")
 	_, err := b.Rebuild(t.Context())

@@ -84,7 +84,7 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, want, days(t, b, storetest.Everything, sept(1, 30)), "what was taken back is not among them")
 
 	s.SetDay(time.September, 8, 9).AnswerTask(back, review, storetest.Office, false)
-	more(t, b, s)
+	storetest.AppendAll(t, b, s)
 	require.Contains(t, days(t, b, storetest.Everything, sept(8, 8)), task(review, "XW-BG", 5, 1, 0))
 	_, err := b.Rebuild(t.Context())
 	require.NoError(t, err)

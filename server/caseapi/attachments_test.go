@@ -102,7 +102,7 @@ func TestUpload(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			client := w.As("clerk")
-			form, kind := servertest.MultipartFile(t, c.name, c.content)
+			form, kind := servertest.RollForm(t, c.name, c.content, nil)
 			key := servertest.NewKey()
 			r := client.Keyed(key, http.MethodPost, "/attachments", form, "Content-Type", kind)
 			if c.saved == "" {
@@ -157,7 +157,7 @@ func TestFilesOfOthers(t *testing.T) {
 func TestUploadTooLarge(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	form, kind := servertest.MultipartFile(t, "大.txt", bytes.Repeat([]byte("x"), rest.MaxFile+1))
+	form, kind := servertest.RollForm(t, "大.txt", bytes.Repeat([]byte("x"), rest.MaxFile+1), nil)
 	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, "/attachments", form, "Content-Type", kind), 413, "file.too_large")
 	require.Empty(t, w.Blobs)
 }
@@ -184,7 +184,7 @@ func TestUploadLeavesNothingBehind(t *testing.T) {
 	require.Equal(t, 1, left(), "one that is left behind is seen")
 	require.NoError(t, os.Remove(spilt.Name()))
 
-	form, kind := servertest.MultipartFile(t, "大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...)) // too large to be kept in memory
+	form, kind := servertest.RollForm(t, "大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil) // too large to be kept in memory
 	require.Equal(t, 200, w.As("clerk").Do(http.MethodPost, "/attachments", form, "Content-Type", kind).Code)
 	require.Zero(t, left())
 }

@@ -84,8 +84,7 @@ func TestIndicatorsOfAProcedureThatIsNotThere(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	s := storetest.File(t, w.Store, "xw-conference", "XW", "0101", storetest.Now, `{}`).Ends(procedure.Completed)
-	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
+	w.AppendScript(s)
 	one := scores(w, "director", "").Systems[0].Indicators[1]
 	require.Equal(t, []any{true, 0, false}, []any{one.Absent, one.Score.Whole, one.Score.Counted})
 	require.Empty(t, behind(w, "director", one.Title, ""))

@@ -42,8 +42,7 @@ func busyDistrict(t *testing.T, n int) *servertest.World {
 		s := storetest.Begin(fmt.Sprintf("XW-ZR-2026-%03d", i+100), by, procedure.Started{Title: "=1+1",
 			Filing: procedure.Filing{Kind: "admission", Version: 1, District: "XW", Initiator: by}})
 		s.Task(storetest.StreetB, 1)
-		_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-		require.NoError(t, err)
+		w.AppendScript(s)
 	}
 	return w
 }
@@ -97,8 +96,7 @@ func TestACrashedCaseSaysSo(t *testing.T) {
 	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(storetest.StreetB, 1)
-	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
+	w.AppendScript(s)
 	var crashed, late cases.CaseDetail
 	shows(w, "office", "/cases/"+s.Number, &late)
 	require.Contains(t, late.Sentence.Text, storetest.StreetB.UnitName)
@@ -113,8 +111,7 @@ func TestATaskOfACrashedCaseSaysSo(t *testing.T) {
 	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now, "{}")
 	s.Task(procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}, 1)
-	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
+	w.AppendScript(s)
 	halted := func() bool {
 		var page record.Page[cases.TaskRow]
 		shows(w, "street", "/tasks?box=todo&kind=admission", &page)
@@ -131,8 +128,7 @@ func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 	w := servertest.NewVote(t)
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now.AddDate(0, -1, 0), "{}")
 	s.Task(storetest.StreetB, -9)
-	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
+	w.AppendScript(s)
 	remark := func(focus, name string) string {
 		r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission&focus="+focus, nil)
 		require.Contains(t, r.Header().Get("Content-Disposition"), url.PathEscape(name))
@@ -186,8 +182,7 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	w := busyDistrict(t, 1)
 	s := storetest.File(t, w.Store, "admission", "XW", "XW-01", storetest.Now, "{}")
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", For: "公示期满", Court: procedure.Time})
-	_, err := w.Store.Append(t.Context(), s.Number, s.Events)
-	require.NoError(t, err)
+	w.AppendScript(s)
 	cell := func(path, head string) string {
 		book, err := excelize.OpenReader(w.As("office").Do(http.MethodGet, path, nil).Body)
 		require.NoError(t, err)

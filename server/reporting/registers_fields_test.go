@@ -30,8 +30,7 @@ func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {
 	for range 2 {
 		s := storetest.File(t, w.Store, "xw-relief", "XW", "0101", storetest.Now,
 			`{"matter":"示例-王伟","card":"11010519491231002X","area":8650,"needs":["重病","失业"],"members":[{"card":"11010519491231002X"}]}`)
-		_, err := w.Store.Append(t.Context(), s.Number, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", d.Row(e)).Events)
-		require.NoError(t, err)
+		w.AppendScript(s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", d.Row(e)))
 	}
 	p := &payments{World: w}
 	require.Equal(t, []string{"86.50 平方米"}, p.column("street", "面积", "&text=86.5"))

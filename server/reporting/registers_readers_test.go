@@ -56,8 +56,7 @@ func (p *payments) pay(card string, yuan int) *storetest.Script {
 	p.cases++
 	form := fmt.Sprintf(`{"matter":"示例-王伟","card":%q,"sum":%d}`, card, yuan*100)
 	s := storetest.File(p.T, p.Store, "xw-relief", "XW", "0101", storetest.Now.Add(time.Duration(p.cases)*time.Minute), form)
-	_, err := p.Store.Append(p.T.Context(), s.Number, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", p.row).Events)
-	require.NoError(p.T, err)
+	p.AppendScript(s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", p.row))
 	return s
 }
 

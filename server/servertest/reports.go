@@ -4,8 +4,6 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
 	"gongzhi/procedure"
 	"gongzhi/store/storetest"
 )
@@ -18,7 +16,12 @@ var OfPartners = "?register=" + url.QueryEscape(storetest.Partners)
 func (w *World) Pairs(minute int, state, form string) string {
 	w.T.Helper()
 	s := storetest.File(w.T, w.Store, "admission", "XW", "0101", storetest.Now.Add(time.Duration(minute)*time.Minute), form)
-	_, err := w.Store.Append(w.T.Context(), s.Number, s.Enters(state).Ends(procedure.Completed).Events)
-	require.NoError(w.T, err)
+	w.AppendScript(s.Enters(state).Ends(procedure.Completed))
 	return s.Number
+}
+
+// AppendScript appends what of a script is not on record yet.
+func (w *World) AppendScript(s *storetest.Script) {
+	w.T.Helper()
+	storetest.AppendAll(w.T, storetest.Bundle{Store: w.Store}, s)
 }

@@ -159,19 +159,6 @@ func Delegation(id, from, to string) record.Delegation {
 	return record.Delegation{ID: id, From: from, FromName: "示例-李四", To: to, Begin: "2026-09-01", End: "2026-09-30"}
 }
 
-// MultipartFile returns a multipart body with one file.
-func MultipartFile(t *testing.T, name string, content []byte) (body []byte, contentType string) {
-	t.Helper()
-	var b bytes.Buffer
-	m := multipart.NewWriter(&b)
-	part, err := m.CreateFormFile("file", name)
-	require.NoError(t, err)
-	_, err = part.Write(content)
-	require.NoError(t, err)
-	require.NoError(t, m.Close())
-	return b.Bytes(), m.FormDataContentType()
-}
-
 // AsPrincipal returns a request context with a user's principal.
 func AsPrincipal(t *testing.T, w *World, login string) context.Context {
 	t.Helper()

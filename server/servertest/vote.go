@@ -25,7 +25,7 @@ const RollFile = "编号,楼栋,用途,建筑面积（平方米）,面积来源,
 const Certificate = `{"platform":"市业主电子投票平台","document":"示 1 号","file":"p1",` +
 	`"totals":{"counting":"owner","all":{"heads":12,"area":96000},"yes":{"heads":9,"area":72000},"no":{"heads":0,"area":0},"abstain":{"heads":0,"area":0},"signed":{"heads":0,"area":0}}}`
 
-// RollForm is a form with the file of a roll.
+// RollForm returns a multipart body with a file, such as a roll, and further fields.
 func RollForm(t *testing.T, name string, content []byte, fields map[string]string) (body []byte, contentType string) {
 	t.Helper()
 	var b bytes.Buffer

@@ -87,17 +87,11 @@ func (s *subscriber) answers(status int, headers ...string) {
 	})
 }
 
-func appendAll(w *servertest.World, script *storetest.Script) {
-	w.T.Helper()
-	_, err := w.Store.Append(w.T.Context(), script.Number, script.Events)
-	require.NoError(w.T, err)
-}
-
 // files records a case of a unit, and returns the id of its event.
 func (s *subscriber) files(unit string) string {
 	s.filed++
 	number := fmt.Sprintf("XW-ZR-2026-1%02d", s.filed)
-	appendAll(s.World, storetest.NewScriptBy(number, procedure.Actor{User: "somebody", Unit: unit, Role: procedure.DepartmentClerk}, "XW"))
+	s.AppendScript(storetest.NewScriptBy(number, procedure.Actor{User: "somebody", Unit: unit, Role: procedure.DepartmentClerk}, "XW"))
 	return number + "_1"
 }
 
@@ -202,10 +196,10 @@ func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
 	}
 	script := storetest.NewScript("XW-ZR-2026-101")
 	task := script.Task(procedure.Holder{Unit: "XW-TJ", Role: procedure.Service, User: procedure.ServiceUser("hotline")}, 3)
-	appendAll(w, script)
+	w.AppendScript(script)
 	require.Equal(t, int64(w.Rows("outbox")), told(), "it is not late yet")
 	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
-	appendAll(w, script)
+	w.AppendScript(script)
 	before := int64(w.Rows("outbox"))
 	require.Equal(t, []int64{before + 1, before + 1}, []int64{told(), told()})
 	w.After(day)
@@ -280,7 +274,7 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	past, now := read(city, "now", "")
 	require.Empty(t, past)
 	script := storetest.Full("XW-ZR-2026-100")
-	appendAll(w, script)
+	w.AppendScript(script)
 
 	got, end := read(city, now, "")
 	want := slices.DeleteFunc(slices.Clone(script.Events), func(e procedure.Event) bool { return !events.Known(e.Type) })

@@ -90,7 +90,7 @@ func TestUploadsThatAreNone(t *testing.T) {
 	w := newWorld(t)
 	c := w.As("clerk")
 	require.Contains(t, servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", "{}"), 415, "input.media_type").Detail, "表单文件")
-	large, kind := servertest.MultipartFile(t, "大.txt", make([]byte, rest.MaxFile+1<<20))
+	large, kind := servertest.RollForm(t, "大.txt", make([]byte, rest.MaxFile+1<<20), nil)
 	for length, body := range map[int64][]byte{-1: large, 2 * rest.MaxFile: large[:500]} { // not announced; refused before it has come
 		c.H = http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			r.ContentLength = length

@@ -68,7 +68,7 @@ func (s sample) send(c *servertest.Client, method string) int {
 		body = s.body
 	}
 	if s.upload {
-		form, kind := servertest.MultipartFile(c.T, "清单.txt", []byte("内容"))
+		form, kind := servertest.RollForm(c.T, "清单.txt", []byte("内容"), nil)
 		return c.Do(method, s.path, form, "Content-Type", kind).Code
 	}
 	if s.roll != nil {

@@ -20,17 +20,6 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// announce records a result as the workflow does once the witness has confirmed it.
-func announce(t *testing.T, w *servertest.World, number string, counted procedure.Counted) {
-	t.Helper()
-	kase, err := w.Store.Case(t.Context(), access.Everything, number)
-	require.NoError(t, err)
-	e := procedure.NewEvent(procedure.BallotCounted, w.App.Clock.Now(), procedure.SystemEngine, "", counted)
-	e.Case, e.Seq = number, kase.Seq+1
-	_, err = w.Store.Append(t.Context(), number, []procedure.Event{e})
-	require.NoError(t, err)
-}
-
 // The board sums the days up by the parts of the stage bar, and says how many have voted once two people agree on a sheet.
 func TestElectionsBoard(t *testing.T) {
 	t.Parallel()
@@ -54,7 +43,7 @@ func TestElectionsBoard(t *testing.T) {
 	judged, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	require.Empty(t, servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Items, "the witness has not confirmed it")
-	announce(t, w, electionstest.ElectionNumber, judged.Counted)
+	w.Record(electionstest.ElectionNumber, procedure.BallotCounted, judged.Counted)
 	all := servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil))
 	require.Equal(t, electionapi.CommitteeFigures{Committees: 1, People: 2, Women: 1, PartyOpen: 2, HukouOpen: 2}, all.Total, "甲 and 丙: nobody has said more of them")
 }
@@ -70,7 +59,7 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	judged, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	require.Empty(t, servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Items, "the witness has not confirmed it")
-	announce(t, w, electionstest.ElectionNumber, judged.Counted)
+	w.Record(electionstest.ElectionNumber, procedure.BallotCounted, judged.Counted)
 	people := func() int {
 		return servertest.Read[electionapi.Committees](t, w.As("street").Do(http.MethodGet, "/committees", nil)).Total.People
 	}
@@ -80,9 +69,7 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	gone := electionstest.Files(w, t, departure.Kind, "ZZ", departure.Form{Community: "0101", Name: "甲"}, departure.Facts{Community: "0101"})
 	require.Equal(t, 2, people(), "he has only asked to go")
 	closed := procedure.NewEvent(procedure.CaseClosed, later, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
-	closed.Case, closed.Seq = gone, 2
-	_, err = w.Store.Append(t.Context(), gone, []procedure.Event{closed})
-	require.NoError(t, err)
+	w.AppendEvents(gone, closed)
 	require.Equal(t, 1, people())
 
 	vote := electionstest.Files(w, t, recall.Kind, "BM", recall.Form{Community: "0101"}, recall.Facts{Community: "0101"})
@@ -90,7 +77,7 @@ func TestCommitteesWithoutThoseWhoLeft(t *testing.T) {
 	require.Equal(t, 1, people())
 	recalled := rules.ElectionResult{State: rules.ElectionValid, Offices: []rules.OfficeResult{{Office: rules.Recalled, Elected: []string{"丙"}}}}
 	require.NoError(t, electionstest.Store(w).SettleBallot(t.Context(), vote, 1, &count.Result{Result: recalled, At: later}))
-	announce(t, w, vote, procedure.Counted{Ballot: 1})
+	w.Record(vote, procedure.BallotCounted, procedure.Counted{Ballot: 1})
 	require.Zero(t, people())
 }
 
@@ -113,7 +100,7 @@ func TestAnotherElectionDayIsTried(t *testing.T) {
 func TestOnlyAnElectionHasAnElectionBoard(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	other := electionstest.Files(w, t, "convention", "GY", election.Form{}, election.Facts{})
+	other := electionstest.Files(w, t, w.Kind.Kind, w.Kind.Prefix, election.Form{}, election.Facts{})
 	street := w.As("street")
 	require.Equal(t, http.StatusOK, street.Do(http.MethodGet, "/cases/"+other, nil).Code)
 	servertest.RefusedWith(t, street.Do(http.MethodGet, "/elections/"+other, nil), http.StatusNotFound, "election.not_found")
@@ -133,8 +120,6 @@ func TestAnOverdueTaskCountsAsLate(t *testing.T) {
 	opened := procedure.NewEvent(procedure.TaskOpened, due.Add(-time.Hour), procedure.SystemEngine, "", procedure.Opened{Task: kase.Number + ".90",
 		Stage: "other", Title: "补选方案", Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice},
 		Due: &due, Day: calendar.DateOf(due).String()})
-	opened.Case, opened.Seq = kase.Number, kase.Seq+1
-	_, err = w.Store.Append(t.Context(), kase.Number, []procedure.Event{opened})
-	require.NoError(t, err)
+	w.AppendEvents(kase.Number, opened)
 	require.Equal(t, 1, late())
 }

@@ -25,15 +25,12 @@ import (
 // hang appends events to the election, with the names that the recorder adds.
 func hang(v *servertest.World, t *testing.T, payloads ...any) {
 	t.Helper()
-	for i, payload := range payloads {
+	for _, payload := range payloads {
 		kind := procedure.NoticePosted
 		if _, task := payload.(procedure.Opened); task {
 			kind = procedure.TaskOpened
 		}
-		e := procedure.NewEvent(kind, servertest.Monday, procedure.SystemEngine, "", payload)
-		e.Case, e.Seq = electionstest.ElectionNumber, int64(i+3)
-		_, err := v.Store.Append(t.Context(), electionstest.ElectionNumber, []procedure.Event{e})
-		require.NoError(t, err)
+		v.Record(electionstest.ElectionNumber, kind, payload)
 	}
 }
 

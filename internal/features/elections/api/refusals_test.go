@@ -55,9 +55,6 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *electing.Franchise) { f.Mode = "" }}
 	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
 	w.App.Cases.Intakes[election.Kind] = own
-	end := procedure.NewEvent(procedure.CaseClosed, servertest.Monday, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Lapsed, Result: "失效"}})
-	end.Case, end.Seq = electionstest.ElectionNumber, 3
-	_, err := w.Store.Append(t.Context(), electionstest.ElectionNumber, []procedure.Event{end})
-	require.NoError(t, err)
+	w.CloseCase(electionstest.ElectionNumber, procedure.Lapsed)
 	require.Contains(t, servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
 }

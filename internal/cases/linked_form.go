@@ -35,7 +35,7 @@ func prefillOf(t record.Task) *procedure.Prefill {
 func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
 	opens := prefillOf(t)
 	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which opener would refuse
-	if by.For != "" || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
+	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
 		if who, err = s.opener(ctx, by); err != nil {
 			return nil, procedure.Check{}, err

@@ -1,5 +1,6 @@
 // Runs the real nginx with the example of deploy/proxy, beside two portals on another site that show the product in a frame.
 import { execFileSync, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
@@ -12,13 +13,29 @@ const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.u
 /** The base path of the example. */
 export const base = "/apps/gongzhi";
 
-/** Ports on which nobody listens now. */
+/**
+ * Ports on which nobody listens now. They lie below 32768, where the system gives out none by itself: a spec chooses its ports when it is
+ * loaded, minutes before it uses them, while other tests start programs on port 0.
+ */
 export async function freePorts(n) {
-  const servers = Array.from({ length: n }, () => createServer().listen(0, "127.0.0.1"));
-  await Promise.all(servers.map((s) => once(s, "listening")));
-  const ports = servers.map((s) => s.address().port);
-  await Promise.all(servers.map((s) => once(s.close(), "close")));
+  const ports = [];
+  for (let port = randomInt(20_000, 30_000); ports.length < n; port++) {
+    if (await canListen(port)) {
+      ports.push(port);
+    }
+  }
   return ports;
+}
+
+async function canListen(port) {
+  const server = createServer().listen(port, "127.0.0.1");
+  try {
+    await once(server, "listening");
+  } catch {
+    return false;
+  }
+  await once(server.close(), "close");
+  return true;
 }
 
 function listens(port) {

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheSuccessorOfAMergedCommunityFilesItsChildCase(t *testing.T) {
-	story(t, hasMembers, func(w *World) {
+	story(t, func(w *World) {
 		v := publishFile(t, w, liftByVote)
 		merged, successor := w.Communities[0].Code, w.Communities[1].Code
 		director := only(w, merged, procedure.CommunityDirector)

@@ -68,8 +68,10 @@ type Plan struct {
 	Unmanned []int               `json:"unmanned,omitempty"` // indexes into Holders
 	Recused  []procedure.Recused `json:"recused,omitempty"`  // those of Holders who are recused
 	Superior *procedure.Holder   `json:"superior,omitempty"`
-	Deadline *calendar.Deadline  `json:"deadline,omitempty"` // without its ledger
-	Alarms   []procedure.Alarm   `json:"alarms,omitempty"`
+	// Superiors has the superior of each community, by its code, where the communities lie in several streets.
+	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
+	Deadline  *calendar.Deadline          `json:"deadline,omitempty"` // without its ledger
+	Alarms    []procedure.Alarm           `json:"alarms,omitempty"`
 	// Merged: nobody is asked, because the target has merged with another community of the case, whose round serves for both.
 	Merged bool `json:"merged,omitempty"`
 }
@@ -158,7 +160,30 @@ func (a *Activities) people(ctx context.Context, r PlanRequest, p *Plan) error {
 	if len(above) > 0 {
 		p.Superior = &above[0]
 	}
-	return nil
+	if len(above) > 1 && r.EscalateTo.Where == procedure.AtStreets {
+		p.Superiors, err = a.streetsAbove(ctx, query, holders)
+	}
+	return err
+}
+
+// streetsAbove answers a query for the streets of a case once for each of its communities that has a holder.
+func (a *Activities) streetsAbove(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
+	streets := map[string]procedure.Holder{}
+	for _, h := range holders {
+		if !slices.Contains(query.Communities, h.Unit) {
+			continue
+		}
+		own := query
+		own.Communities = []string{h.Unit}
+		above, err := a.Directory.Holders(ctx, own)
+		if err != nil {
+			return nil, fmt.Errorf("street of %s: %w", h.Unit, err)
+		}
+		if len(above) > 0 {
+			streets[h.Unit] = above[0]
+		}
+	}
+	return streets, nil
 }
 
 // Reminders come at 09:00, when working days begin. Where one day has room for two, the second comes at 14:00.

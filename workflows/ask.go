@@ -107,6 +107,7 @@ type round struct {
 	waiting      []assignment // 依次: whose turn has not come
 	clock        *clock
 	superior     *procedure.Holder
+	superiors    map[string]procedure.Holder // of communities in several streets
 	lane         *lane
 	subject      string
 	failed       string
@@ -221,7 +222,7 @@ func (c Case) enter(r *round, a asking) bool {
 	}
 	r.opened = c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
 		Stage: r.stage.Name, Title: r.stage.Title, Segment: r.stage.Segment, Round: r.n, Why: r.failed})
-	r.superior = p.Superior
+	r.superior, r.superiors = p.Superior, p.Superiors
 	switch {
 	case running != nil:
 		r.clock = running

@@ -17,7 +17,7 @@ func (c Case) operate(t *task, cmd procedure.Command) error {
 	case procedure.ActEscalate:
 		t.round.superior = cmp.Or(t.round.superior, cmd.Target)
 		t.told = append(t.told, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: t.round.superior})
+		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: c.superiorOf(t)})
 	case procedure.ActExtend:
 		return c.extend(t, cmd)
 	case procedure.ActSendBack:

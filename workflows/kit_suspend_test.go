@@ -56,6 +56,18 @@ func TestSuspend_SilenceCountsLater(t *testing.T) {
 	require.Equal(t, "2026-09-25 00:00", when(c.of(procedure.TaskClosed)[0]), "ten days after the end of the 14th")
 }
 
+func TestSuspend_AnAnswerBeforeSilenceCountsIsInTime(t *testing.T) {
+	c := trialHarness(t)
+	stage := stageA
+	stage.Silence = procedure.Noted
+	c.order("2026-09-10 00:00", suspending, "")
+	c.order("2026-09-20 00:00", continuing, "")
+	c.say("2026-09-21 10:00", "a", office, procedure.Agree, "")
+	c.trial(deciding(stage))
+
+	require.False(t, one[procedure.Answered](c, procedure.TaskAnswered).Late)
+}
+
 // A clock that began while the case lay still is put off by what was left of the suspension, and no more.
 func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 	c := trialHarness(t)

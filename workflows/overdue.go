@@ -37,7 +37,16 @@ func (c Case) answeredLate(t *task, cmd procedure.Command) bool {
 	if !t.late(c.now(c.ctx)) {
 		return false
 	}
+	if t.round.silencePostponed(c.now(c.ctx)) && c.since("in time until silence counts") {
+		return false
+	}
 	return cmd.At.IsZero() || t.late(cmd.At) || !c.since("late by acceptance")
+}
+
+// silencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
+func (r *round) silencePostponed(now time.Time) bool {
+	ahead := func(a procedure.Alarm) bool { return a.Rung == procedure.RungRed && a.At.After(now) }
+	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
 
 // release notes that a holder stops working on a task, and tells whether he was late. If it comes back to him he still is.
@@ -135,12 +144,21 @@ func (r *round) nextOwn() *task {
 	return first
 }
 
+// superiorOf returns who is told that a task is late: for a community, its own street.
+func (c Case) superiorOf(t *task) *procedure.Holder {
+	own, known := t.round.superiors[t.holder.Unit]
+	if known && own != *t.round.superior && c.since("superior of each community") {
+		return &own
+	}
+	return t.round.superior
+}
+
 // ownAlarm records the red card of a task that has missed its own deadline, and later the report to the superior.
 func (c Case) ownAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
 	if own.alarm = nil; p.Rung == procedure.RungEscalate {
-		p.To = r.superior
+		p.To = c.superiorOf(t)
 	}
 	c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
 	if p.Rung != procedure.RungRed || r.superior == nil {
@@ -162,7 +180,7 @@ func (c Case) reminder(t *task, rung procedure.Rung) (p procedure.Reminded, ok b
 		return p, rung == procedure.RungRed
 	}
 	if rung == procedure.RungEscalate {
-		p.To = t.round.superior
+		p.To = c.superiorOf(t)
 	}
 	_, wasLate := t.round.clock.missed[t.holder]
 	switch {

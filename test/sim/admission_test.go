@@ -165,6 +165,24 @@ func fileSampleAdmission(w *World, urgent bool) *Case {
 	return c
 }
 
+func TestACommunityIsReportedToItsOwnStreet(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		c := fileSampleAdmission(w, false)
+		answerStage(c, "formal-review", procedure.Accept)
+		for _, task := range c.OpenTasks() {
+			if task.Stage == "community-hearing" {
+				act(w.Operator, task.ID, Object{"action": procedure.ActEscalate, "opinion": "请督促。"}).Must()
+			}
+		}
+		var told []string
+		for _, e := range EventsOf[procedure.Reminded](c, procedure.TaskReminded) {
+			told = append(told, e.Value.To.Unit)
+		}
+		require.Equal(t, []string{w.StreetOf("0101"), w.StreetOf("0201")}, told)
+	})
+}
+
 // playEventfulAdmission plays a case with a correction, an extension, silence, delays, missing money and a complaint to its end.
 func playEventfulAdmission(w *World) *Case {
 	c := fileSampleAdmission(w, false)

@@ -81,7 +81,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 		a.c.Failf("reminder.closed", "%s is closed, and gets the reminder %q", t.title, p.Rung)
 		return
 	}
-	a.checkSuperior(t, p, e.Actor.User != "")
+	a.checkSuperior(t, p)
 	a.noteSent(t, p, e.At)
 	if e.Actor.User != "" { // an operator reports it
 		return
@@ -109,7 +109,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 }
 
 // checkSuperior checks to whom a reminder goes: an escalation to the post that the stage names, and any other to the holder.
-func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, byOperator bool) {
+func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded) {
 	above, w := t.stage.EscalateTo, a.c.W
 	right := true
 	switch {
@@ -121,8 +121,7 @@ func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, byOp
 		right = false
 	case above.Where == procedure.AtInitiator:
 		right = w.successor(p.To.Unit) == w.successor(a.c.Case.Unit)
-	case above.Where == procedure.AtStreets && !byOperator && t.street != "":
-		// Where a case concerns several streets, an operator's report goes to the first of them: it is checked for its post only.
+	case above.Where == procedure.AtStreets && t.street != "":
 		right = w.successor(p.To.Unit) == w.successor(t.street)
 	}
 	if !right {

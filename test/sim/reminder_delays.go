@@ -64,8 +64,6 @@ func (d *delayer) step() {
 	}
 	holders := w.whoMayAnswer(task.Holder)
 	switch n := w.Between(1, 10); {
-	case c.stage(task.Stage).Silence == procedure.Noted && w.Now().After(*task.Due):
-		// Only a suspension keeps such a task open. The product records whoever gets it then as late, which checkLateness reports.
 	case n == 1:
 		d.extend(task)
 	case n == 2:

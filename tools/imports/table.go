@@ -81,7 +81,7 @@ var Table = []Rule{
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.
 	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: join(pure, []string{"internal/document", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "store", "test/pgtest"}), Never: []string{temporal, gin}},
+	{Folder: "store/storetest", Ours: []string{"calendar", "rules", "procedure", "internal/record", "internal/ops", "store"}, Never: []string{temporal, gin, "gongzhi/procedure/catalog"}},
 	// Uploaded tables are parsed in one place, which does not know what they are for.
 	{Folder: "internal/table", Ours: []string{"calendar", "internal/identity", "procedure", "rules"}, Never: join(frameworks, effects)},
 	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/roll", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
@@ -155,7 +155,7 @@ var Table = []Rule{
 	{Folder: "server/residents", Ours: join(services, []string{"internal/personal", "internal/picture"}), Never: frameworks},
 	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/webhook"}), Never: frameworks},
 	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
-	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features"}},
+	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features", "gongzhi/procedure/catalog", "gongzhi/procedure/purchase", "gongzhi/procedure/election"}},
 
 	// A feature imports the core and itself, and no other feature. Only its store uses GORM; its handlers reach neither the database nor the engine.
 	{Folder: "internal/features/polls", Ours: modules, Never: join(frameworks, []string{database})},
@@ -191,7 +191,7 @@ var Table = []Rule{
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
 // both committees of a community.
-var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "store/storetest", "server/servertest", "internal/features/elections/electionstest", "test"}
+var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "server/servertest", "internal/features/elections/electionstest", "test"}
 
 // ports are the packages of optional interfaces below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.

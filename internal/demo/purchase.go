@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/remedy"
@@ -58,12 +59,10 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 }
 
 func homeCare(p *player) *buyer {
-	return &buyer{player: p, form: purchase.Form{
-		Title: "三个社区居家养老服务", Item: "居家养老服务", Nature: "service", Communities: []string{"0101", "0102", "0103"},
-		Need: "为 75 岁以上独居老人送餐、助浴，每周回访一次。", From: civil("2026-12-01"), Until: civil("2027-11-30"),
-		Budget: 960_000_00, BudgetLine: "居家养老服务（2026 年度）", Channel: rules.Talks, Start: civil("2026-09-24"), Deposit: 10_000_00,
-		Reserve: purchase.KeptOpen, KeptWhy: "按政策优先由社会组织承接",
-	}}
+	f := sampleform.Purchase(civil("2026-08-03"), "0101", "0102", "0103")
+	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
+	f.Start, f.From, f.Until = civil("2026-09-24"), civil("2026-12-01"), civil("2027-11-30")
+	return &buyer{player: p, form: f}
 }
 
 // fill answers a task with the form as the street has completed it, and with a file.

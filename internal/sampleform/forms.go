@@ -3,10 +3,14 @@
 package sampleform
 
 import (
+	"encoding/json"
+	"maps"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 	"gongzhi/rules"
@@ -65,4 +69,27 @@ func HouseholdsVote(title, effect string) consent.Form {
 		LegalKind: consent.Resident, Estate: "槐荫社区", Title: title, Question: "是否同意更新楼道照明？", Effect: effect,
 		Rule: "seed75.of_all", Counting: rules.ByHousehold, BuyerKey: rules.ExactSet, Silent: rules.SilentAbsent, Proposer: consent.ByResidents,
 	}
+}
+
+// Purchase returns a purchase of home care by 竞争性磋商 that can be filed on a day.
+func Purchase(today calendar.Date, communities ...string) purchase.Form {
+	return purchase.Form{
+		Title: "居家养老服务", Item: "养老服务", Nature: "service", Communities: communities, Need: "为 75 岁以上独居老人送餐、助浴，每周回访一次。",
+		From: today.AddDays(90), Until: today.AddDays(350), Budget: 960_000_00, BudgetLine: "居家养老服务（2026 年度）",
+		Channel: rules.Talks, Start: today.AddDays(45), Reserve: purchase.KeptOpen, KeptWhy: "按政策优先由社会组织承接",
+	}
+}
+
+// Override returns a form as a JSON object, with some of its fields replaced.
+func Override(form any, fields map[string]any) map[string]any {
+	text, err := json.Marshal(form)
+	if err != nil {
+		panic(err) // forms are plain data
+	}
+	var object map[string]any
+	if err := json.Unmarshal(text, &object); err != nil {
+		panic(err)
+	}
+	maps.Copy(object, fields)
+	return object
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -60,12 +61,11 @@ func drawAdmissionPlan(w *World) admissionPlan {
 
 // admissionApplication returns a valid form for temporary work.
 func admissionApplication(w *World, start calendar.Date) Object {
-	return Object{
-		"title": fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1), "legal": "年度统计调查项目", "need": "网点分散在小区内", "content": "引导调查员入户",
-		"term": "temporary", "start": start.String(), "end": drawAdmissionEnd(w, start).String(), "communities": w.someOf(w.Communities, 4),
-		"person_days": w.Between(1, 20), "fen": w.Between(1, 100) * 10_000, "payer": "申请单位承担", "training": "半天培训", "systems": "不另建台账",
-		"demands": Object{}, "impact": "入户不超过 15 分钟", "exit": "到期自动退出", "contact": w.PersonName(),
-	}
+	return sampleform.Override(sampleform.Admission(), Object{
+		"title": fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1), "start": start.String(), "end": drawAdmissionEnd(w, start).String(),
+		"communities": w.someOf(w.Communities, 4), "person_days": w.Between(1, 20), "fen": w.Between(1, 100) * 10_000,
+		"demands": Object{}, "contact": w.PersonName(),
+	})
 }
 
 // drawAdmissionEnd returns a last day, often at the edge of a reporting period.

@@ -13,10 +13,8 @@ import (
 func TestPaperInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
-		w, today := s.w, s.w.Today()
-		c, r := w.File(s.clerk(), "purchase", Object{"title": "助浴服务", "item": "助浴", "nature": "service", "communities": []string{w.CommunitiesOf(s.street)[0].Code},
-			"need": "每周一次。", "from": today.AddDays(90).String(), "until": today.AddDays(300).String(), "budget": 5_000_000, "budget_line": "养老",
-			"channel": "below_limit", "start": today.AddDays(45).String()})
+		w := s.w
+		c, r := w.File(s.clerk(), "purchase", s.belowLimitForm())
 		r.Must()
 		c.checkPapers(s.clerk())
 		require.Empty(t, w.violations)

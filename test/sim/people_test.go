@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"
 )
@@ -51,12 +52,8 @@ func secondPost(w *World, of *Actor, unit string, role procedure.Role, from stri
 }
 
 func apply(w *World, by *Actor) *Case {
-	start := w.Today().AddDays(70)
-	c, r := w.File(by, "admission", Object{
-		"title": "协助网点摸底登记", "legal": "年度统计调查项目", "need": "网点分散在小区内", "content": "引导调查员入户", "term": "temporary",
-		"start": start.String(), "end": start.AddDays(20).String(), "communities": []string{w.Communities[0].Code}, "person_days": 3, "fen": 100_000,
-		"payer": "申请单位承担", "training": "半天培训", "systems": "不另建台账", "demands": Object{}, "impact": "入户不超过 15 分钟", "exit": "到期自动退出", "contact": "孙一",
-	})
+	form := sampleform.AdmissionOn(w.Today(), "协助网点摸底登记", w.Communities[0].Code)
+	c, r := w.File(by, "admission", sampleform.Override(form, Object{"start": w.Today().AddDays(70).String(), "end": w.Today().AddDays(90).String()}))
 	r.Must()
 	return c
 }

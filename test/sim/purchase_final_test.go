@@ -22,9 +22,7 @@ func (s *scriptedTender) talksUntilTheReport() {
 		w.Actor(s.street, role)
 	}
 	w.Actor(departmentsWith(procedure.PurchaseOffice)[0], procedure.PurchaseOffice)
-	c, r := w.File(s.clerk(), "purchase", Object{"title": "居家养老服务", "item": "养老服务", "nature": "service", "communities": []string{w.CommunitiesOf(s.street)[0].Code},
-		"need": "送餐。", "from": today.AddDays(90).String(), "until": today.AddDays(350).String(), "budget": 960_000_00, "budget_line": "居家养老", "channel": "talks",
-		"start": today.AddDays(10).String(), "urgent": true, "reserve": "open", "kept_why": "优先由社会组织承接"})
+	c, r := w.File(s.clerk(), "purchase", s.purchaseForm(Object{"start": today.AddDays(10).String(), "urgent": true}))
 	r.Must()
 	s.c = c
 	s.answer(c, "need", "submit", Object{"survey": today.String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()

@@ -32,9 +32,7 @@ func (s *scriptedTender) talksForm(fields Object) Object {
 		w.Actor(s.street, role)
 	}
 	w.Actor(departmentsWith(procedure.PurchaseOffice)[0], procedure.PurchaseOffice)
-	form := Object{"title": "居家养老", "item": "养老服务", "nature": "service", "communities": []string{w.CommunitiesOf(s.street)[0].Code}, "need": "为高龄老人服务。",
-		"from": from.String(), "until": from.AddMonths(12).AddDays(-1).String(), "budget": 960_000_00, "budget_line": "居家养老", "channel": "talks",
-		"start": w.Today().AddDays(45).String(), "reserve": "open", "kept_why": "优先由社会组织承接", "deposit": 9_600_00}
+	form := s.purchaseForm(Object{"title": "居家养老", "from": from.String(), "until": from.AddMonths(12).AddDays(-1).String(), "deposit": 9_600_00})
 	maps.Copy(form, fields)
 	return form
 }

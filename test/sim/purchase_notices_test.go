@@ -80,11 +80,8 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 func TestHearingIsListedWhileItRuns(t *testing.T) {
 	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
-		today := s.w.Today()
-		form := Object{"title": "助浴服务", "item": "助浴", "nature": "service", "communities": []string{s.w.CommunitiesOf(s.street)[0].Code}, "need": "每周一次。",
-			"from": today.AddDays(90).String(), "until": today.AddDays(300).String(), "budget": 5_000_000, "budget_line": "养老", "channel": "below_limit", "start": today.AddDays(45).String()}
 		var r *Response
-		s.c, r = s.w.File(s.clerk(), "purchase", form)
+		s.c, r = s.w.File(s.clerk(), "purchase", s.belowLimitForm())
 		r.Must()
 		require.Contains(t, s.public(""), "<h2>需求征求意见</h2>")
 		require.Contains(t, s.public("/cg/"+s.c.Number), "每周一次。")

@@ -17,6 +17,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -86,6 +87,16 @@ func (s *scriptedTender) refused(r *Response, code string) {
 	require.True(s, r.Says(code), "%s", r)
 }
 
+// purchaseForm returns the sample purchase for the street's first community, with some fields replaced.
+func (s *scriptedTender) purchaseForm(fields Object) Object {
+	return sampleform.Override(sampleform.Purchase(s.w.Today(), s.w.CommunitiesOf(s.street)[0].Code), fields)
+}
+
+// belowLimitForm returns a purchase below the limit of government procurement.
+func (s *scriptedTender) belowLimitForm() Object {
+	return s.purchaseForm(Object{"title": "助浴服务", "item": "助浴", "need": "每周一次。", "budget": 5_000_000, "channel": "below_limit"})
+}
+
 // open goes from the filing to the opening: two namesakes bid online, and a third supplier on paper.
 func (s *scriptedTender) open(scoring Object) {
 	w, today := s.w, s.w.Today()
@@ -94,9 +105,8 @@ func (s *scriptedTender) open(scoring Object) {
 			w.Actor(unit, role)
 		}
 	}
-	form := Object{"title": "居家养老服务", "item": "养老服务", "nature": "service", "communities": []string{w.CommunitiesOf(s.street)[0].Code}, "need": "送餐、助浴。",
-		"from": today.AddDays(-200).String(), "until": today.AddDays(100).String(), "budget": 260_000_000, "budget_line": "居家养老", "channel": "tender",
-		"start": today.AddDays(45).String(), "reserve": "open", "kept_why": "优先由社会组织承接"}
+	form := s.purchaseForm(Object{"from": today.AddDays(-200).String(), "until": today.AddDays(100).String(), "budget": 260_000_000,
+		"channel": "tender", "need": "送餐、助浴。"})
 	maps.Copy(form, s.filing)
 	_, r := w.File(s.clerk(), "purchase", form)
 	s.refused(r, "purchase.term_early")

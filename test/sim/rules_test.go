@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"
 )
@@ -48,9 +49,8 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 				e.untilMethod()
 
 				today := w.Today()
-				form := Object{"title": "居家养老服务", "item": "养老服务", "nature": "service", "communities": []string{scriptedCommunity}, "need": "送餐、助浴。",
-					"from": today.AddDays(90).String(), "until": today.AddDays(350).String(), "budget": 500_000_00, "budget_line": "居家养老", "channel": c.other,
-					"start": today.AddDays(60).String(), "reserve": "open", "kept_why": "优先由社会组织承接"}
+				form := sampleform.Override(sampleform.Purchase(today, scriptedCommunity),
+					Object{"budget": 500_000_00, "channel": c.other, "start": today.AddDays(60).String()})
 				for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview} {
 					w.Actor(e.street.Unit, role)
 				}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -242,8 +243,8 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		w, today := s.w, s.w.Today()
 		communities := []string{w.CommunitiesOf(s.street)[0].Code}
 		purchase := func(item string, yuan int64) Object {
-			return Object{"title": "居家养老服务", "item": item, "nature": "service", "communities": communities, "need": "送餐。", "budget": yuan * 100, "budget_line": "居家养老",
-				"from": today.AddDays(40).String(), "until": today.AddDays(50).String(), "channel": "below_limit", "start": today.String()}
+			return sampleform.Override(sampleform.Purchase(today, communities...), Object{"item": item, "budget": yuan * 100, "channel": "below_limit",
+				"from": today.AddDays(40).String(), "until": today.AddDays(50).String(), "start": today.String()})
 		}
 		register := func(item string, yuan int64) *Response {
 			l := &ledger{w: w, provider: w.suppliers()[0], channel: "below_limit", price: yuan * 100, budget: yuan * 100, signed: today, from: today, until: today}

@@ -63,7 +63,7 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	f.BoolVar(&o.quick, "quick", false, "only name the checks that refuse nothing in any test")
 	f.IntVar(&o.random, "random", 0, "plant so many random faults in each area of the product")
 	f.Uint64Var(&o.seed, "seed", 1, "the seed that draws the random faults")
-	f.IntVar(&o.simSeeds, "sim", 4, "the number of simulated seeds for each random fault")
+	f.IntVar(&o.simSeeds, "sim", 8, "the number of simulated seeds for each random fault")
 	f.StringVar(&o.skip, "skip", "", "tests of the packages that do not run on random faults")
 	err := f.Parse(args)
 	if err != nil {

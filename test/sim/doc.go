@@ -8,7 +8,7 @@
 // After every step the common invariants (invariants.go) and those of the case's Driver are checked. Invariants are written from the law:
 // they read the API and call no code that computes what they judge.
 //
-// A procedure adds one file with its Model, and one line in models.go. admission.go is a short example.
+// A procedure adds one file with its Model, and one line in models.go. party.go is an example.
 //
 //	make sim SIMTIME=1m MODEL=election  # fresh seeds; prints violations and coverage
 //	make sim SEED=17 MODEL=election     # one seed, with all its steps

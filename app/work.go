@@ -71,7 +71,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		return err
 	}
 	for name, every := range map[string]time.Duration{workflows.MessagesWorkflow: rarely, worker.Chores: rarely, worker.Sweep: sweepEvery} {
-		if err := worker.Schedule(ctx, c.sweeps, name, every); err != nil {
+		if err := worker.Schedule(ctx, c.sweeps, name, every, time.Now()); err != nil {
 			return err
 		}
 	}

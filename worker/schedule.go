@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -14,10 +15,12 @@ import (
 
 // Schedule creates a workflow's Temporal schedule if it does not exist and triggers it once, so that work left over from the last shutdown
 // does not wait for the next interval.
-func Schedule(ctx context.Context, c client.Client, name string, every time.Duration) error {
+func Schedule(ctx context.Context, c client.Client, name string, every time.Duration, now time.Time) error {
+	spec := &client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}}
+	former := deleteIfBehind(ctx, c, name, now)
 	_, err := c.ScheduleClient().Create(ctx, client.ScheduleOptions{
 		ID:            name,
-		Spec:          client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}},
+		Spec:          *cmp.Or(former, spec),
 		Action:        &client.ScheduleWorkflowAction{ID: name, Workflow: name, TaskQueue: Sweeps, WorkflowExecutionTimeout: 10 * time.Minute},
 		Overlap:       enumspb.SCHEDULE_OVERLAP_POLICY_SKIP,
 		CatchupWindow: time.Minute,
@@ -26,6 +29,30 @@ func Schedule(ctx context.Context, c client.Client, name string, every time.Dura
 		return err
 	}
 	return trigger(ctx, c, name)
+}
+
+// longestDelay is how far a schedule may be behind at a start before it is created anew.
+const longestDelay = time.Hour
+
+// deleteIfBehind deletes a schedule that has missed many runs, as after a long stop or a restore, and returns its times; nil: it is not
+// behind. Temporal's scheduler visits every missed run in one workflow task, which fails when that takes too long, and is then tried again.
+// The list of schedules is read because describing one waits for that task. An error only leaves the schedule as it is, and stops no start.
+func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.Time) *client.ScheduleSpec {
+	list, err := c.ScheduleClient().List(ctx, client.ScheduleListOptions{})
+	if err != nil {
+		return nil
+	}
+	for list.HasNext() {
+		s, err := list.Next()
+		if err != nil {
+			return nil
+		}
+		if s.ID == name && !s.Paused && len(s.NextActionTimes) > 0 && now.Sub(s.NextActionTimes[0]) > longestDelay {
+			_ = c.ScheduleClient().GetHandle(ctx, name).Delete(ctx) // another worker may have been first
+			return s.Spec
+		}
+	}
+	return nil
 }
 
 func trigger(ctx context.Context, c client.Client, name string) error {

@@ -47,7 +47,7 @@ func TestSchedule(t *testing.T) {
 	require.NoError(t, w.Start())
 	t.Cleanup(w.Stop)
 
-	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour))
+	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()))
 	require.Eventually(t, func() bool { return l.count.Load() == 1 }, time.Minute, 10*time.Millisecond, "not only in an hour")
 	handle := c.ScheduleClient().GetHandle(t.Context(), Sweep)
 	often := func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {
@@ -56,11 +56,25 @@ func TestSchedule(t *testing.T) {
 	}
 	require.NoError(t, handle.Update(t.Context(), client.ScheduleUpdateOptions{DoUpdate: often}))
 	require.Eventually(t, func() bool { return l.done.Load() >= 2 }, time.Minute, 10*time.Millisecond, "runs that failed stop no later one")
-	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour), "another worker starts")
+	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()), "another worker starts")
 	d, err := handle.Describe(t.Context())
 	require.NoError(t, err)
 	require.False(t, d.Schedule.State.Paused)
 	require.Equal(t, time.Second, d.Schedule.Spec.Intervals[0].Every, "what is there is left as it is")
+
+	require.Eventually(t, func() bool { // the list of schedules lags
+		list, err := c.ScheduleClient().List(t.Context(), client.ScheduleListOptions{})
+		if err != nil || !list.HasNext() {
+			return false
+		}
+		listed, err := list.Next()
+		return err == nil && listed.Spec.Intervals[0].Every == time.Second
+	}, time.Minute, 50*time.Millisecond)
+	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now().AddDate(0, 1, 0)), "a start after a month")
+	renewed, err := handle.Describe(t.Context())
+	require.NoError(t, err)
+	require.True(t, renewed.Info.CreatedAt.After(d.Info.CreatedAt), "it does not catch up on a month")
+	require.Equal(t, time.Second, renewed.Schedule.Spec.Intervals[0].Every, "an operator's interval stays")
 
 	require.NoError(t, Retime(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
 	var due atomic.Bool

@@ -191,7 +191,7 @@ bin/former/$(FORMER):
 	touch $@
 
 .PHONY: browser
-browser: need-chromium $(if $(SPECS),,need-nginx) build ## the console in Chromium; SPECS="poll party" chooses specs
+browser: need-chromium $(if $(filter gateway,$(or $(SPECS),gateway)),need-nginx) build ## the console in Chromium; SPECS="poll party" chooses specs
 	SPECS='$(SPECS)' CHROMIUM_PATH="$$(tools/scripts/need-chromium)" npm --prefix web run e2e
 
 SIMTIME ?= 1h
@@ -215,8 +215,9 @@ guards: $(TOOLS)/guards ## take each check away in turn and name those that no t
 FAULTS ?= 12
 
 .PHONY: mutants
-mutants: need-postgres web $(TOOLS)/guards $(TOOLS)/kubernetes.json $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30 and SEED=2 choose
-	tools/scripts/in-memory $(PGSTART) -- $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -skip '$(SLOW_SIM)' ./test/sim $(QUICK_PACKAGES)
+mutants: need-postgres web $(TOOLS)/guards $(TOOLS)/kubernetes.json $(PGSTART) ## plant 12 random faults in each of five areas, and say what finds them; FAULTS=30, SEED=2 and ONLY=clock.go choose
+	tools/scripts/in-memory $(PGSTART) -- $(TOOLS)/guards -random $(FAULTS) -seed $(or $(SEED),1) -only '$(ONLY)' \
+		-skip '$(SLOW_SIM)' ./test/sim $(QUICK_PACKAGES)
 
 .PHONY: bench
 bench: bench-console need-postgres $(PGSTART) ## print the figures, as ratios measured in one run

@@ -98,14 +98,14 @@ func (m *move) checkKeys(ctx context.Context, s *store.Store) error {
 	return err
 }
 
-// checkClock refuses a demonstration: its passwords are public, and its cases live in a time of their own.
+// checkClock refuses a demonstration or a training district, whose cases have virtual time.
 func (m *move) checkClock(ctx context.Context, s *store.Store) error {
 	_, demo, err := s.Setting(ctx, clockSetting)
 	switch {
 	case err != nil:
 		return err
 	case demo && !m.Demo:
-		return errors.New("这是演示的数据：时间是虚拟的，密码是公开的，集群不会使用它。只想演练搬迁的，加 --demo，搬到一个用完就删的库（move.demo）")
+		return errors.New("这是演示的数据或者培训的数据：时间是虚拟的，集群不会使用它。只想演练搬迁的，加 --demo，搬到一个用完就删的库（move.demo）")
 	case !demo && m.Demo:
 		return errors.New("这不是演示的数据，请去掉 --demo。想先看看的，用 --dry-run")
 	}

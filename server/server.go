@@ -40,7 +40,7 @@ type Options struct {
 	Idempotency rest.Idempotency
 	Clock       clock.Clock
 
-	// DemoClock and DemoFaults exist only in a demonstration.
+	// DemoClock and DemoFaults exist only in a demonstration or a training district.
 	DemoClock  DemoClock
 	DemoFaults Faults
 

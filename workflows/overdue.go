@@ -144,11 +144,22 @@ func (r *round) nextOwn() *task {
 	return first
 }
 
-// superiorOf returns who is told that a task is late: for a community, its own street.
-func (c Case) superiorOf(t *task) *procedure.Holder {
-	own, known := t.round.superiors[t.holder.Unit]
-	if known && own != *t.round.superior && c.since("superior of each community") {
+// superior returns who is told that a task is late: for a community's task its own street, whoever has it now.
+func (t *task) superior() *procedure.Holder {
+	if t.parent != nil {
+		return t.parent.superior()
+	}
+	own, known := t.round.superiors[t.seat.Unit]
+	if known && own != *t.round.superior {
 		return &own
+	}
+	return t.round.superior
+}
+
+// superiorOf is task.superior for an event. Earlier programs reported all tasks of a round to one superior.
+func (c Case) superiorOf(t *task) *procedure.Holder {
+	if t.superior() != t.round.superior && c.since("superior of each community") {
+		return t.superior()
 	}
 	return t.round.superior
 }
@@ -157,7 +168,8 @@ func (c Case) superiorOf(t *task) *procedure.Holder {
 func (c Case) ownAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
-	if own.alarm = nil; p.Rung == procedure.RungEscalate {
+	own.alarm = nil
+	if p.Rung == procedure.RungEscalate {
 		p.To = c.superiorOf(t)
 	}
 	c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)

@@ -76,8 +76,9 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 		snapshot := r.clock.snapshot()
 		u.Clock = &snapshot
 	}
-	if u.Alone = r.superior == nil; !u.Alone {
-		u.ToldTo = r.superior.Title()
+	u.Alone = r.superior == nil
+	if !u.Alone {
+		u.ToldTo = t.superior().Title()
 	}
 	if n := len(t.told); n > 0 {
 		u.Told = t.told[n-1]

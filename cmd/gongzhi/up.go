@@ -28,8 +28,8 @@ type up struct {
 	accounts     bool
 	demo, past   bool
 	empty        bool
-	use          demo.Use    // of the folder; empty in production
-	setUp        bool        // the folder has units
+	use          demo.Use // of the folder; empty in production
+	hasUnits     bool
 	playing      atomic.Bool // the past
 	now          string
 	speed        int64

@@ -37,7 +37,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	}
 	if u.use == demo.Training {
 		units, err := s.Units(ctx)
-		u.setUp = len(units) > 0
+		u.hasUnits = len(units) > 0
 		return &app.Demo{Now: at, Speed: u.speed}, err
 	}
 	u.playing.Store(u.past)
@@ -80,7 +80,7 @@ func (u *up) announceAccounts(out io.Writer) {
 // announceTraining says what a training district is, and how to set up one that is still empty.
 func (u *up) announceTraining(out io.Writer) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
-	if u.setUp {
+	if u.hasUnits {
 		return
 	}
 	folder := "'" + strings.ReplaceAll(u.data, "'", `'\''`) + "'"

@@ -109,6 +109,16 @@ func TestSessionIdle(t *testing.T) {
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/tasks/counts", nil), 401, "auth.signed_out")
 }
 
+func TestATrainingDistrictRefusesARemoteSignInWithoutTLS(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	remote := httptest.NewRequest(http.MethodPost, "/api/v1/session", nil)
+	remote.RemoteAddr = "10.0.0.9:1"
+	require.NoError(t, w.App.Auth.MayHaveSession(remote), "the demonstration's passwords are public")
+	w.App.Auth.DemoPassword = ""
+	require.Error(t, w.App.Auth.MayHaveSession(remote))
+}
+
 func TestCookie(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {

@@ -78,9 +78,9 @@ func (b *builder) build(ctx context.Context, dir string) (string, error) {
 		return "", err
 	}
 	binary := filepath.Join(folder, filepath.Base(dir)+".test")
-	said, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", b.overlay, "-o", binary, dir).CombinedOutput()
+	output, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", b.overlay, "-o", binary, dir).CombinedOutput()
 	if err != nil {
-		return "", fmt.Errorf("build the tests: %w\n%s", err, said)
+		return "", fmt.Errorf("build the tests: %w\n%s", err, output)
 	}
 	return binary, nil
 }

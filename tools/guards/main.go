@@ -8,7 +8,7 @@
 // response: they only propagate an error, or a later check gives the same refusal. They are listed with that reason in testdata/guards.txt
 // of the first package that has tests, and are skipped.
 //
-// The second form plants random slips in each area of the product. It runs the simulator's model and the changed package's tests on each,
+// The second form plants random mistakes in each area of the product. It runs the simulator's model and the changed package's tests on each,
 // and the tests of the packages given on what both miss. It prints every fault with what found it, and the shares found.
 //
 // All faults are compiled once, each behind a numbered switch. One run of the tests records which test reaches which fault. Only those

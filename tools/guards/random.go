@@ -59,7 +59,7 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 	// All faults are built whatever is chosen, so that a second run with -only finds them in the build cache.
 	trials = slices.DeleteFunc(trials, func(t *trial) bool { return !o.only.MatchString(t.fault.String()) })
 	r := &randomRun{options: o, builder: b, out: out}
-	if err := r.tryNearest(ctx, trials); err != nil {
+	if err := r.tryModelAndPackage(ctx, trials); err != nil {
 		return err
 	}
 	if err := r.tryRest(ctx, trials); err != nil {
@@ -72,7 +72,7 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 func drawTrials(o options, areas []area) (trials []*trial, err error) {
 	for i, a := range areas {
 		for j, patterns := range a.layers {
-			possible, err := slipsIn(patterns)
+			possible, err := mistakesIn(patterns)
 			if err != nil {
 				return nil, err
 			}
@@ -86,7 +86,7 @@ func drawTrials(o options, areas []area) (trials []*trial, err error) {
 	return trials, nil
 }
 
-func slipsIn(patterns []string) (slips []fault, err error) {
+func mistakesIn(patterns []string) (faults []fault, err error) {
 	for _, pattern := range patterns {
 		absolute, err := filepath.Abs(pattern)
 		if err != nil {
@@ -104,11 +104,11 @@ func slipsIn(patterns []string) (slips []fault, err error) {
 			if err != nil {
 				return nil, err
 			}
-			s.findSlips()
-			slips = append(slips, s.faults...)
+			s.findMistakes()
+			faults = append(faults, s.faults...)
 		}
 	}
-	return slips, nil
+	return faults, nil
 }
 
 // randomRun tries random faults.
@@ -129,8 +129,8 @@ func (r *randomRun) packageSuite(ctx context.Context, dir string) (*suite, error
 	return r.suite(dir, func() (*suite, error) { return r.tracedSuite(ctx, dir, "-test.skip="+r.skip) })
 }
 
-// tryNearest runs the simulator's model and the changed package's tests on each fault. It prints those that they find.
-func (r *randomRun) tryNearest(ctx context.Context, trials []*trial) error {
+// tryModelAndPackage runs the simulator's model and the changed package's tests on each fault. It prints those that they find.
+func (r *randomRun) tryModelAndPackage(ctx context.Context, trials []*trial) error {
 	binary, err := r.build(ctx, "./"+simulator)
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ import (
 )
 
 func TestEachRandomFaultIsListedWithWhatFoundIt(t *testing.T) {
-	t.Chdir("testdata/slips")
+	t.Chdir("testdata/vote")
 	o := options{only: regexp.MustCompile(""), random: 100, simSeeds: 3, skip: "Slow", packages: []string{"./other"}}
 	var out bytes.Buffer
 	if err := plantRandomFaults(t.Context(), o, []area{{"law", "vote", [][]string{{"law/*.go"}}}}, t.TempDir(), &out); err != nil {

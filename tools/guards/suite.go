@@ -20,9 +20,9 @@ type suite struct {
 	binary, dir string
 	args        []string // that choose its tests
 
-	tests map[int][]string         // by fault: the tests that reach it, the quickest first
-	took  map[string]time.Duration // by test
-	sound sync.Map                 // by pattern: whether these tests pass without a fault
+	tests    map[int][]string         // by fault: the tests that reach it, the quickest first
+	took     map[string]time.Duration // by test
+	controls sync.Map                 // by list of tests: whether these tests pass without a fault
 }
 
 func (s *suite) command(ctx context.Context, env string, args ...string) *exec.Cmd {
@@ -53,7 +53,7 @@ func (s *suite) trace(ctx context.Context) error {
 	}
 	s.tests, s.took = map[int][]string{}, map[string]time.Duration{}
 	var test string
-	var said []string
+	var messages []string
 	lines := bufio.NewReader(output)
 	for line, err := lines.ReadString('\n'); err == nil; line, err = lines.ReadString('\n') {
 		if _, number, ok := strings.Cut(line, "=== REACHED "); ok {
@@ -70,11 +70,11 @@ func (s *suite) trace(ctx context.Context) error {
 				s.took[top] += took
 			}
 		} else {
-			said = append(said, line)
+			messages = append(messages, line)
 		}
 	}
 	if err := c.Wait(); err != nil {
-		return fmt.Errorf("the tests of %s fail without a fault: %w\n%s", s.dir, err, strings.Join(said[max(0, len(said)-keptLines):], ""))
+		return fmt.Errorf("the tests of %s fail without a fault: %w\n%s", s.dir, err, strings.Join(messages[max(0, len(messages)-keptLines):], ""))
 	}
 	for _, list := range s.tests {
 		slices.SortFunc(list, func(a, b string) int { return cmp.Compare(s.took[a], s.took[b]) })
@@ -108,22 +108,22 @@ func (s *suite) total() (sum time.Duration) {
 	return sum
 }
 
-// failsFor reports whether some tests fail because of a fault. A subtest that fails anyway when it runs alone proves nothing: then its
-// whole test is asked.
+// failsFor reports whether some tests fail because of a fault. Tests that fail without it too prove nothing. A subtest may do so because it
+// runs alone: then its whole test is asked.
 func (s *suite) failsFor(ctx context.Context, n int, tests []string) bool {
 	if !s.fails(ctx, n, tests) {
 		return false
+	}
+	passes, _ := s.controls.LoadOrStore(strings.Join(tests, "|"), sync.OnceValue(func() bool { return !s.fails(ctx, 0, tests) }))
+	if passes.(func() bool)() {
+		return true
 	}
 	var wholes []string
 	for _, name := range tests {
 		top, _, _ := strings.Cut(name, "/")
 		wholes = append(wholes, top)
 	}
-	if slices.Equal(tests, wholes) {
-		return true
-	}
-	sound, _ := s.sound.LoadOrStore(strings.Join(tests, "|"), sync.OnceValue(func() bool { return !s.fails(ctx, 0, tests) }))
-	return sound.(func() bool)() || s.fails(ctx, n, wholes)
+	return !slices.Equal(tests, wholes) && s.failsFor(ctx, n, wholes)
 }
 
 // notices reports whether a test of the suite fails with a fault.

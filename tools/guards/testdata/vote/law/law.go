@@ -1,4 +1,4 @@
-// Package law has one possible slip of each kind.
+// Package law has one possible mistake of each kind.
 package law
 
 // Day counts days.

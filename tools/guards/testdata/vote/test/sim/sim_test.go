@@ -4,7 +4,7 @@ import (
 	"flag"
 	"testing"
 
-	"slips/law"
+	"vote/law"
 )
 
 var (

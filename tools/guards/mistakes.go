@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// findSlips notes the mistakes that a programmer could make in the functions of the file: a condition negated, half of a condition
+// findMistakes notes the mistakes that a programmer could make in the functions of the file: a condition negated, half of a condition
 // forgotten, < for <=, a day too many, a statement left out. It passes over the handling of errors, which needs a failing database or
 // engine to matter.
-func (s *source) findSlips() {
+func (s *source) findMistakes() {
 	for _, declaration := range s.file.Decls {
 		f, ok := declaration.(*ast.FuncDecl)
 		if !ok || f.Body == nil {
@@ -25,7 +25,7 @@ func (s *source) findSlips() {
 					s.add(n, function, "negates "+s.textOf(n.Cond), s.wrap(n.Cond, "((", ") != "+switchCall+")"))
 				}
 			case *ast.BinaryExpr:
-				s.findOperatorSlips(function, n)
+				s.findOperatorMistakes(function, n)
 			case *ast.CallExpr:
 				if method, ok := n.Fun.(*ast.SelectorExpr); ok && method.Sel.Name == "AddDays" {
 					s.add(n, function, "a day more in "+s.textOf(n), s.wrap(n.Args[0], "(", ") + faultOne("+switchCall+")"))
@@ -45,7 +45,7 @@ func (s *source) testsError(e ast.Expr) bool {
 	return text == "err != nil" || text == "err == nil"
 }
 
-func (s *source) findOperatorSlips(function string, e *ast.BinaryExpr) {
+func (s *source) findOperatorMistakes(function string, e *ast.BinaryExpr) {
 	switch e.Op {
 	case token.LAND, token.LOR:
 		for _, operand := range []ast.Expr{e.X, e.Y} {

@@ -3,7 +3,7 @@ package other
 import (
 	"testing"
 
-	"slips/law"
+	"vote/law"
 )
 
 func TestUrgent(t *testing.T) {

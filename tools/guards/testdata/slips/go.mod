@@ -1,3 +1,0 @@
-module slips
-
-go 1.26

@@ -122,12 +122,12 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 	}
 	var b opsapi.BatchView
 	w.as(t, "ops.bai").post(t, "/batches", map[string]any{"cases": map[string]any{"text": "要终止的一件"}, "remedy": "terminate", "reason": "区划调整"}, &b)
-	refused := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/batches/" + b.ID + "/run", body: map[string]any{"version": b.Version}})
-	require.Equal(t, http.StatusConflict, refused.status)
+	refused := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/batches/" + b.ID + "/run", Body: map[string]any{"version": b.Version}})
+	require.Equal(t, http.StatusConflict, refused.Status)
 	require.True(t, refused.says(ops.CodeBatchUnconfirmed), "%s", refused)
 	w.as(t, "dc.hua").post(t, "/batches/"+b.ID+"/confirm", map[string]any{"version": b.Version, "reason": "文件已核对"}, &b)
 	got := w.as(t, "ops.bai").post(t, "/cases/"+numbers[0]+"/actions", map[string]any{"action": "terminate", "opinion": "先行终止"}, nil)
-	require.Equal(t, http.StatusOK, got.status, "%s", got)
+	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	b = w.decideBatch(t, b.ID, "run", b.Version)
 	eventually(t, "each has its result", sweepLimit, func() bool { return w.batch(t, b.ID).State == ops.BatchDone })
 	require.Equal(t, ops.BatchCounts{Total: 3, Done: 2, Skipped: 1}, w.batch(t, b.ID).Counts)
@@ -160,7 +160,7 @@ func TestARehearsalAsksLittle(t *testing.T) {
 	statements := func(title string, order map[string]any) map[string]int {
 		spans.Reset()
 		order["cases"], order["reason"] = map[string]any{"text": title}, "预演"
-		require.Equal(t, http.StatusOK, w.as(t, "ops.bai").post(t, "/batches", order, nil).status)
+		require.Equal(t, http.StatusOK, w.as(t, "ops.bai").post(t, "/batches", order, nil).Status)
 		var all tracetest.SpanStubs
 		eventually(t, "the trace is whole", settleLimit, func() bool {
 			all = trace(spans.GetSpans(), "POST /batches")

@@ -82,8 +82,8 @@ func TestAbandoningCleansUp(t *testing.T) {
 func requireVoid(t *testing.T, w *town, vote, code string) {
 	t.Helper()
 	require.Equal(t, ballot.Void, w.poll(t, vote).State)
-	got := stranger(w.base).do(t, request{method: "POST", path: "/vote/cast", body: fields{"code": code, "choice": ballot.Yes}})
-	require.GreaterOrEqual(t, got.status, http.StatusBadRequest, "%s", got)
+	got := stranger(w.base).do(t, request{Method: "POST", Path: "/vote/cast", Body: fields{"code": code, "choice": ballot.Yes}})
+	require.GreaterOrEqual(t, got.Status, http.StatusBadRequest, "%s", got)
 }
 
 // TestAPollOfAnEndedCaseIsVoidedAtTheStart: earlier releases left the poll open when 校正 ended its case.

@@ -148,9 +148,9 @@ func TestClusterWithoutWorker(t *testing.T) {
 	s := c.server(t)
 	w := newTown(s.url, c.password)
 	clerk := w.as(t, "tjj.sun")
-	file := request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("等人办理")), key: crand.Text()}
+	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("等人办理")), Key: crand.Text()}
 	got := clerk.do(t, file)
-	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
+	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 	var promised result
 	got.read(t, &promised)
 	require.Equal(t, record.CommandPending, promised.State)
@@ -162,7 +162,7 @@ func TestClusterWithoutWorker(t *testing.T) {
 	eventually(t, "the promise is kept", sweepLimit, func() bool { return state(t, clerk, promised.Command).State == record.CommandDone })
 	require.Equal(t, promised.Number, w.look(t, promised.Number).Case.Number)
 	again := clerk.do(t, file)
-	require.Equal(t, http.StatusCreated, again.status, "%s", again)
+	require.Equal(t, http.StatusCreated, again.Status, "%s", again)
 
 	// An action, in the same way: the worker goes, the action is promised, the next worker keeps the promise.
 	task := w.task(t, promised.Number, "formal-review", "office.qian")
@@ -170,8 +170,8 @@ func TestClusterWithoutWorker(t *testing.T) {
 	require.Zero(t, code, "%s", first.out)
 	office := w.as(t, "office.qian")
 	var acted result
-	got = office.do(t, request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, "")})
-	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
+	got = office.do(t, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
+	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 	got.read(t, &acted)
 	require.Equal(t, record.TaskOpen, w.task(t, promised.Number, "formal-review", "office.qian").State, "nothing is shown that has not happened")
 	c.worker(t)
@@ -190,8 +190,8 @@ func TestClusterWithoutWorker(t *testing.T) {
 func (c *cluster) endedUnborn(t *testing.T, clerk *person) result {
 	t.Helper()
 	var promised result
-	got := clerk.do(t, request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("还没开始就被结束")), key: crand.Text()})
-	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
+	got := clerk.do(t, request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("还没开始就被结束")), Key: crand.Text()})
+	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 	got.read(t, &promised)
 	direct := dialEngine(t, c.engine)
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(promised.Number), "", "beside the platform"))
@@ -217,7 +217,7 @@ func TestClusterSurvives(t *testing.T) {
 	clerk := w.as(t, "tjj.sun")
 
 	// The same key at both servers at once: one case, one decision.
-	file := request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("两台同收")), key: crand.Text()}
+	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("两台同收")), Key: crand.Text()}
 	replies := together(t, func() (reply, error) { return clerk.send(file) }, func() (reply, error) { return clerk.at(two.url).send(file) })
 	var a, b result
 	replies[0].read(t, &a)
@@ -227,9 +227,9 @@ func TestClusterSurvives(t *testing.T) {
 	require.Len(t, column(t, db, "SELECT number FROM cases"), 1)
 	task := w.task(t, number, "formal-review", "office.qian")
 	office := w.as(t, "office.qian")
-	accept := request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, ""), key: crand.Text()}
+	accept := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: crand.Text()}
 	for _, r := range together(t, func() (reply, error) { return office.send(accept) }, func() (reply, error) { return office.at(two.url).send(accept) }) {
-		require.Equal(t, http.StatusOK, r.status, "%s", r)
+		require.Equal(t, http.StatusOK, r.Status, "%s", r)
 	}
 	require.Equal(t, 1, answers(t, w, number, "formal-review", ""))
 
@@ -283,7 +283,7 @@ func (c *cluster) underFire(t *testing.T, w, living *town, number string, stages
 	var calls []call
 	for login, stage := range stages {
 		task, key := w.task(t, number, stage, login), crand.Text()
-		calls = append(calls, call{login, key, request{method: "POST", path: actions(task.ID), body: decision(procedure.Agree, ""), key: key}})
+		calls = append(calls, call{login, key, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key}})
 	}
 	var mu sync.Mutex
 	var written []acknowledged
@@ -313,10 +313,10 @@ func (c *cluster) underFire(t *testing.T, w, living *town, number string, stages
 			switch {
 			case err != nil:
 				faults = append(faults, err.Error())
-			case r.status >= 300:
+			case r.Status >= 300:
 				faults = append(faults, r.String())
 			default:
-				written = append(written, acknowledged{x.key, x.login, r.status, number})
+				written = append(written, acknowledged{x.key, x.login, r.Status, number})
 			}
 		})
 	}

@@ -65,16 +65,16 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 		const opinion = "材料不全，请补正"
 		replies := together(t,
 			func() (reply, error) {
-				return officials[0].send(request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, "")})
+				return officials[0].send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
 			},
 			func() (reply, error) {
-				return officials[1].send(request{method: "POST", path: actions(task.ID), body: decision(procedure.Supplement, opinion)})
+				return officials[1].send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Supplement, opinion)})
 			})
-		first := slices.IndexFunc(replies, func(r reply) bool { return r.status == http.StatusOK })
+		first := slices.IndexFunc(replies, func(r reply) bool { return r.Status == http.StatusOK })
 		require.GreaterOrEqual(t, first, 0, "round %d: nobody was first: %s | %s", round, replies[0], replies[1])
 		second := 1 - first
-		require.Equal(t, http.StatusConflict, replies[second].status, "round %d: %s", round, replies[second])
-		p := replies[second].refusal()
+		require.Equal(t, http.StatusConflict, replies[second].Status, "round %d: %s", round, replies[second])
+		p := replies[second].Refusal()
 		require.Equal(t, "task.closed", p.Code, "round %d", round)
 		require.Contains(t, p.Detail, names[first]+"已先一步", "round %d", round)
 		if second == 1 {
@@ -97,62 +97,62 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 func testSameKey(t *testing.T, w *town) {
 	clerk, office, key := w.as(t, "tjj.sun"), w.as(t, "office.qian"), rand.Text()
 
-	file := request{method: "POST", path: "/cases", body: filing(admission.Kind, application("只此一件")), key: key}
+	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("只此一件")), Key: key}
 	first := clerk.do(t, file)
-	require.Equal(t, http.StatusCreated, first.status, "%s", first)
+	require.Equal(t, http.StatusCreated, first.Status, "%s", first)
 	var filed result
 	first.read(t, &filed)
 	var again result
 	clerk.do(t, file).read(t, &again)
 	require.Equal(t, filed, again)
 	// The order of names and white space are no other content.
-	clerk.do(t, request{method: "POST", path: "/cases", key: key, body: `{ "files": [], "form": ` + string(mustJSON(t, application("只此一件"))) +
+	clerk.do(t, request{Method: "POST", Path: "/cases", Key: key, Body: `{ "files": [], "form": ` + string(mustJSON(t, application("只此一件"))) +
 		`, "kind": "admission" }`}).read(t, &again)
 	require.Equal(t, filed, again)
 
 	for name, other := range map[string]request{
-		"another body":   {method: "POST", path: "/cases", body: filing(admission.Kind, application("另一件")), key: key},
-		"another route":  {method: "POST", path: "/cases/" + filed.Number + "/actions", body: map[string]any{"action": "withdraw", "opinion": "x"}, key: key},
-		"another person": {method: "POST", path: "/cases/" + filed.Number + "/actions", body: map[string]any{"action": "terminate", "opinion": "x"}, key: key},
+		"another body":   {Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("另一件")), Key: key},
+		"another route":  {Method: "POST", Path: "/cases/" + filed.Number + "/actions", Body: map[string]any{"action": "withdraw", "opinion": "x"}, Key: key},
+		"another person": {Method: "POST", Path: "/cases/" + filed.Number + "/actions", Body: map[string]any{"action": "terminate", "opinion": "x"}, Key: key},
 	} {
 		who := clerk
 		if name == "another person" {
 			who = w.as(t, "ops.bai")
 		}
 		r := who.do(t, other)
-		require.Equal(t, http.StatusConflict, r.status, "%s: %s", name, r)
-		require.Equal(t, "idempotency.conflict", r.refusal().Code, name)
+		require.Equal(t, http.StatusConflict, r.Status, "%s: %s", name, r)
+		require.Equal(t, "idempotency.conflict", r.Refusal().Code, name)
 	}
 
 	task := w.task(t, filed.Number, "formal-review", "office.qian")
-	act := request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, ""), key: rand.Text()}
+	act := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: rand.Text()}
 	replies := together(t, repeat(4, func() (reply, error) { return office.send(act) })...)
 	for _, r := range replies {
-		require.Equal(t, http.StatusOK, r.status, "%s", r)
+		require.Equal(t, http.StatusOK, r.Status, "%s", r)
 		var a, b result
 		r.read(t, &a)
 		replies[0].read(t, &b)
 		require.Equal(t, b.Command, a.Command)
 	}
 	require.Equal(t, 1, answers(t, w, filed.Number, "formal-review", ""))
-	require.Equal(t, http.StatusOK, office.do(t, act).status, "also when the task is long closed")
-	act.body = decision(procedure.Refuse, "改主意了")
+	require.Equal(t, http.StatusOK, office.do(t, act).Status, "also when the task is long closed")
+	act.Body = decision(procedure.Refuse, "改主意了")
 	r := office.do(t, act)
-	require.Equal(t, "idempotency.conflict", r.refusal().Code, "%s", r)
+	require.Equal(t, "idempotency.conflict", r.Refusal().Code, "%s", r)
 
 	// Of what is no command, too: one draft, however often it is sent.
-	save := request{method: "POST", path: "/drafts", key: rand.Text(), body: map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}}
+	save := request{Method: "POST", Path: "/drafts", Key: rand.Text(), Body: map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}}
 	one, two := clerk.do(t, save), clerk.do(t, save)
-	require.Equal(t, one.status, two.status)
-	require.JSONEq(t, string(one.body), string(two.body))
-	save.body = map[string]any{"kind": "admission", "title": "别的", "form": map[string]any{}}
-	require.Equal(t, "idempotency.conflict", clerk.do(t, save).refusal().Code)
+	require.Equal(t, one.Status, two.Status)
+	require.JSONEq(t, string(one.Body), string(two.Body))
+	save.Body = map[string]any{"kind": "admission", "title": "别的", "form": map[string]any{}}
+	require.Equal(t, "idempotency.conflict", clerk.do(t, save).Refusal().Code)
 
 	// A refusal by the case is remembered as well: the same key never turns into another answer.
-	closed := request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, ""), key: rand.Text()}
+	closed := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: rand.Text()}
 	x, y := office.do(t, closed), office.do(t, closed)
-	require.Equal(t, http.StatusConflict, x.status)
-	require.Equal(t, x.refusal().Code, y.refusal().Code)
+	require.Equal(t, http.StatusConflict, x.Status)
+	require.Equal(t, x.Refusal().Code, y.Refusal().Code)
 }
 
 func repeat[T any](n int, v T) []T {
@@ -205,8 +205,8 @@ func testActionsThatAreRefused(t *testing.T, w *town) {
 		"pause without ground": {"office.qian", "/cases/" + number + "/actions", map[string]any{"action": "pause", "opinion": "x", "ground": "weather"}, 422, "ground.choice"},
 		"resume what runs":     {"office.qian", "/cases/" + number + "/actions", map[string]any{"action": "resume"}, 409, "clock.running"},
 	} {
-		r := w.as(t, c.login).do(t, request{method: "POST", path: c.path, body: c.body})
-		if r.status != c.status || c.code != "" && !r.says(c.code) {
+		r := w.as(t, c.login).do(t, request{Method: "POST", Path: c.path, Body: c.body})
+		if r.Status != c.status || c.code != "" && !r.says(c.code) {
 			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
 		}
 	}

@@ -94,11 +94,11 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	require.NotContains(t, p.out.String(), demo.Password)
 	nobody := stranger(p.url)
 	for _, login := range []string{"ops.bai", "admin.shui", "admin", "root"} {
-		r := nobody.do(t, request{method: "POST", path: "/session", body: map[string]string{"login": login, "password": demo.Password}})
-		require.Equal(t, http.StatusUnauthorized, r.status, "%s", r)
-		require.Equal(t, "login.failed", r.refusal().Code)
+		r := nobody.do(t, request{Method: "POST", Path: "/session", Body: map[string]string{"login": login, "password": demo.Password}})
+		require.Equal(t, http.StatusUnauthorized, r.Status, "%s", r)
+		require.Equal(t, "login.failed", r.Refusal().Code)
 	}
-	require.Equal(t, http.StatusNotFound, nobody.do(t, request{method: "GET", path: "/demo/accounts"}).status)
+	require.Equal(t, http.StatusNotFound, nobody.do(t, request{Method: "GET", Path: "/demo/accounts"}).Status)
 	code, _ := p.stop(t)
 	require.Zero(t, code)
 
@@ -117,8 +117,8 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	p = up(t, nil, dir)
 	boss, err := signIn(p.url, "boss", secret)
 	require.NoError(t, err)
-	r := boss.do(t, request{method: "POST", path: "/clock/jump", body: map[string]string{"to": "next"}})
-	require.Equal(t, http.StatusNotFound, r.status, "virtual time does not exist here: %s", r)
+	r := boss.do(t, request{Method: "POST", Path: "/clock/jump", Body: map[string]string{"to": "next"}})
+	require.Equal(t, http.StatusNotFound, r.Status, "virtual time does not exist here: %s", r)
 	var clock struct {
 		Now     time.Time
 		Virtual bool

@@ -96,7 +96,7 @@ func (w *town) file(t *testing.T, login string, kind procedure.Kind, form any) s
 	t.Helper()
 	var r result
 	got := w.as(t, login).post(t, "/cases", filing(kind, form), &r)
-	require.Equal(t, http.StatusCreated, got.status, "%s", got)
+	require.Equal(t, http.StatusCreated, got.Status, "%s", got)
 	require.NotEmpty(t, r.Number)
 	return r.Number
 }
@@ -137,7 +137,7 @@ func (w *town) answer(t *testing.T, login, number, stage string, a procedure.Ans
 	t.Helper()
 	task := w.task(t, number, stage, login)
 	got := w.as(t, login).post(t, actions(task.ID), decision(a, opinion, files...), nil)
-	require.Equal(t, http.StatusOK, got.status, "%s: %s", stage, got)
+	require.Equal(t, http.StatusOK, got.Status, "%s: %s", stage, got)
 }
 
 // attach uploads a payment voucher.
@@ -145,7 +145,7 @@ func (w *town) attach(t *testing.T, login string) string {
 	t.Helper()
 	var a record.Attachment
 	r := w.as(t, login).do(t, upload("拨付凭证.pdf", voucher))
-	require.Equal(t, http.StatusOK, r.status, "%s", r)
+	require.Equal(t, http.StatusOK, r.Status, "%s", r)
 	r.read(t, &a)
 	return a.ID
 }

@@ -101,10 +101,10 @@ func (c *crowd) repeat(t *testing.T) (written []acknowledged) {
 	for _, u := range c.unknown {
 		r := u.person.do(t, u.q)
 		switch {
-		case r.status == http.StatusConflict && r.says("task.closed"):
+		case r.Status == http.StatusConflict && r.says("task.closed"):
 		default:
-			require.Less(t, r.status, 300, "%s", r)
-			written = append(written, acknowledged{u.q.key, u.person.Login, r.status, ""})
+			require.Less(t, r.Status, 300, "%s", r)
+			written = append(written, acknowledged{u.q.Key, u.person.Login, r.Status, ""})
 		}
 	}
 	return written

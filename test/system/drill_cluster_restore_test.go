@@ -64,12 +64,12 @@ func (c *crowd) more(t *testing.T, n int) (written []acknowledged) {
 func (w *town) fileAtLength(t *testing.T, title string) string {
 	t.Helper()
 	var r result
-	q := request{method: "POST", path: "/cases", body: filing(admission.Kind, soon(title)), key: crand.Text()}
+	q := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon(title)), Key: crand.Text()}
 	eventually(t, "it is filed", sweepLimit, func() bool {
 		got := w.as(t, "tjj.sun").do(t, q)
-		require.Less(t, got.status, 300, "%s", got)
+		require.Less(t, got.Status, 300, "%s", got)
 		got.read(t, &r)
-		return got.status == http.StatusCreated
+		return got.Status == http.StatusCreated
 	})
 	return r.Number
 }

@@ -75,7 +75,7 @@ func TestDrillDisk(t *testing.T) {
 	sh("! cat /dev/zero >disk/ballast")
 	full, err := w.as(t, "office.qian").send(upload("凭证.txt", bytes.Repeat([]byte("没有地方了"), 100_000)))
 	require.NoError(t, err)
-	require.True(t, full.status == http.StatusServiceUnavailable && full.says("server.disk_full"), "%s", full)
+	require.True(t, full.Status == http.StatusServiceUnavailable && full.says("server.disk_full"), "%s", full)
 	k, stop := busy(t, w)
 	eventually(t, "writes are refused", 2*sweepLimit, func() bool {
 		k.mu.Lock()

@@ -72,7 +72,7 @@ func TestDrillMoveReleased(t *testing.T) {
 			w.script = releasedStories()
 			w.script.resume(k.Stories, k.At)
 			for _, id := range column(t, db, "SELECT min(id) FROM attachments WHERE case_number = $1", k.Cases["works"]) {
-				require.Equal(t, voucher, w.as(t, organiser).do(t, request{method: "GET", path: "/attachments/" + id}).body)
+				require.Equal(t, voucher, w.as(t, organiser).do(t, request{Method: "GET", Path: "/attachments/" + id}).Body)
 			}
 			for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
 				w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
@@ -95,10 +95,10 @@ func TestDrillMoveReleased(t *testing.T) {
 			w.pass(t, vote, "voting")
 			w.settle(t, vote)
 			w.script.play(t, w, k.At.AddDate(1, 0, 0))
-			export := stranger(w.base).do(t, request{method: "GET", path: "/public/polls/" + vote + "/export"})
-			require.Equal(t, http.StatusOK, export.status)
+			export := stranger(w.base).do(t, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
+			require.Equal(t, http.StatusOK, export.Status)
 			file := filepath.Join(t.TempDir(), "export.ndjson")
-			require.NoError(t, os.WriteFile(file, export.body, 0o644))
+			require.NoError(t, os.WriteFile(file, export.Body, 0o644))
 			require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
 			require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
 		})

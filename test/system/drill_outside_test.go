@@ -119,7 +119,7 @@ func TestDrillOutsideStore(t *testing.T) {
 		"AWS_ACCESS_KEY_ID=id", "AWS_SECRET_ACCESS_KEY=right-secret", "AWS_EC2_METADATA_DISABLED=true")
 	require.Contains(t, c.doctor(t, 0, "--timeout=1m"), "写入、读出、删除都可以")
 	large := newTown(c.server(t).url, c.password).as(t, "tjj.sun").do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
-	require.Less(t, large.status, 300, "%s", large)
+	require.Less(t, large.Status, 300, "%s", large)
 	require.Contains(t, c.with("", "AWS_SECRET_ACCESS_KEY=wrong-secret").doctor(t, 1), "对象存储不认凭据")
 	require.Contains(t, c.with("", "AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "HOME="+dir).doctor(t, 1), "没有对象存储的凭据")
 	weed.kill()

@@ -58,19 +58,19 @@ func TestDrillProxies(t *testing.T) {
 				return err == nil && r.Body.Close() == nil && r.ProtoMajor == 2
 			})
 
-			in := clerk.do(t, request{method: "POST", path: "/session", body: map[string]string{"login": "tjj.sun", "password": demo.Password},
-				header: map[string]string{"Origin": clerk.Site, "X-Forwarded-For": "192.0.2.66"}})
-			require.Contains(t, in.header.Get("Set-Cookie"), "__Host-gongzhi=", "%s", in)
+			in := clerk.do(t, request{Method: "POST", Path: "/session", Body: map[string]string{"login": "tjj.sun", "password": demo.Password},
+				Header: map[string]string{"Origin": clerk.Site, "X-Forwarded-For": "192.0.2.66"}})
+			require.Contains(t, in.Header.Get("Set-Cookie"), "__Host-gongzhi=", "%s", in)
 			var sessions []struct{ From string }
 			clerk.get(t, "/me/sessions", &sessions)
 			for _, s := range sessions {
 				require.Equal(t, "127.0.0.1", s.From, "nobody chooses his own address")
 			}
 			large := clerk.do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
-			require.Less(t, large.status, 300, "%s", large)
+			require.Less(t, large.Status, 300, "%s", large)
 			stream := listen(t, clerk, "")
 			var filed result
-			require.Equal(t, http.StatusCreated, clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).status)
+			require.Equal(t, http.StatusCreated, clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).Status)
 			eventually(t, "the stream is not buffered", settleLimit, func() bool {
 				stream.mu.Lock()
 				defer stream.mu.Unlock()

@@ -61,8 +61,8 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	})
 	hand.kill()
 	gone := time.Now()
-	got := w.as(t, "tjj.sun").do(t, request{method: "POST", path: "/cases", body: filing(admission.Kind, soon("没有办理程序")), key: crand.Text()})
-	require.Equal(t, http.StatusAccepted, got.status, "%s", got)
+	got := w.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("没有办理程序")), Key: crand.Text()})
+	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 
 	var page record.Page[opsapi.IncidentView]
 	eventually(t, "the missing worker is on the list, though nobody has asked for it", 3*time.Minute, func() bool {
@@ -73,7 +73,7 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	require.Contains(t, page.Items[0].Sentence.Text, "没有程序在处理「办件」队列")
 
 	// Asked for at once at both servers: one incident, opened once.
-	sweep := request{method: "POST", path: "/incidents/sweep", body: map[string]any{}}
+	sweep := request{Method: "POST", Path: "/incidents/sweep", Body: map[string]any{}}
 	here, there := func() (reply, error) { return operator.send(sweep) }, func() (reply, error) { return operator.at(two.url).send(sweep) }
 	for _, r := range together(t, here, there) {
 		var swept opsapi.Swept
@@ -86,7 +86,7 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 
 	c.worker(t)
 	eventually(t, "it is over when a worker is back", 2*time.Minute, func() bool {
-		require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", map[string]any{}, nil).status)
+		require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", map[string]any{}, nil).Status)
 		operator.get(t, "/incidents?kind="+string(ops.NoWorker), &page)
 		return len(page.Items) == 0
 	})

@@ -102,7 +102,7 @@ func faultyStories() *script {
 	s.on("stuck and withdrawn", civil("2026-12-07"), func(t *testing.T, c scriptCase) {
 		eventually(t, "an activity fails again and again", settleLimit, func() bool { return len(c.inside(t, c.number()).Pending) > 0 })
 		got := c.as(t, "jd01.jin").post(t, "/cases/"+c.number()+"/actions", fields{"action": procedure.ActWithdraw, "opinion": "日期填错了。"}, nil)
-		require.Equal(t, http.StatusAccepted, got.status)
+		require.Equal(t, http.StatusAccepted, got.Status)
 	})
 	return s
 }

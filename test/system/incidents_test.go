@@ -21,7 +21,7 @@ func (w *town) incidents(t *testing.T, number string) []opsapi.IncidentView {
 	t.Helper()
 	operator := w.as(t, "ops.bai")
 	var swept opsapi.Swept
-	require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", nil, &swept).status)
+	require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", nil, &swept).Status)
 	require.True(t, swept.Done)
 	var page record.Page[opsapi.IncidentView]
 	operator.get(t, "/incidents?case="+number, &page)
@@ -58,7 +58,7 @@ func TestIncidents(t *testing.T) {
 	for _, p := range people {
 		if slices.ContainsFunc(p.Posts, func(p record.Post) bool { return p.Role == procedure.AdmissionOffice }) {
 			holders++
-			require.Equal(t, http.StatusOK, administrator.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": true}}).status)
+			require.Equal(t, http.StatusOK, administrator.do(t, request{Method: "PUT", Path: "/users/" + p.User, Body: map[string]any{"disabled": true}}).Status)
 		}
 	}
 	require.Equal(t, 2, holders)
@@ -67,7 +67,7 @@ func TestIncidents(t *testing.T) {
 	require.Equal(t, ops.Unmanned, list[0].Kind, "the more harmful kind comes first")
 	require.Contains(t, list[0].Sentence.Text, "「形式审查」无人可办：")
 	for _, p := range people {
-		administrator.do(t, request{method: "PUT", path: "/users/" + p.User, body: map[string]any{"disabled": false}})
+		administrator.do(t, request{Method: "PUT", Path: "/users/" + p.User, Body: map[string]any{"disabled": false}})
 	}
 	require.Len(t, w.incidents(t, number), 1)
 

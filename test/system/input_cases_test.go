@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/procedure/admission"
 )
 
@@ -114,8 +115,8 @@ func spoiledApplications(t *testing.T) []spoiled {
 func testBadApplications(t *testing.T, w *town) {
 	clerk := w.as(t, "tjj.sun")
 	for _, c := range spoiledApplications(t) {
-		r := clerk.do(t, request{method: "POST", path: "/cases", body: c.body})
-		if c.status != r.status || c.code != "" && !r.says(c.code) {
+		r := clerk.do(t, request{Method: "POST", Path: "/cases", Body: c.body})
+		if c.status != r.Status || c.code != "" && !r.says(c.code) {
 			t.Errorf("%s: want %d %s, got %s", c.name, c.status, c.code, r)
 		}
 	}
@@ -125,7 +126,7 @@ func testBadApplications(t *testing.T, w *town) {
 		if !isTree || body["form"] == nil || body["kind"] != admission.Kind {
 			continue
 		}
-		clerk.do(t, request{method: "POST", path: "/procedures/admission/check", body: map[string]any{"form": body["form"]}, key: noKey})
+		clerk.do(t, request{Method: "POST", Path: "/procedures/admission/check", Body: map[string]any{"form": body["form"]}, Key: apiclient.NoKey})
 	}
 	var page struct{ Items []struct{ Number string } }
 	w.as(t, "ops.bai").get(t, "/cases", &page)
@@ -153,59 +154,59 @@ func testBadRequests(t *testing.T, w *town) {
 		status int
 		code   string
 	}{
-		"no session":          {stranger(w.base), request{method: "GET", path: "/cases"}, 401, "auth.signed_out"},
-		"write, no session":   {stranger(w.base), request{method: "POST", path: "/cases", body: good}, 401, "auth.signed_out"},
-		"no key":              {clerk, request{method: "POST", path: "/cases", body: good, key: noKey}, 422, "idempotency.missing"},
-		"short key":           {clerk, request{method: "POST", path: "/cases", body: good, key: "abc"}, 422, "idempotency.invalid"},
-		"long key":            {clerk, request{method: "POST", path: "/cases", body: good, key: strings.Repeat("k", 65)}, 422, "idempotency.invalid"},
-		"key with spaces":     {clerk, request{method: "POST", path: "/cases", body: good, key: "abcdefgh ijklmnop"}, 422, "idempotency.invalid"},
-		"key of an action":    {w.as(t, "office.qian"), request{method: "POST", path: actions(task.ID), body: decision("accept", ""), key: noKey}, 422, "idempotency.missing"},
-		"plain text":          {clerk, request{method: "POST", path: "/cases", body: good, header: map[string]string{"Content-Type": "text/plain"}}, 415, "input.media_type"},
-		"a form":              {clerk, request{method: "POST", path: "/cases", body: "kind=admission", header: map[string]string{"Content-Type": "application/x-www-form-urlencoded"}}, 415, "input.media_type"},
-		"from another site":   {clerk, request{method: "POST", path: "/cases", body: good, header: map[string]string{"Sec-Fetch-Site": "cross-site"}}, 403, "csrf.refused"},
-		"another origin":      {clerk, request{method: "POST", path: "/cases", body: good, header: map[string]string{"Origin": "https://example.org"}}, 403, "csrf.refused"},
-		"unknown address":     {clerk, request{method: "GET", path: "/secrets"}, 404, "route.not_found"},
-		"unknown method":      {clerk, request{method: "PATCH", path: "/cases"}, 405, "route.method"},
-		"not an initiator":    {w.as(t, "sq0101.tao"), request{method: "POST", path: "/cases", body: good}, 403, ""},
-		"foreign case":        {foreign, request{method: "GET", path: "/cases/" + number}, 404, ""},
-		"foreign record":      {foreign, request{method: "GET", path: "/cases/" + number + "/events"}, 404, ""},
-		"foreign chain":       {foreign, request{method: "GET", path: "/cases/" + number + "/verify"}, 404, ""},
-		"foreign deadline":    {foreign, request{method: "GET", path: "/cases/" + number + "/deadlines/acceptance"}, 404, ""},
-		"foreign task":        {foreign, request{method: "GET", path: "/tasks/" + task.ID}, 404, ""},
-		"act on foreign task": {foreign, request{method: "POST", path: actions(task.ID), body: decision("accept", "")}, 404, ""},
-		"act on foreign case": {foreign, request{method: "POST", path: "/cases/" + number + "/actions", body: map[string]any{"action": "withdraw", "opinion": "x"}}, 404, ""},
-		"foreign file":        {foreign, request{method: "GET", path: "/attachments/" + attachment.ID}, 404, ""},
-		"foreign draft":       {foreign, request{method: "GET", path: "/drafts/" + draft.ID}, 404, ""},
-		"foreign draft gone":  {foreign, request{method: "DELETE", path: "/drafts/" + draft.ID}, 404, ""},
-		"foreign command":     {foreign, request{method: "GET", path: "/commands/" + acted.Command}, 404, ""},
-		"no such case":        {clerk, request{method: "GET", path: "/cases/XW-ZR-2026-999"}, 404, ""},
-		"no such task":        {clerk, request{method: "GET", path: "/tasks/XW-ZR-2026-999.1"}, 404, ""},
-		"a NUL in a path":     {clerk, request{method: "GET", path: "/cases/%00"}, 404, ""},
-		"broken UTF-8 path":   {clerk, request{method: "GET", path: "/cases/%ff%fe"}, 404, ""},
-		"endless path":        {clerk, request{method: "GET", path: "/cases/" + strings.Repeat("x", 5000)}, 422, "input.long"},
-		"no such list":        {clerk, request{method: "GET", path: "/lists/XW/versions/1999.1"}, 404, ""},
-		"limit of a text":     {clerk, request{method: "GET", path: "/cases?limit=many"}, 422, "input.type"},
-		"limit of nothing":    {clerk, request{method: "GET", path: "/cases?limit=0"}, 422, "input.small"},
-		"limit of everything": {clerk, request{method: "GET", path: "/cases?limit=100000"}, 422, "input.large"},
-		"unknown filter":      {clerk, request{method: "GET", path: "/cases?colour=red"}, 422, "input.unknown"},
-		"unknown state":       {clerk, request{method: "GET", path: "/cases?state=lost"}, 422, "input.choice"},
-		"forged cursor":       {clerk, request{method: "GET", path: "/cases?after=' OR 1=1 --"}, 422, ""},
-		"office as admin":     {w.as(t, "office.qian"), request{method: "POST", path: "/users", body: map[string]any{"id": "mole", "name": "x", "password": "Nine-Rivers-2026"}}, 403, "auth.forbidden"},
-		"a name with control": {w.as(t, "admin.shui"), request{method: "POST", path: "/users", body: map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
-		"a name that turns":   {w.as(t, "admin.shui"), request{method: "POST", path: "/users", body: map[string]any{"id": "mole", "name": "甲\u202e乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
-		"a weak password":     {w.as(t, "admin.shui"), request{method: "POST", path: "/users", body: map[string]any{"id": "mole", "name": "x", "password": "password"}}, 422, "password.weak"},
-		"a unit with control": {w.as(t, "admin.shui"), request{method: "POST", path: "/units", body: map[string]any{"code": "XW-99", "name": "甲\x07", "level": "department", "parent": "XW"}}, 400, "input.control"},
-		"time backwards":      {w.as(t, "ops.bai"), request{method: "POST", path: "/clock/jump", body: map[string]any{"to": "2020-01-01T00:00:00+08:00"}}, 422, "clock.past"},
-		"time too far":        {w.as(t, "ops.bai"), request{method: "POST", path: "/clock/jump", body: map[string]any{"to": "2099-01-01T00:00:00+08:00"}}, 422, "clock.far"},
-		"no time":             {w.as(t, "ops.bai"), request{method: "POST", path: "/clock/jump", body: map[string]any{"to": "soon"}}, 422, "clock.time"},
+		"no session":          {stranger(w.base), request{Method: "GET", Path: "/cases"}, 401, "auth.signed_out"},
+		"write, no session":   {stranger(w.base), request{Method: "POST", Path: "/cases", Body: good}, 401, "auth.signed_out"},
+		"no key":              {clerk, request{Method: "POST", Path: "/cases", Body: good, Key: apiclient.NoKey}, 422, "idempotency.missing"},
+		"short key":           {clerk, request{Method: "POST", Path: "/cases", Body: good, Key: "abc"}, 422, "idempotency.invalid"},
+		"long key":            {clerk, request{Method: "POST", Path: "/cases", Body: good, Key: strings.Repeat("k", 65)}, 422, "idempotency.invalid"},
+		"key with spaces":     {clerk, request{Method: "POST", Path: "/cases", Body: good, Key: "abcdefgh ijklmnop"}, 422, "idempotency.invalid"},
+		"key of an action":    {w.as(t, "office.qian"), request{Method: "POST", Path: actions(task.ID), Body: decision("accept", ""), Key: apiclient.NoKey}, 422, "idempotency.missing"},
+		"plain text":          {clerk, request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Content-Type": "text/plain"}}, 415, "input.media_type"},
+		"a form":              {clerk, request{Method: "POST", Path: "/cases", Body: "kind=admission", Header: map[string]string{"Content-Type": "application/x-www-form-urlencoded"}}, 415, "input.media_type"},
+		"from another site":   {clerk, request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Sec-Fetch-Site": "cross-site"}}, 403, "csrf.refused"},
+		"another origin":      {clerk, request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Origin": "https://example.org"}}, 403, "csrf.refused"},
+		"unknown address":     {clerk, request{Method: "GET", Path: "/secrets"}, 404, "route.not_found"},
+		"unknown method":      {clerk, request{Method: "PATCH", Path: "/cases"}, 405, "route.method"},
+		"not an initiator":    {w.as(t, "sq0101.tao"), request{Method: "POST", Path: "/cases", Body: good}, 403, ""},
+		"foreign case":        {foreign, request{Method: "GET", Path: "/cases/" + number}, 404, ""},
+		"foreign record":      {foreign, request{Method: "GET", Path: "/cases/" + number + "/events"}, 404, ""},
+		"foreign chain":       {foreign, request{Method: "GET", Path: "/cases/" + number + "/verify"}, 404, ""},
+		"foreign deadline":    {foreign, request{Method: "GET", Path: "/cases/" + number + "/deadlines/acceptance"}, 404, ""},
+		"foreign task":        {foreign, request{Method: "GET", Path: "/tasks/" + task.ID}, 404, ""},
+		"act on foreign task": {foreign, request{Method: "POST", Path: actions(task.ID), Body: decision("accept", "")}, 404, ""},
+		"act on foreign case": {foreign, request{Method: "POST", Path: "/cases/" + number + "/actions", Body: map[string]any{"action": "withdraw", "opinion": "x"}}, 404, ""},
+		"foreign file":        {foreign, request{Method: "GET", Path: "/attachments/" + attachment.ID}, 404, ""},
+		"foreign draft":       {foreign, request{Method: "GET", Path: "/drafts/" + draft.ID}, 404, ""},
+		"foreign draft gone":  {foreign, request{Method: "DELETE", Path: "/drafts/" + draft.ID}, 404, ""},
+		"foreign command":     {foreign, request{Method: "GET", Path: "/commands/" + acted.Command}, 404, ""},
+		"no such case":        {clerk, request{Method: "GET", Path: "/cases/XW-ZR-2026-999"}, 404, ""},
+		"no such task":        {clerk, request{Method: "GET", Path: "/tasks/XW-ZR-2026-999.1"}, 404, ""},
+		"a NUL in a path":     {clerk, request{Method: "GET", Path: "/cases/%00"}, 404, ""},
+		"broken UTF-8 path":   {clerk, request{Method: "GET", Path: "/cases/%ff%fe"}, 404, ""},
+		"endless path":        {clerk, request{Method: "GET", Path: "/cases/" + strings.Repeat("x", 5000)}, 422, "input.long"},
+		"no such list":        {clerk, request{Method: "GET", Path: "/lists/XW/versions/1999.1"}, 404, ""},
+		"limit of a text":     {clerk, request{Method: "GET", Path: "/cases?limit=many"}, 422, "input.type"},
+		"limit of nothing":    {clerk, request{Method: "GET", Path: "/cases?limit=0"}, 422, "input.small"},
+		"limit of everything": {clerk, request{Method: "GET", Path: "/cases?limit=100000"}, 422, "input.large"},
+		"unknown filter":      {clerk, request{Method: "GET", Path: "/cases?colour=red"}, 422, "input.unknown"},
+		"unknown state":       {clerk, request{Method: "GET", Path: "/cases?state=lost"}, 422, "input.choice"},
+		"forged cursor":       {clerk, request{Method: "GET", Path: "/cases?after=' OR 1=1 --"}, 422, ""},
+		"office as admin":     {w.as(t, "office.qian"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "Nine-Rivers-2026"}}, 403, "auth.forbidden"},
+		"a name with control": {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
+		"a name that turns":   {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\u202e乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
+		"a weak password":     {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "password"}}, 422, "password.weak"},
+		"a unit with control": {w.as(t, "admin.shui"), request{Method: "POST", Path: "/units", Body: map[string]any{"code": "XW-99", "name": "甲\x07", "level": "department", "parent": "XW"}}, 400, "input.control"},
+		"time backwards":      {w.as(t, "ops.bai"), request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "2020-01-01T00:00:00+08:00"}}, 422, "clock.past"},
+		"time too far":        {w.as(t, "ops.bai"), request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "2099-01-01T00:00:00+08:00"}}, 422, "clock.far"},
+		"no time":             {w.as(t, "ops.bai"), request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "soon"}}, 422, "clock.time"},
 	} {
-		c.q.path = strings.ReplaceAll(c.q.path, " ", "%20")
+		c.q.Path = strings.ReplaceAll(c.q.Path, " ", "%20")
 		r, err := c.who.send(c.q)
 		require.NoError(t, err, name)
 		if fault := r.fault(); fault != "" {
 			t.Errorf("%s: %s", name, fault)
 		}
-		if r.status != c.status || c.code != "" && !r.says(c.code) {
+		if r.Status != c.status || c.code != "" && !r.says(c.code) {
 			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
 		}
 	}
@@ -241,32 +242,32 @@ func testFiles(t *testing.T, w *town) {
 		"21 MiB":              {"a.pdf", append(append([]byte{}, voucher...), make([]byte, 21<<20)...), 413, "file.too_large"},
 	} {
 		r := clerk.do(t, upload(c.file, c.content))
-		if r.status != c.status || !r.says(c.code) {
+		if r.Status != c.status || !r.says(c.code) {
 			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
 		}
 	}
 	for _, q := range []request{
-		{method: "POST", path: "/attachments", body: "no form at all", header: map[string]string{"Content-Type": "multipart/form-data; boundary=x"}},
-		{method: "POST", path: "/attachments", body: "{}", header: map[string]string{"Content-Type": "application/json"}},
-		{method: "POST", path: "/attachments", body: "--x\r\n", header: map[string]string{"Content-Type": "multipart/form-data"}},
+		{Method: "POST", Path: "/attachments", Body: "no form at all", Header: map[string]string{"Content-Type": "multipart/form-data; boundary=x"}},
+		{Method: "POST", Path: "/attachments", Body: "{}", Header: map[string]string{"Content-Type": "application/json"}},
+		{Method: "POST", Path: "/attachments", Body: "--x\r\n", Header: map[string]string{"Content-Type": "multipart/form-data"}},
 	} {
 		r := clerk.do(t, q)
-		require.GreaterOrEqual(t, r.status, 400, "%s", r)
+		require.GreaterOrEqual(t, r.Status, 400, "%s", r)
 	}
 
 	// The controls: honest files are taken; a folder in the name is dropped; the file comes back as it was, as a download.
 	var a struct{ ID, Name, Type string }
 	r := clerk.do(t, upload(`..\..\etc\凭证.PDF`, voucher))
-	require.Equal(t, http.StatusOK, r.status, "%s", r)
+	require.Equal(t, http.StatusOK, r.Status, "%s", r)
 	r.read(t, &a)
 	require.Equal(t, "凭证.PDF", a.Name)
 	require.Equal(t, "application/pdf", a.Type)
-	r = clerk.do(t, request{method: "GET", path: "/attachments/" + a.ID})
-	require.Equal(t, voucher, r.body)
-	require.Contains(t, r.header.Get("Content-Disposition"), "attachment;")
-	require.Equal(t, "nosniff", r.header.Get("X-Content-Type-Options"))
-	require.Equal(t, http.StatusOK, clerk.do(t, upload("a.png", png)).status)
-	require.Equal(t, http.StatusOK, clerk.do(t, upload("说明.txt", []byte("情况说明\n第二行\n"))).status)
+	r = clerk.do(t, request{Method: "GET", Path: "/attachments/" + a.ID})
+	require.Equal(t, voucher, r.Body)
+	require.Contains(t, r.Header.Get("Content-Disposition"), "attachment;")
+	require.Equal(t, "nosniff", r.Header.Get("X-Content-Type-Options"))
+	require.Equal(t, http.StatusOK, clerk.do(t, upload("a.png", png)).Status)
+	require.Equal(t, http.StatusOK, clerk.do(t, upload("说明.txt", []byte("情况说明\n第二行\n"))).Status)
 }
 
 func (s spoiled) String() string { return fmt.Sprintf("%s (%d %s)", s.name, s.status, s.code) }

@@ -80,7 +80,7 @@ func (c *crowd) loop(login string, r *rand.Rand, next func(*person, *rand.Rand) 
 	for c.over == nil || !c.over() {
 		path, body, ok := next(p, r)
 		if !ok {
-			if _, err := p.send(request{method: "GET", path: "/session"}); err != nil {
+			if _, err := p.send(request{Method: "GET", Path: "/session"}); err != nil {
 				return
 			}
 			<-again
@@ -100,18 +100,18 @@ func (c *crowd) loop(login string, r *rand.Rand, next func(*person, *rand.Rand) 
 
 // away tells whether the program cannot ask its database.
 func away(p *person) bool {
-	r, err := p.send(request{method: "GET", path: "/session"})
-	return err == nil && r.status == http.StatusServiceUnavailable
+	r, err := p.send(request{Method: "GET", Path: "/session"})
+	return err == nil && r.Status == http.StatusServiceUnavailable
 }
 
 // next picks one of somebody's open tasks.
 func (c *crowd) next(p *person, r *rand.Rand) (string, any, bool) {
-	got, err := p.send(request{method: "GET", path: "/tasks?limit=20"})
-	if err != nil || got.status != http.StatusOK {
+	got, err := p.send(request{Method: "GET", Path: "/tasks?limit=20"})
+	if err != nil || got.Status != http.StatusOK {
 		return "", nil, false
 	}
 	var page struct{ Items []struct{ Task record.Task } }
-	if json.Unmarshal(got.body, &page) != nil {
+	if json.Unmarshal(got.Body, &page) != nil {
 		return "", nil, false
 	}
 	todo := slices.DeleteFunc(page.Items, func(x struct{ Task record.Task }) bool { return x.Task.CaseTitle == leftAlone })
@@ -134,7 +134,7 @@ func forward(task record.Task) procedure.Answer {
 
 // write sends one write and remembers what was promised. It is false when no answer came.
 func (c *crowd) write(p *person, path string, body any) bool {
-	q := request{method: "POST", path: path, body: body, key: crand.Text()}
+	q := request{Method: "POST", Path: path, Body: body, Key: crand.Text()}
 	r, err := p.send(q)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -143,16 +143,16 @@ func (c *crowd) write(p *person, path string, body any) bool {
 	case err != nil:
 		c.unknown = append(c.unknown, unanswered{p, q})
 		return false
-	case c.over != nil && r.status == http.StatusServiceUnavailable && chinese(r.refusal().Detail):
+	case c.over != nil && r.Status == http.StatusServiceUnavailable && chinese(r.Refusal().Detail):
 		c.unknown = append(c.unknown, unanswered{p, q})
 	case r.fault() != "":
 		c.failures = append(c.failures, r.fault())
-	case r.status >= 400:
+	case r.Status >= 400:
 		c.refused++
-	case json.Unmarshal(r.body, &done) != nil:
+	case json.Unmarshal(r.Body, &done) != nil:
 		c.failures = append(c.failures, "not readable: "+r.String())
 	default:
-		c.written = append(c.written, acknowledged{q.key, p.Login, r.status, done.Number})
+		c.written = append(c.written, acknowledged{q.Key, p.Login, r.Status, done.Number})
 	}
 	return true
 }
@@ -240,12 +240,12 @@ func goOn(t *testing.T, w *town) {
 			continue
 		}
 		p := w.as(t, login)
-		got := p.do(t, request{method: "POST", path: actions(task.ID), body: goAhead(t, w, login, task)})
+		got := p.do(t, request{Method: "POST", Path: actions(task.ID), Body: goAhead(t, w, login, task)})
 		// A command that got no answer before the program died may be the task's answer by now.
-		if got.status == http.StatusConflict && got.says("task.closed") {
+		if got.Status == http.StatusConflict && got.says("task.closed") {
 			continue
 		}
-		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.status, "%s does not go on: %s", k.Number, got)
+		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s", k.Number, got)
 		var r result
 		got.read(t, &r)
 		promised[r.Command] = p

@@ -51,7 +51,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 	w.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
 	w.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
 	task := w.task(t, first, "department-knows", "swj.zhou")
-	_, _ = w.as(t, "swj.zhou").send(request{method: "POST", path: actions(task.ID), body: decision(procedure.Known, ""), key: "the-last-answer-0"}) // it may die before it answers
+	_, _ = w.as(t, "swj.zhou").send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Known, ""), Key: "the-last-answer-0"}) // it may die before it answers
 	<-p.exited
 
 	db := openFile(t, filepath.Join(dir, "gongzhi.db"))
@@ -80,7 +80,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 	// A case that is withdrawn ends the child that was opened so; the other goes on and can end without it.
 	parent, first, second = campaign(t, w)
 	got := w.as(t, "sq0101.tao").post(t, "/cases/"+parent+"/actions", map[string]any{"action": procedure.ActWithdraw, "opinion": "已另行处理"}, nil)
-	require.Equal(t, http.StatusOK, got.status, "%s", got)
+	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	eventually(t, "the first child ends with its parent", settleLimit, func() bool { return !w.look(t, first).Case.State.Open() })
 	require.Equal(t, "主办件 "+parent+" 提前结束（已撤销），本件随之终止", w.look(t, first).Case.Result)
 	for login, stage := range map[string]string{"office.qian": "office-knows", "dc.hua": "supervision-knows", "swj.zhou": "department-knows"} {

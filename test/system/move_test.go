@@ -113,9 +113,9 @@ func TestMove(t *testing.T) {
 		map[string]string{"accept": "true", "answers": string(mustJSON(t, answers))}, nil), "%+v", report)
 	served := func(w *town) (all []string) {
 		for _, ask := range [][2]string{{"sq0101.jing", "/registers/rows" + register}, {"sq0101.jing", "/registers/imports" + register}, {"office.qian", "/attachments/" + file}} {
-			r := w.as(t, ask[0]).do(t, request{method: "GET", path: ask[1]})
-			require.Equal(t, http.StatusOK, r.status, "%s", r)
-			all = append(all, string(r.body))
+			r := w.as(t, ask[0]).do(t, request{Method: "GET", Path: ask[1]})
+			require.Equal(t, http.StatusOK, r.Status, "%s", r)
+			all = append(all, string(r.Body))
 		}
 		return all
 	}

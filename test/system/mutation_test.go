@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -114,11 +115,11 @@ func (m mutant) scramble(b []byte) []byte {
 
 // change spoils a request: its tree, its bytes, its headers or its address.
 func (m mutant) change(q request) request {
-	raw, err := json.Marshal(q.body)
+	raw, err := json.Marshal(q.Body)
 	if err != nil {
 		panic(err) // never: the valid requests are plain data
 	}
-	q.body = raw
+	q.Body = raw
 	switch n := m.IntN(20); {
 	case n < 13:
 		var v any
@@ -128,18 +129,18 @@ func (m mutant) change(q request) request {
 		for range 1 + m.IntN(2) {
 			v = m.spoil(v)
 		}
-		if q.body, err = json.Marshal(v); err != nil {
+		if q.Body, err = json.Marshal(v); err != nil {
 			panic(err)
 		}
 	case n < 16:
-		q.body = m.scramble(raw)
+		q.Body = m.scramble(raw)
 	case n < 17:
-		q.key = pick(m, []string{noKey, "x", strings.Repeat("k", 64), strings.Repeat("k", 65), "0123456789 abcdef", "0123456789abcde;"})
+		q.Key = pick(m, []string{apiclient.NoKey, "x", strings.Repeat("k", 64), strings.Repeat("k", 65), "0123456789 abcdef", "0123456789abcde;"})
 	case n < 18:
-		q.header = map[string]string{"Content-Type": pick(m, []string{"text/plain", "application/json; charset=utf-16", "multipart/form-data", "a/b/c", "application/xml"})}
+		q.Header = map[string]string{"Content-Type": pick(m, []string{"text/plain", "application/json; charset=utf-16", "multipart/form-data", "a/b/c", "application/xml"})}
 	default:
-		i := strings.LastIndexByte(q.path, '/') + 1
-		q.path = q.path[:i] + url.PathEscape(pick(m, []string{"x", "\x00", "\xff", "..", "XW-ZR-2026-014.1", strings.Repeat("y", 300), "' OR 1=1"})) +
+		i := strings.LastIndexByte(q.Path, '/') + 1
+		q.Path = q.Path[:i] + url.PathEscape(pick(m, []string{"x", "\x00", "\xff", "..", "XW-ZR-2026-014.1", strings.Repeat("y", 300), "' OR 1=1"})) +
 			pick(m, []string{"", "/actions", "?limit=-1", "?after=%ff", "/"})
 	}
 	return q
@@ -150,7 +151,7 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 	t.Helper()
 	target := map[string]any{"unit": "XW-02", "role": procedure.StreetOffice}
 	post := func(login, path string, body any) func() (string, request) {
-		return func() (string, request) { return login, request{method: "POST", path: path, body: body} }
+		return func() (string, request) { return login, request{Method: "POST", Path: path, Body: body} }
 	}
 	onCase := "/cases/" + number + "/actions"
 	return map[string]func() (string, request){
@@ -174,7 +175,7 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 		"post": post("admin.shui", "/posts", map[string]any{"user": "sq0103.qi", "unit": "0102", "role": procedure.CommunityDirector, "from": "2026-09-07", "to": "2026-09-30"}),
 		"unit": post("admin.shui", "/units", map[string]any{"code": "XW-77", "name": "变异局", "level": "department", "parent": "XW"}),
 		"calendar": func() (string, request) {
-			return "admin.shui", request{method: "PUT", path: "/calendars/2027", body: map[string]any{"year": 2027, "source": "变异",
+			return "admin.shui", request{Method: "PUT", Path: "/calendars/2027", Body: map[string]any{"year": 2027, "source": "变异",
 				"version": "1", "off": []string{"2027-01-01", "2027-02-05", "2027-02-08", "2027-04-05", "2027-06-09", "2027-09-15", "2027-10-01"}, "work": []string{}}}
 		},
 	}
@@ -195,14 +196,14 @@ func TestRandomMutations(t *testing.T) {
 		login, q := requests[kind]()
 		q = m.change(q)
 		r, err := w.as(t, login).send(q)
-		what := fmt.Sprintf("round %d, %s as %s: %s %.200q %.1500s", round, kind, login, q.method, q.path, q.body)
+		what := fmt.Sprintf("round %d, %s as %s: %s %.200q %.1500s", round, kind, login, q.Method, q.Path, q.Body)
 		require.NoError(t, err, what)
 		if fault := r.fault(); fault != "" {
 			t.Errorf("%s\n  %s", what, fault)
 		}
 		now := w.lastEvent(t, number, last.Seq)
 		switch {
-		case r.status >= 400:
+		case r.Status >= 400:
 			refused++
 			require.Equal(t, last.Hash, now.Hash, "refused, and yet something happened: %s\n  %s", what, r)
 		default:

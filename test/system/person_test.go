@@ -23,23 +23,11 @@ type person struct {
 	seat demo.Seat
 }
 
-// request is one call. A write without a key gets a random one.
-type request struct {
-	method, path string
-	body         any // []byte and string go as they are, everything else as JSON
-	key          string
-	header       map[string]string
-}
+// request is one call. A body of type []byte or string is sent as it is.
+type request = apiclient.Request
 
-// noKey as a request's key leaves the header out.
-const noKey = apiclient.NoKey
-
-// reply is an answer.
-type reply struct {
-	status int
-	header http.Header
-	body   []byte
-}
+// reply is a response with assertions.
+type reply struct{ apiclient.Response }
 
 // stranger is somebody without a session.
 func stranger(base string) *person {
@@ -71,23 +59,23 @@ func (p *person) at(base string) *person {
 
 // send makes a call. Its error means that no answer came.
 func (p *person) send(q request) (reply, error) {
-	switch body := q.body.(type) {
+	switch body := q.Body.(type) {
 	case []byte:
-		q.body = apiclient.Content{Type: "application/json", Data: body}
+		q.Body = apiclient.Content{Type: "application/json", Data: body}
 	case string:
-		q.body = apiclient.Content{Type: "application/json", Data: []byte(body)}
+		q.Body = apiclient.Content{Type: "application/json", Data: []byte(body)}
 	}
-	r, err := p.Send(context.Background(), apiclient.Request{Method: q.method, Path: q.path, Body: q.body, Key: q.key, Header: q.header})
-	return reply{r.Status, r.Header, r.Body}, err
+	r, err := p.Send(context.Background(), q)
+	return reply{r}, err
 }
 
 // do makes a call that has to be answered, and checks what holds for every answer.
 func (p *person) do(t *testing.T, q request) reply {
 	t.Helper()
 	r, err := p.send(q)
-	require.NoError(t, err, "%s %s", q.method, q.path)
+	require.NoError(t, err, "%s %s", q.Method, q.Path)
 	if fault := r.fault(); fault != "" {
-		t.Fatalf("%s %s %.2000s: %s", q.method, q.path, fmt.Sprint(q.body), fault)
+		t.Fatalf("%s %s %.2000s: %s", q.Method, q.Path, fmt.Sprint(q.Body), fault)
 	}
 	return r
 }
@@ -95,16 +83,16 @@ func (p *person) do(t *testing.T, q request) reply {
 // get reads what must be there.
 func (p *person) get(t *testing.T, path string, into any) {
 	t.Helper()
-	r := p.do(t, request{method: "GET", path: path})
-	require.Equal(t, http.StatusOK, r.status, "%s: %s", path, r)
+	r := p.do(t, request{Method: "GET", Path: path})
+	require.Equal(t, http.StatusOK, r.Status, "%s: %s", path, r)
 	r.read(t, into)
 }
 
 // post writes what must be taken.
 func (p *person) post(t *testing.T, path string, body, into any) reply {
 	t.Helper()
-	r := p.do(t, request{method: "POST", path: path, body: body})
-	require.Less(t, r.status, 300, "%s: %s", path, r)
+	r := p.do(t, request{Method: "POST", Path: path, Body: body})
+	require.Less(t, r.Status, 300, "%s: %s", path, r)
 	if into != nil {
 		r.read(t, into)
 	}
@@ -113,30 +101,25 @@ func (p *person) post(t *testing.T, path string, body, into any) reply {
 
 func (r reply) read(t *testing.T, into any) {
 	t.Helper()
-	require.NoError(t, json.Unmarshal(r.body, into), "%s", r)
+	require.NoError(t, json.Unmarshal(r.Body, into), "%s", r)
 }
 
-func (r reply) String() string { return fmt.Sprintf("%d %.1000s", r.status, r.body) }
-
-// refusal is the problem of an answer; a zero one when it is none.
-func (r reply) refusal() apiclient.Problem {
-	return apiclient.Response{Status: r.status, Body: r.body}.Refusal()
-}
+func (r reply) String() string { return fmt.Sprintf("%d %.1000s", r.Status, r.Body) }
 
 var stableCode = regexp.MustCompile(`^[a-z][a-z0-9_]*(\.[a-z0-9_]+)*$`)
 
 // fault says what is wrong with an answer whatever was asked: 5xx, or a refusal that is not a problem in Chinese with a code.
 func (r reply) fault() string {
-	if r.status < 400 {
+	if r.Status < 400 {
 		return ""
 	}
-	p := r.refusal()
+	p := r.Refusal()
 	switch {
-	case r.status >= 500:
+	case r.Status >= 500:
 		return "a fault: " + r.String()
-	case !strings.HasPrefix(r.header.Get("Content-Type"), "application/problem+json"):
-		return "a refusal as " + r.header.Get("Content-Type") + ": " + r.String()
-	case p.Status != r.status || p.Title == "" || !stableCode.MatchString(p.Code) || p.Type != "urn:gongzhi:"+p.Code:
+	case !strings.HasPrefix(r.Header.Get("Content-Type"), "application/problem+json"):
+		return "a refusal as " + r.Header.Get("Content-Type") + ": " + r.String()
+	case p.Status != r.Status || p.Title == "" || !stableCode.MatchString(p.Code) || p.Type != "urn:gongzhi:"+p.Code:
 		return "a refusal without status, title, type and code: " + r.String()
 	case !chinese(p.Detail):
 		return "a refusal without a Chinese sentence: " + r.String()
@@ -154,9 +137,9 @@ func chinese(s string) bool {
 }
 
 // says tells whether a refusal, or a part of it, has a code.
-func (r reply) says(code string) bool { return r.refusal().HasCode(code) }
+func (r reply) says(code string) bool { return r.Refusal().HasCode(code) }
 
 // upload is the request that uploads an attachment.
 func upload(name string, content []byte) request {
-	return request{method: "POST", path: "/attachments", body: apiclient.Multipart(nil, apiclient.File{Field: "file", Name: name, Content: content})}
+	return request{Method: "POST", Path: "/attachments", Body: apiclient.Multipart(nil, apiclient.File{Field: "file", Name: name, Content: content})}
 }

@@ -44,9 +44,9 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	form["phone"] = drafted
 	w.as(t, "sq0101.tao").post(t, "/drafts", map[string]any{"kind": "xw-report", "title": drafted, "form": form}, nil)
 	reads := func(login, path string) string {
-		got := w.as(t, login).do(t, request{method: http.MethodGet, path: path})
-		require.Equal(t, http.StatusOK, got.status, "%s", got)
-		return string(got.body)
+		got := w.as(t, login).do(t, request{Method: http.MethodGet, Path: path})
+		require.Equal(t, http.StatusOK, got.Status, "%s", got)
+		return string(got.Body)
 	}
 	w.answer(t, "cy.ye", r.Number, "dispatch", procedure.Answer("refuse"), "不属于受理范围")
 	w.ends(t, r.Number, procedure.Refused)
@@ -55,7 +55,7 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), "投诉单位或工作人员："+place)
 
 	exported := func(name string, black bool) string {
-		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip", map[string]any{"black_out": black}, nil).body
+		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip", map[string]any{"black_out": black}, nil).Body
 		a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
 		require.NoError(t, err)
 		return string(a.Texts[name])

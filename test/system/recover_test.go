@@ -98,9 +98,9 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	for _, i := range w.stuck(t, ops.Disagree) {
 		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions
 			if now.ID == i.ID && i.Cause == answered {
-				refused := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/incidents/" + i.ID + "/remedies",
-					body: fields{"remedy": "abandon", "reason": "不要了", "version": now.Version}})
-				require.Contains(t, string(refused.body), "「校正」就能恢复")
+				refused := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/incidents/" + i.ID + "/remedies",
+					Body: fields{"remedy": "abandon", "reason": "不要了", "version": now.Version}})
+				require.Contains(t, string(refused.Body), "「校正」就能恢复")
 			}
 			if now.ID == i.ID {
 				mended[i.Cause] = w.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done

@@ -137,7 +137,7 @@ func compact(t *testing.T, data string) {
 func (w *town) archive(t *testing.T, number, file string) string {
 	t.Helper()
 	r := w.as(t, "audit.dou").post(t, "/cases/"+number+"/archive.zip", fields{}, nil)
-	require.NoError(t, os.WriteFile(file, r.body, 0o644))
+	require.NoError(t, os.WriteFile(file, r.Body, 0o644))
 	var public struct{ Key string }
 	stranger(w.base).get(t, "/public/archive-keys/"+number, &public)
 	return public.Key
@@ -174,9 +174,9 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 	resident := stranger(w.base)
 	resident.get(t, "/public/polls/"+passed, &public)
 	for name, path := range map[string]string{"export.ndjson": "/export", "receipt.json": "/receipts/" + last.Tracker} {
-		r := resident.do(t, request{method: "GET", path: "/public/polls/" + passed + path})
-		require.Equal(t, http.StatusOK, r.status, "%s", r)
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), r.body, 0o644))
+		r := resident.do(t, request{Method: "GET", Path: "/public/polls/" + passed + path})
+		require.Equal(t, http.StatusOK, r.Status, "%s", r)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), r.Body, 0o644))
 	}
 
 	open, codes := w.openVote(t, "地下车库照明改造")
@@ -184,7 +184,7 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 		last = w.cast(t, code, ballot.Yes)
 	}
 	eventually(t, "the ledger of the vote under way is signed", sweepLimit, func() bool {
-		return resident.do(t, request{method: "GET", path: "/public/polls/" + open + "/receipts/" + last.Tracker}).status == http.StatusOK
+		return resident.do(t, request{Method: "GET", Path: "/public/polls/" + open + "/receipts/" + last.Tracker}).Status == http.StatusOK
 	})
 
 	today := calendar.DateOf(w.now(t))

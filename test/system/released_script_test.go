@@ -149,7 +149,7 @@ func fills(login, stage string, a procedure.Answer, changes fields) scriptAct {
 			maps.Copy(d.Filing.Form, changes)
 			body["form"] = d.Filing.Form
 		}
-		got := who.do(t, request{method: "POST", path: actions(task.ID), body: body})
+		got := who.do(t, request{Method: "POST", Path: actions(task.ID), Body: body})
 		if form, sent := body["form"].(fields); sent && strings.Contains(fmt.Sprint(got), "purchase.sign") { // the stories' suppliers share a contact
 			var found struct{ Signs []fields }
 			who.post(t, "/cases/"+c.number()+"/evaluation", fields{"form": form}, &found)
@@ -157,11 +157,11 @@ func fills(login, stage string, a procedure.Answer, changes fields) scriptAct {
 				sign["decision"], sign["reason"] = "cleared", "已经询问，各自独立编制。"
 			}
 			form["signs"] = found.Signs
-			got = who.do(t, request{method: "POST", path: actions(task.ID), body: body})
+			got = who.do(t, request{Method: "POST", Path: actions(task.ID), Body: body})
 		}
-		require.Less(t, got.status, 300, "%s: %s", stage, got)
+		require.Less(t, got.Status, 300, "%s: %s", stage, got)
 		eventually(t, stage+" of "+c.number()+" is answered", settleLimit, func() bool {
-			return got.status == http.StatusOK ||
+			return got.Status == http.StatusOK ||
 				!slices.ContainsFunc(c.look(t, c.number()).Tasks, func(x record.Task) bool { return x.ID == task.ID && x.State == record.TaskOpen })
 		})
 	}
@@ -237,21 +237,21 @@ var noticeVersion = regexp.MustCompile(`name="notice" value="(\d+)"`)
 // submit sends a form of the suppliers' pages, with a file if it names a field for one, and returns the page that follows.
 func submit(t *testing.T, p *person, path string, values url.Values, file string) string {
 	t.Helper()
-	q := request{method: http.MethodPost, path: "//gys" + path, body: apiclient.Form(values), key: noKey}
+	q := request{Method: http.MethodPost, Path: "//gys" + path, Body: apiclient.Form(values), Key: apiclient.NoKey}
 	switch {
 	case values == nil:
-		q.method = http.MethodGet
+		q.Method = http.MethodGet
 	case file != "":
 		texts := map[string]string{}
 		for name := range values {
 			texts[name] = values.Get(name)
 		}
-		q.body = apiclient.Multipart(texts, apiclient.File{Field: file, Name: "文件.txt", Content: []byte("示例文件 " + values.Encode())})
+		q.Body = apiclient.Multipart(texts, apiclient.File{Field: file, Name: "文件.txt", Content: []byte("示例文件 " + values.Encode())})
 	}
 	r, err := p.send(q)
 	require.NoError(t, err)
-	require.Equal(t, http.StatusOK, r.status, "%s: %s", path, r.body)
-	return string(r.body)
+	require.Equal(t, http.StatusOK, r.Status, "%s: %s", path, r.Body)
+	return string(r.Body)
 }
 
 func (s supplier) registers(t *testing.T, c scriptCase) {

@@ -130,10 +130,10 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	w.pass(t, vote, "voting")
 	w.settle(t, vote)
 	w.script.play(t, w, k.At.AddDate(1, 0, 0))
-	export := stranger(w.base).do(t, request{method: "GET", path: "/public/polls/" + vote + "/export"})
-	require.Equal(t, http.StatusOK, export.status)
+	export := stranger(w.base).do(t, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
+	require.Equal(t, http.StatusOK, export.Status)
 	file := filepath.Join(dir, "today.ndjson")
-	require.NoError(t, os.WriteFile(file, export.body, 0o644))
+	require.NoError(t, os.WriteFile(file, export.Body, 0o644))
 	require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
 
 	var gone []string

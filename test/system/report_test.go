@@ -50,9 +50,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		c := w.as(t, login)
 		for _, path := range []string{"/cases/" + number, "/cases/" + number + "/events", "/cases/" + number + "/archive", "/cases/" + number + "/deliveries",
 			"/tasks", "/tasks/" + open(number).ID, "/me/messages", "/cases?text=" + phone} {
-			all += string(c.do(t, request{method: http.MethodGet, path: path}).body)
+			all += string(c.do(t, request{Method: http.MethodGet, Path: path}).Body)
 		}
-		file := c.do(t, request{method: http.MethodPost, path: "/cases/" + number + "/archive.zip", body: map[string]any{}}).body
+		file := c.do(t, request{Method: http.MethodPost, Path: "/cases/" + number + "/archive.zip", Body: map[string]any{}}).Body
 		if archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file))); err == nil {
 			for _, f := range archive.File {
 				r, err := f.Open()
@@ -67,10 +67,10 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 
 	complaint := report(map[string]any{"topic": "投诉单位或工作人员"})
 	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
-		require.Equal(t, http.StatusNotFound, w.as(t, login).do(t, request{method: http.MethodGet, path: "/cases/" + complaint.Number}).status, "a complaint is nobody's until it is given to him")
+		require.Equal(t, http.StatusNotFound, w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status, "a complaint is nobody's until it is given to him")
 	}
 	status := func(login, number string) int {
-		return w.as(t, login).do(t, request{method: http.MethodGet, path: "/cases/" + number}).status
+		return w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
 	}
 	registers := func(login, topic string) string {
 		var filed struct{ Number string }

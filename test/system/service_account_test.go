@@ -85,7 +85,7 @@ func (h hotline) call(t *testing.T, w *town, q request, into any) {
 	account := stranger(w.base)
 	account.Token = h.Token
 	r := account.do(t, q)
-	require.Less(t, r.status, 300, "%s", r)
+	require.Less(t, r.Status, 300, "%s", r)
 	r.read(t, into)
 }
 
@@ -94,7 +94,7 @@ func (h hotline) fileReport(t *testing.T, w *town) string {
 	t.Helper()
 	form := fields{"topic": "路灯、楼道灯不亮", "what": "门口的路灯不亮。", "community": "0101", "place": "3 号楼", "phone": "13900000001"}
 	var filed result
-	h.call(t, w, request{method: "POST", path: "/cases", body: filing("xw-report", form)}, &filed)
+	h.call(t, w, request{Method: "POST", Path: "/cases", Body: filing("xw-report", form)}, &filed)
 	return filed.Number
 }
 
@@ -111,14 +111,14 @@ func renewTokens(t *testing.T, data string) {
 // still sign the push.
 func (h hotline) finishReport(t *testing.T, w *town, number string, to *receiver) {
 	t.Helper()
-	moved := w.as(t, "cy.ye").do(t, request{method: "PUT", path: "/service-accounts/hotline/subscriptions/" + h.Subscription, body: fields{"url": to.url}})
-	require.Less(t, moved.status, 300, "%s", moved)
+	moved := w.as(t, "cy.ye").do(t, request{Method: "PUT", Path: "/service-accounts/hotline/subscriptions/" + h.Subscription, Body: fields{"url": to.url}})
+	require.Less(t, moved.Status, 300, "%s", moved)
 	w.answer(t, "wg0101.gu", number, "grid", "solved", "已更换灯泡")
 	w.answer(t, "cy.ye", number, "callback", "satisfied", "")
 	pushed := to.next(t, h.Secret)
 	require.Equal(t, number, pushed.Data.Case)
 	require.Equal(t, procedure.Completed, pushed.Data.State)
 	var feed struct{ Items []events.FeedEvent }
-	h.call(t, w, request{method: "GET", path: "/events?type=case.closed"}, &feed)
+	h.call(t, w, request{Method: "GET", Path: "/events?type=case.closed"}, &feed)
 	require.Contains(t, feed.Items, pushed)
 }

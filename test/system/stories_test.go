@@ -63,7 +63,7 @@ func TestUrgentMatterIsRegularised(t *testing.T) {
 	i := slices.IndexFunc(copies.Items, func(c record.Copy) bool { return c.Case == number })
 	require.GreaterOrEqual(t, i, 0, "the community was not told")
 	require.Contains(t, copies.Items[i].Why, "紧急事项先行进入")
-	require.Equal(t, http.StatusOK, director.post(t, "/copies/"+copies.Items[i].ID+"/read", nil, nil).status)
+	require.Equal(t, http.StatusOK, director.post(t, "/copies/"+copies.Items[i].ID+"/read", nil, nil).Status)
 
 	w.approve(t, number, "sq0101.tao", "sq0201.xie")
 	w.jump(t, moment(t, "2026-09-30 10:00")) // long past the ten working days
@@ -90,8 +90,8 @@ func TestUrgentMatterLapses(t *testing.T) {
 	for _, task := range d.Tasks {
 		require.NotEqual(t, record.TaskOpen, task.State, "%s is still in somebody's court", task.Title)
 	}
-	r := w.as(t, "jd01.jin").do(t, request{method: "POST", path: "/cases/" + number + "/actions", body: map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-01", "role": "street_office"}}})
-	require.Equal(t, http.StatusConflict, r.status, "%s", r)
+	r := w.as(t, "jd01.jin").do(t, request{Method: "POST", Path: "/cases/" + number + "/actions", Body: map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-01", "role": "street_office"}}})
+	require.Equal(t, http.StatusConflict, r.Status, "%s", r)
 }
 
 // lapse is the moment at which an urgent matter is void, as its deadline says.
@@ -119,8 +119,8 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	require.Contains(t, receipt.Text, "槐荫社区于 2026年9月4日（周五） 收到区商务局布置的工作「督促商户扫码率达到 95%」")
 	require.Contains(t, receipt.Text, "予以拒绝")
 
-	r := w.as(t, "wjj.wu").do(t, request{method: "GET", path: "/cases/" + number})
-	require.Equal(t, http.StatusNotFound, r.status, "a department that has nothing to do with it")
+	r := w.as(t, "wjj.wu").do(t, request{Method: "GET", Path: "/cases/" + number})
+	require.Equal(t, http.StatusNotFound, r.Status, "a department that has nothing to do with it")
 	w.answer(t, "office.qian", number, "office-knows", procedure.Known, "")
 	w.answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
 	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
@@ -128,9 +128,9 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	eventually(t, "the refusal is complete", settleLimit, func() bool { return w.look(t, number).Case.State == procedure.Completed })
 
 	// A department refuses nothing, and nobody can be refused for a day that has not come.
-	r = w.as(t, "swj.zhou").do(t, request{method: "POST", path: "/cases", body: filing(refusal.Kind, map[string]any{"matter": "x"})})
-	require.Equal(t, http.StatusForbidden, r.status, "%s", r)
-	r = w.as(t, "sq0101.tao").do(t, request{method: "POST", path: "/cases", body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-30")))})
+	r = w.as(t, "swj.zhou").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, map[string]any{"matter": "x"})})
+	require.Equal(t, http.StatusForbidden, r.Status, "%s", r)
+	r = w.as(t, "sq0101.tao").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-30")))})
 	require.True(t, r.says("refusal.future"), "%s", r)
 }
 
@@ -146,8 +146,8 @@ func TestListRevision(t *testing.T) {
 		{Op: "change", Item: changed},
 		{Op: "remove", Item: removed},
 	}}
-	r := w.as(t, "tjj.sun").do(t, request{method: "POST", path: "/cases", body: filing(revision.Kind, form)})
-	require.Equal(t, http.StatusForbidden, r.status, "only the office may: %s", r)
+	r := w.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(revision.Kind, form)})
+	require.Equal(t, http.StatusForbidden, r.Status, "only the office may: %s", r)
 	number := w.file(t, "office.qian", revision.Kind, form)
 	w.answer(t, "jd01.jin", number, "hearing", procedure.Agree, "")
 	w.answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")

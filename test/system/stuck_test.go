@@ -59,7 +59,7 @@ func (w *town) remedy(t *testing.T, i opsapi.IncidentView, order map[string]any)
 	}
 	var r opsapi.RemedyResult
 	got := w.as(t, "ops.bai").post(t, "/incidents/"+i.ID+"/remedies", order, &r)
-	require.Equal(t, http.StatusOK, got.status, "%s", got)
+	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	return r
 }
 
@@ -68,10 +68,10 @@ func (w *town) abandon(t *testing.T, i opsapi.IncidentView) (r opsapi.RemedyResu
 	t.Helper()
 	proposed := w.remedy(t, i, fields{"remedy": "abandon"})
 	require.Empty(t, proposed.Results)
-	alone := w.as(t, "ops.bai").do(t, request{method: "POST", path: "/remedies/" + proposed.Pending + "/confirm", body: fields{"reason": "同意"}})
-	require.GreaterOrEqual(t, alone.status, http.StatusBadRequest, "%s", alone)
+	alone := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/remedies/" + proposed.Pending + "/confirm", Body: fields{"reason": "同意"}})
+	require.GreaterOrEqual(t, alone.Status, http.StatusBadRequest, "%s", alone)
 	got := w.as(t, "dc.hua").post(t, "/remedies/"+proposed.Pending+"/confirm", fields{"reason": "已核对"}, &r)
-	require.Equal(t, http.StatusOK, got.status, "%s", got)
+	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	return r
 }
 
@@ -109,8 +109,8 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	w.as(t, "admin.shui").get(t, "/units/0101/people", &people)
 	n := slices.IndexFunc(people, func(u admin.Person) bool { return u.User == "sq0101.tao" })
 	require.GreaterOrEqual(t, n, 0)
-	gone := w.as(t, "admin.shui").do(t, request{method: "DELETE", path: "/posts/" + people[n].Posts[0].ID})
-	require.Less(t, gone.status, 300, "%s", gone)
+	gone := w.as(t, "admin.shui").do(t, request{Method: "DELETE", Path: "/posts/" + people[n].Posts[0].ID})
+	require.Less(t, gone.Status, 300, "%s", gone)
 	empty := w.only(t, ops.Unmanned)
 	require.Contains(t, empty.Sentence.Text, "无人可办")
 	r = w.remedy(t, empty, map[string]any{"remedy": "reassign", "target": to("sq0101.jing", "0101")})

@@ -32,8 +32,8 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	p = up(t, nil, dir, "--demo")
 	w = w.moved(p.url)
 	require.Equal(t, suspended.Case.Suspended, w.look(t, number).Case.Suspended)
-	refused := w.as(t, "office.qian").do(t, request{method: "POST", path: actions(task.ID), body: decision(procedure.Accept, "")})
-	require.Equal(t, http.StatusConflict, refused.status, "%s", refused)
+	refused := w.as(t, "office.qian").do(t, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
+	require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
 	require.True(t, refused.says("case.suspended"), "%s", refused)
 
 	// Due on 10 September: the other case reaches every rung in the time in which this one lies still.

@@ -40,8 +40,8 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	var units []record.Unit
 	boss.get(t, "/units", &units)
 	require.Len(t, units, 1)
-	accounts := stranger(p.url).do(t, request{method: "GET", path: "/demo/accounts"})
-	require.Equal(t, http.StatusNotFound, accounts.status, "real people are not listed to strangers")
+	accounts := stranger(p.url).do(t, request{Method: "GET", Path: "/demo/accounts"})
+	require.Equal(t, http.StatusNotFound, accounts.Status, "real people are not listed to strangers")
 	p.stop(t)
 	require.NotContains(t, p.out.String(), demo.Password)
 	require.NotContains(t, p.out.String(), "gongzhi user add")

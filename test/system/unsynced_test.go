@@ -22,12 +22,12 @@ func TestADiskThatDoesNotSync(t *testing.T) {
 	t.Run("decision", func(t *testing.T) {
 		unsynced(t, "office.qian", http.StatusOK, func(w *town) request {
 			number := w.file(t, "tjj.sun", admission.Kind, application("落不了盘的"))
-			return request{path: actions(w.task(t, number, "formal-review", "office.qian").ID), body: decision(procedure.Accept, "")}
+			return request{Path: actions(w.task(t, number, "formal-review", "office.qian").ID), Body: decision(procedure.Accept, "")}
 		})
 	})
 	t.Run("filing", func(t *testing.T) {
 		unsynced(t, "tjj.sun", http.StatusCreated, func(*town) request {
-			return request{path: "/cases", body: filing(admission.Kind, application("落不了盘的"))}
+			return request{Path: "/cases", Body: filing(admission.Kind, application("落不了盘的"))}
 		})
 	})
 }
@@ -38,16 +38,16 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	p := up(t, nil, dir, "--demo")
 	w := newTown(p.url, demo.Password)
 	q := prepare(w)
-	q.method, q.key = "POST", crand.Text()
+	q.Method, q.Key = "POST", crand.Text()
 	who := w.as(t, login)
 
 	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; a restart would not find it
 	require.NoError(t, errors.Join(os.Rename(log, log+".aside"), os.Mkdir(log, 0o700)))
 	for range 2 { // the engine has written it by the second time
 		got := who.do(t, q)
-		require.Equal(t, http.StatusAccepted, got.status, "%s", got)
+		require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 	}
-	require.Equal(t, record.CommandPending, state(t, who, q.key).State, "the record is ahead of the engine's disk")
+	require.Equal(t, record.CommandPending, state(t, who, q.Key).State, "the record is ahead of the engine's disk")
 	require.Contains(t, p.out.String(), "the disk has not taken")
 
 	require.NoError(t, p.cmd.Process.Kill())
@@ -55,12 +55,12 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	require.NoError(t, errors.Join(os.Remove(log), os.Rename(log+".aside", log)))
 	w = newTown(up(t, nil, dir, "--demo").url, demo.Password)
 	who = w.as(t, login)
-	eventually(t, "the same request is confirmed", sweepLimit, func() bool { return who.do(t, q).status == confirmed })
+	eventually(t, "the same request is confirmed", sweepLimit, func() bool { return who.do(t, q).Status == confirmed })
 	var done struct {
 		State record.CommandState
 		Case  string
 	}
-	who.get(t, "/commands/"+q.key, &done)
+	who.get(t, "/commands/"+q.Key, &done)
 	require.Equal(t, record.CommandDone, done.State)
 	var v record.Verification
 	w.as(t, "audit.dou").get(t, "/cases/"+done.Case+"/verify", &v)

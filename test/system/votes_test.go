@@ -90,14 +90,14 @@ func (v *voting) cast(p *person, g given) bool {
 	if v.sent.Add(1) == v.after {
 		v.strike()
 	}
-	r, err := p.send(request{method: "POST", path: "/vote/cast", key: g.key, body: map[string]any{"code": g.code, "choice": g.choice}})
+	r, err := p.send(request{Method: "POST", Path: "/vote/cast", Key: g.key, Body: map[string]any{"code": g.code, "choice": g.choice}})
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	switch {
 	case err != nil:
 		v.unknown = append(v.unknown, g)
 		return false
-	case r.status != http.StatusOK || json.Unmarshal(r.body, &g.receipt) != nil:
+	case r.Status != http.StatusOK || json.Unmarshal(r.Body, &g.receipt) != nil:
 		v.wrong = append(v.wrong, r.String())
 	default:
 		v.given = append(v.given, g)

@@ -1,12 +1,16 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 )
 
@@ -14,6 +18,7 @@ func demoCommand() *cobra.Command {
 	var base string
 	c := &cobra.Command{Use: "demo", Short: "在运行中的演示里演一遍"}
 	c.PersistentFlags().StringVar(&base, "url", "http://127.0.0.1:8080", "运行中的 gongzhi up --demo 的地址")
+	c.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return requireDemoAccounts(c.Context(), base) }
 	var to string
 	jump := &cobra.Command{Use: "jump", Short: "把演示时间快进到下一个期限", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -64,4 +69,13 @@ func demoCommand() *cobra.Command {
 			return demo.Library(c.Context(), base, c.OutOrStdout())
 		}}, consent, jump)
 	return c
+}
+
+// requireDemoAccounts refuses a server without the demonstration's accounts, before sign-ins to them fail and lock the address out.
+func requireDemoAccounts(ctx context.Context, base string) error {
+	err := apiclient.New(base).Get(ctx, "/demo/accounts", nil)
+	if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusNotFound {
+		return fmt.Errorf("%s 不是演示的星梧区，没有这些命令要用的账号。培训的区请在页面顶上快进", base)
+	}
+	return err
 }

@@ -28,8 +28,7 @@ type up struct {
 	accounts     bool
 	demo, past   bool
 	empty        bool
-	use          demo.Use // of the folder; empty in production
-	hasUnits     bool
+	use          demo.Use    // of the folder; empty in production
 	playing      atomic.Bool // the past
 	now          string
 	speed        int64
@@ -93,7 +92,7 @@ func (u *up) run(c *cobra.Command) error {
 		return cmp.Or(checkEngineFile(ctx, u.data), err) // the engine reports damage as a timeout
 	}
 	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
-	announce := func() { u.announce(out, a, time.Since(started)) }
+	announce := func() { u.announce(ctx, out, a, time.Since(started)) }
 	if u.playing.Load() {
 		go u.playPast(ctx, out, a.Addr, a.Base, announce)
 	} else {
@@ -118,8 +117,11 @@ func (u *up) check(c *cobra.Command) error {
 	if u.past && (!u.demo || c.Flags().Changed("now") || c.Flags().Changed("speed")) {
 		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
 	}
-	if u.empty && (!u.demo || u.past || u.accounts) {
-		errs = append(errs, errors.New("--empty 要与 --demo 一起使用；培训的区没有演示的办件和账号，不能再加 --past 或 --accounts"))
+	if u.empty && !u.demo {
+		errs = append(errs, errors.New("--empty 是培训用的，只能与 --demo 一起使用"))
+	}
+	if u.empty && (u.past || u.accounts) {
+		errs = append(errs, errors.New("培训的区没有演示的办件和账号，--empty 不能再加 --past 或 --accounts"))
 	}
 	if u.accounts && !u.demo {
 		errs = append(errs, errors.New("--accounts 要与 --demo 一起使用"))
@@ -127,8 +129,8 @@ func (u *up) check(c *cobra.Command) error {
 	if u.speed < 1 || u.speed > 1_000_000 {
 		errs = append(errs, errors.New("--speed 须在 1 至 1000000 之间"))
 	}
-	if _, err := time.Parse(time.RFC3339, u.now); err != nil {
-		errs = append(errs, errors.New("--now 应写作 2026-09-07T09:00:00+08:00"))
+	if _, err := parseStart(u.now); err != nil {
+		errs = append(errs, errors.New("--now 应写作 2026-09-07 或者 2026-09-07T09:00:00+08:00"))
 	}
 	if _, _, err := net.SplitHostPort(u.listen); err != nil {
 		errs = append(errs, fmt.Errorf("--listen：%w", err))
@@ -170,7 +172,7 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 }
 
 // announce tells a newcomer where to go.
-func (u *up) announce(out io.Writer, a *app.App, took time.Duration) {
+func (u *up) announce(ctx context.Context, out io.Writer, a *app.App, took time.Duration) {
 	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
@@ -179,6 +181,6 @@ func (u *up) announce(out io.Writer, a *app.App, took time.Duration) {
 	case demo.Fictional:
 		u.announceAccounts(out)
 	case demo.Training:
-		u.announceTraining(out)
+		u.announceTraining(ctx, out, a.Store)
 	}
 }

@@ -10,15 +10,24 @@ import (
 	"time"
 
 	"gongzhi/app"
+	"gongzhi/calendar"
 	"gongzhi/internal/demo"
 	"gongzhi/server/auth"
 	"gongzhi/store"
 )
 
+// parseStart reads --now: a moment, or a day, which begins at 9:00.
+func parseStart(text string) (time.Time, error) {
+	if day, err := calendar.ParseDate(text); err == nil {
+		return day.Start().Add(9 * time.Hour), nil
+	}
+	return time.Parse(time.RFC3339, text)
+}
+
 // prepareDemo claims the database for the demonstration or for training, and returns the settings of that use. A folder keeps the use of
 // its first start, whatever the flags say later.
 func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, err error) {
-	at, err := time.Parse(time.RFC3339, u.now)
+	at, err := parseStart(u.now)
 	if err != nil {
 		return nil, err
 	}
@@ -36,9 +45,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 		return nil, err
 	}
 	if u.use == demo.Training {
-		units, err := s.Units(ctx)
-		u.hasUnits = len(units) > 0
-		return &app.Demo{Now: at, Speed: u.speed}, err
+		return &app.Demo{Now: at, Speed: u.speed}, nil
 	}
 	u.playing.Store(u.past)
 	seed := func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
@@ -78,9 +85,12 @@ func (u *up) announceAccounts(out io.Writer) {
 }
 
 // announceTraining says what a training district is, and how to set up one that is still empty.
-func (u *up) announceTraining(out io.Writer) {
+func (u *up) announceTraining(ctx context.Context, out io.Writer, s *store.Store) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
-	if u.hasUnits {
+	if now, err := app.CaseTime(ctx, s); err == nil {
+		fmt.Fprintf(out, "培训的时间是 %s（--now 只在第一次启动时起作用）\n", now.In(calendar.Zone).Format("2006-01-02 15:04"))
+	}
+	if units, err := s.Units(ctx); err != nil || len(units) > 0 {
 		return
 	}
 	folder := "'" + strings.ReplaceAll(u.data, "'", `'\''`) + "'"

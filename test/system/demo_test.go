@@ -72,7 +72,7 @@ func TestDemoPlaysWhatIsWrittenAsData(t *testing.T) {
 // TestDemoFlagsNeedDemo: virtual time exists in a demonstration only.
 func TestDemoFlagsNeedDemo(t *testing.T) {
 	t.Parallel()
-	for _, flag := range []string{"--now=2026-09-07T09:00:00+08:00", "--speed=2", "--speed=1"} {
+	for _, flag := range []string{"--now=2026-09-07T09:00:00+08:00", "--speed=2", "--speed=1", "--empty"} {
 		dir := filepath.Join(t.TempDir(), "data")
 		out, code := runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0", flag)
 		require.NotZero(t, code, flag)

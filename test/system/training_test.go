@@ -17,7 +17,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	t.Parallel()
 	const password = "Nine-Rivers-2026"
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02T09:00:00+08:00")
+	p := up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02")
 	eventually(t, "it says how to make the first account", startLimit, func() bool { return strings.Contains(p.out.String(), "gongzhi user add") })
 	must(t, "unit", "add", "LH", "临河区", "district", "--data", dir)
 	out, code := runs(t, password+"\n", "user", "add", "boss", "示例-管", "--unit", "LH", "--data", dir)
@@ -42,11 +42,22 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	require.Len(t, units, 1)
 	accounts := stranger(p.url).do(t, request{Method: "GET", Path: "/demo/accounts"})
 	require.Equal(t, http.StatusNotFound, accounts.Status, "real people are not listed to strangers")
+	out, _ = runs(t, "", "demo", "jump", "--url", p.url)
+	require.Contains(t, out, "培训的区请在页面顶上快进")
 	p.stop(t)
+	require.Contains(t, p.out.String(), "培训的时间是 2026-07-01")
 	require.NotContains(t, p.out.String(), demo.Password)
 	require.NotContains(t, p.out.String(), "gongzhi user add")
 
 	out, code = runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)
 	require.Contains(t, out, "gongzhi up --demo")
+}
+
+func TestATrainingDistrictBeginsNow(t *testing.T) {
+	t.Parallel()
+	before := calendar.DateOf(time.Now())
+	p := up(t, nil, t.TempDir(), "--demo", "--empty")
+	p.stop(t)
+	require.Regexp(t, "培训的时间是 ("+before.String()+"|"+calendar.DateOf(time.Now()).String()+")", p.out.String())
 }

@@ -1,20 +1,32 @@
 // The virtual clock of a demonstration or a training district.
+import assert from "node:assert/strict";
 import { it } from "node:test";
 import { enter, serving, told } from "./browser.mjs";
 
 const at = serving();
 
 for (const [size, day, shown] of [
-  ["wide", "2026-10-12", "10月12日"],
-  ["phone", "2026-12-01", "12月1日"],
+  ["wide", "2026-09-10", "9月10日"],
+  ["phone", "2026-09-13", "9月13日"],
 ]) {
   it(`jumps to a chosen day on a ${size} screen`, () =>
     at.visit(size, async (page) => {
       await enter(page, "sq0101.tao");
       await page.getByTitle("选一天快进").click();
       await page.getByRole("textbox", { name: "快进到哪一天" }).fill(day);
-      await page.getByRole("button", { name: "快进到这一天" }).click();
+      await page.getByRole("button", { name: "快进 3 天" }).click();
       await told(page, "时间已快进到");
       await page.locator(".demo-time", { hasText: shown }).waitFor();
     }));
 }
+
+it("stops on the way to a mistyped year", () =>
+  at.visit("wide", async (page) => {
+    await enter(page, "sq0101.tao");
+    await page.getByTitle("选一天快进").click();
+    await page.getByRole("textbox", { name: "快进到哪一天" }).fill("2027-09-14");
+    await page.getByRole("button", { name: "快进 366 天" }).click();
+    await page.getByRole("button", { name: "停止快进" }).click();
+    await page.getByRole("button", { name: /^快进到下一个期限/ }).waitFor();
+    assert.match(await page.locator(".demo-time").innerText(), /演练 (9|10)月/);
+  }));

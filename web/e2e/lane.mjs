@@ -5,11 +5,11 @@ import { browser } from "./browser.mjs";
 
 /** Plays the specs at even (0) or odd (1) places of the list: those that SPECS names, or else all in the order of the alphabet. */
 export function lane(place) {
-  browser();
   const named = process.env.SPECS?.trim();
   const all = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".spec.mjs"));
   const specs = named ? named.split(/\s+/).map((name) => `${name}.spec.mjs`) : all.sort();
   for (const spec of specs.filter((_, i) => i % 2 === place)) {
+    browser(); // outside the spec, so that it stays open for the next one
     describe(spec, () => import(`./${spec}`));
   }
 }

@@ -49,7 +49,7 @@ func (d *database) address() (string, error) {
 		return "", err
 	}
 	if _, err := os.Stat(dir); err != nil {
-		return "", fmt.Errorf("数据目录 %s 打不开：%w", dir, err)
+		return "", fmt.Errorf("数据目录 %s 打不开（新的目录，请先用 gongzhi up 启动一次）：%w", dir, err)
 	}
 	if err := app.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
 		return "", err

@@ -1,64 +1,66 @@
-import { FieldTimeOutlined, StepForwardOutlined } from "@ant-design/icons";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { App, Button, Input, Popover, Tooltip } from "antd";
+import { StepForwardOutlined } from "@ant-design/icons";
+import { Button, Input, Popover, Tooltip } from "antd";
 import { useState } from "react";
-import { api, data, once } from "../api/client";
-import { errorMessage } from "../api/errors";
-import { addDays, type Day, dayOf, moment } from "../lib/dates";
+import { type Day, dayOf, daysBetween, moment } from "../lib/dates";
+import { nextMorningDay, useFastForward } from "./fastForward";
 import { useClock, useNow } from "./now";
 
-/** The virtual clock of a demonstration or a training district. It jumps to the next deadline, or to a chosen day. */
+/** The virtual clock of a demonstration or a training district. It moves on to the next deadline, or to a chosen day. */
 export function DemoClock() {
-  const clock = useClock().data;
+  const { data: clock, refetch } = useClock();
   const now = useNow();
-  const client = useQueryClient();
-  const { message } = App.useApp();
+  const forward = useFastForward();
   const [choosing, setChoosing] = useState(false);
-  const jump = useMutation({
-    mutationFn: (to: string) => data(api.POST("/api/v1/clock/jump", { params: { header: once() }, body: { to } })),
-    onSuccess: async (c) => {
-      setChoosing(false);
-      message.info(`时间已快进到 ${moment(c.now)}`);
-      await client.invalidateQueries();
-    },
-    onError: (error) => message.warning(errorMessage(error)),
-  });
   if (!clock?.virtual) {
     return null;
   }
   const next = clock.next;
-  const why = next ? `下一个：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "没有等待到期的期限";
-  const dayForm = (
-    <DayForm first={addDays(dayOf(now), 1)} busy={jump.isPending} onChoose={(day) => jump.mutate(`${day}T09:00:00+08:00`)} />
-  );
+  const why = next ? `下一个：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "没有等待到期的期限；点左边的时间，可以选一天快进";
+  const choose = (day: Day) => {
+    setChoosing(false);
+    forward.start(day);
+  };
   return (
     <section className="demo-clock" aria-label="演示时间">
-      <Popover trigger="click" title="快进到哪一天" content={dayForm} open={choosing} onOpenChange={setChoosing} destroyOnHidden>
-        <button type="button" className="demo-time" title="选一天快进">
-          <FieldTimeOutlined aria-hidden /> <span className="visually-hidden">演示时间</span>
-          {moment(now)}
+      <Popover
+        trigger="click"
+        title="快进到哪一天"
+        content={<DayForm now={now} onChoose={choose} />}
+        open={choosing}
+        onOpenChange={setChoosing}
+        destroyOnHidden
+      >
+        <button type="button" className="demo-time" title="选一天快进" disabled={forward.running}>
+          <b>演练</b> {moment(now)}
         </button>
       </Popover>
-      <Tooltip title={why}>
-        <Button
-          size="small"
-          icon={<StepForwardOutlined aria-hidden />}
-          loading={jump.isPending}
-          disabled={!next}
-          onClick={() => jump.mutate("next")}
-          aria-label={`快进到下一个期限。${why}`}
-        >
-          <span className="demo-long">快进到下一个期限</span>
-          <span className="demo-short">快进</span>
+      {forward.running ? (
+        <Button size="small" onClick={forward.stop}>
+          停止快进
         </Button>
-      </Tooltip>
+      ) : (
+        <Tooltip title={why} onOpenChange={(open) => open && refetch()}>
+          <Button
+            size="small"
+            icon={<StepForwardOutlined aria-hidden />}
+            disabled={!next}
+            onClick={() => forward.start(undefined)}
+            aria-label={`快进到下一个期限。${why}`}
+          >
+            <span className="demo-long">快进到下一个期限</span>
+            <span className="demo-short">快进</span>
+          </Button>
+        </Tooltip>
+      )}
     </section>
   );
 }
 
-/** Asks for a day from `first` on. The browser's own date field keeps the date picker out of every page's first load. */
-function DayForm({ first, busy, onChoose }: { first: Day; busy: boolean; onChoose: (day: Day) => void }) {
+/** Asks for a later day. The browser's own date field keeps the date picker out of every page's first load. */
+function DayForm({ now, onChoose }: { now: Date; onChoose: (day: Day) => void }) {
+  const first = nextMorningDay(now);
   const [day, setDay] = useState(first);
+  const days = daysBetween(dayOf(now), day);
   return (
     <form
       className="demo-day"
@@ -68,9 +70,9 @@ function DayForm({ first, busy, onChoose }: { first: Day; busy: boolean; onChoos
       }}
     >
       <Input type="date" aria-label="快进到哪一天" required min={first} value={day} onChange={(event) => setDay(event.target.value)} />
-      <span className="muted">所有人的时间一起到这天 9:00，不能退回。</span>
-      <Button type="primary" htmlType="submit" loading={busy}>
-        快进到这一天
+      <span className="muted">所有人的时间一起到这天上午，不能退回。</span>
+      <Button type="primary" htmlType="submit">
+        {days > 0 ? `快进 ${days} 天` : "快进"}
       </Button>
     </form>
   );

@@ -1,10 +1,7 @@
 package sim
 
 import (
-	"encoding/json"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -54,43 +51,6 @@ func TestCountingDays(t *testing.T) {
 	pause := []dayInterval{{day("2026-03-03"), day("2026-03-05")}}
 	require.Equal(t, day("2026-03-09"), countPeriod(day("2026-03-02"), within(3, calendar.Workday), pause))
 	require.Equal(t, day("2026-02-28"), addCivilMonths(day("2026-01-31"), 1))
-}
-
-// recordFault spoils a record: it changes the events whose line, "type data", matches.
-type recordFault struct {
-	rule     string
-	on       string
-	drop     bool
-	repeat   bool
-	shift    time.Duration
-	from, to string // replaced in the line
-}
-
-func (f recordFault) apply(t *testing.T, events []cases.EventView) (spoiled []cases.EventView) {
-	t.Helper()
-	on, hit := regexp.MustCompile(f.on), false
-	for _, e := range events {
-		line := string(e.Type) + " " + string(e.Data)
-		if !on.MatchString(line) {
-			spoiled = append(spoiled, e)
-			continue
-		}
-		hit = true
-		if f.from != "" {
-			kind, data, _ := strings.Cut(regexp.MustCompile(f.from).ReplaceAllString(line, f.to), " ")
-			e.Type = procedure.EventType(kind)
-			e.Data = json.RawMessage(data)
-		}
-		e.At = e.At.Add(f.shift)
-		if f.repeat {
-			spoiled = append(spoiled, e)
-		}
-		if !f.drop {
-			spoiled = append(spoiled, e)
-		}
-	}
-	require.True(t, hit, "no event matches %s", f.on)
-	return spoiled
 }
 
 // requireNoticed checks spoiled copies of the record of a closed case, and expects the rule of each fault.

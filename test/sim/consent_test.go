@@ -24,28 +24,6 @@ func withoutDetours(c *Case, stages ...string) {
 	}
 }
 
-// violationsOf returns the rules that an action breaks, and takes them out of the world's violations.
-func violationsOf(w *World, action func()) (broken []string) {
-	before := w.violations
-	w.violations = nil
-	defer func() {
-		if p := recover(); p != nil && p != (abort{}) {
-			panic(p)
-		}
-		broken, w.violations = rulesOf(w.violations), before
-	}()
-	action()
-	return nil
-}
-
-// violationsWithFault returns the rules that an action breaks while the program has a fault.
-func violationsWithFault(c *Case, f plantedFault, action func()) []string {
-	handler := c.W.program.Handler
-	defer func() { c.W.program.Handler = handler }()
-	f.plant(c)
-	return violationsOf(c.W, action)
-}
-
 // recordEdit replaces a pattern in the JSON of a case's events.
 type recordEdit struct{ from, to string }
 

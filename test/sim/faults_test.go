@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"encoding/json"
 	"io"
 	"maps"
 	"net/http"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -186,4 +188,63 @@ func TestInvariantsNoticeFaults(t *testing.T) {
 			})
 		}
 	}
+}
+
+// violationsOf returns the rules that an action breaks, and takes them out of the world's violations.
+func violationsOf(w *World, action func()) (broken []string) {
+	before := w.violations
+	w.violations = nil
+	defer func() {
+		if p := recover(); p != nil && p != (abort{}) {
+			panic(p)
+		}
+		broken, w.violations = rulesOf(w.violations), before
+	}()
+	action()
+	return nil
+}
+
+// violationsWithFault returns the rules that an action breaks while the program has a fault.
+func violationsWithFault(c *Case, f plantedFault, action func()) []string {
+	handler := c.W.program.Handler
+	defer func() { c.W.program.Handler = handler }()
+	f.plant(c)
+	return violationsOf(c.W, action)
+}
+
+// recordFault spoils a record: it changes the events whose line, "type data", matches.
+type recordFault struct {
+	rule     string
+	on       string
+	drop     bool
+	repeat   bool
+	shift    time.Duration
+	from, to string // replaced in the line
+}
+
+func (f recordFault) apply(t *testing.T, events []cases.EventView) (spoiled []cases.EventView) {
+	t.Helper()
+	on, hit := regexp.MustCompile(f.on), false
+	for _, e := range events {
+		line := string(e.Type) + " " + string(e.Data)
+		if !on.MatchString(line) {
+			spoiled = append(spoiled, e)
+			continue
+		}
+		hit = true
+		if f.from != "" {
+			kind, data, _ := strings.Cut(regexp.MustCompile(f.from).ReplaceAllString(line, f.to), " ")
+			e.Type = procedure.EventType(kind)
+			e.Data = json.RawMessage(data)
+		}
+		e.At = e.At.Add(f.shift)
+		if f.repeat {
+			spoiled = append(spoiled, e)
+		}
+		if !f.drop {
+			spoiled = append(spoiled, e)
+		}
+	}
+	require.True(t, hit, "no event matches %s", f.on)
+	return spoiled
 }

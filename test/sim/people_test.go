@@ -27,21 +27,6 @@ const (
 	government = DistrictCode + "-ZFB"
 )
 
-// story plays a script with the model of admissions.
-func story(t *testing.T, script func(*World)) {
-	t.Helper()
-	t.Parallel()
-	playScript(t, scriptSeed, admissionModel(), script)
-}
-
-// only leaves a post with one new holder.
-func only(w *World, unit string, role procedure.Role) *Actor {
-	for _, a := range w.Holders(unit, role) {
-		w.Dismiss(a)
-	}
-	return w.Appoint(unit, role)
-}
-
 // secondPost gives somebody another post, and a session in it.
 func secondPost(w *World, of *Actor, unit string, role procedure.Role, from string) *Actor {
 	a := w.newActor(of.User, of.Name, unit, role)
@@ -56,20 +41,6 @@ func apply(w *World, by *Actor) *Case {
 	c, r := w.File(by, "admission", sampleform.Override(form, Object{"start": w.Today().AddDays(70).String(), "end": w.Today().AddDays(90).String()}))
 	r.Must()
 	return c
-}
-
-func act(by *Actor, task string, body Object) *Response {
-	r := by.Post("/tasks/"+task+"/actions", body)
-	by.w.Observe()
-	return r
-}
-
-func say(by *Actor, task string, a procedure.Answer) *Response {
-	return act(by, task, Object{"action": procedure.ActAnswer, "answer": a, "opinion": "已核对。"})
-}
-
-func hand(by *Actor, task string, how procedure.Action, to *Actor) *Response {
-	return act(by, task, Object{"action": how, "target": Object{"unit": to.Unit, "user": to.User}, "opinion": "请办理。"})
 }
 
 // toJointReview has the application accepted and heard.

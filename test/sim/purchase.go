@@ -239,13 +239,6 @@ func tenderIfSplit(t *Turn) {
 	t.Form["channel"], t.Form["reserve"], t.Form["kept_why"] = "tender", "open", "按政策优先由社会组织承接"
 }
 
-func latest(a, b calendar.Date) calendar.Date {
-	if a.Before(b) {
-		return b
-	}
-	return a
-}
-
 func (p *purchaseRun) invite(t *Turn) {
 	w := p.W
 	p.postponeTerm(t, w.Today().AddDays(30))

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
 )
 
 // scriptSeed generates the district of the scripted tests.
@@ -43,4 +45,33 @@ func playRound(t *testing.T, m Model, file func(*World)) Result {
 	r, err := onSQLite(t.Context(), scriptSeed, m)
 	require.NoError(t, err)
 	return r
+}
+
+// story plays a script with the model of admissions.
+func story(t *testing.T, script func(*World)) {
+	t.Helper()
+	t.Parallel()
+	playScript(t, scriptSeed, admissionModel(), script)
+}
+
+// only leaves a post with one new holder.
+func only(w *World, unit string, role procedure.Role) *Actor {
+	for _, a := range w.Holders(unit, role) {
+		w.Dismiss(a)
+	}
+	return w.Appoint(unit, role)
+}
+
+func act(by *Actor, task string, body Object) *Response {
+	r := by.Post("/tasks/"+task+"/actions", body)
+	by.w.Observe()
+	return r
+}
+
+func say(by *Actor, task string, a procedure.Answer) *Response {
+	return act(by, task, Object{"action": procedure.ActAnswer, "answer": a, "opinion": "已核对。"})
+}
+
+func hand(by *Actor, task string, how procedure.Action, to *Actor) *Response {
+	return act(by, task, Object{"action": how, "target": Object{"unit": to.Unit, "user": to.User}, "opinion": "请办理。"})
 }

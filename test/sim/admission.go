@@ -13,7 +13,7 @@ import (
 
 // admissionModel drives 社区工作准入.
 func admissionModel() Model {
-	return Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: driveAdmission}
+	return Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: admissionPlan{}.drive}
 }
 
 // admissionDetours are the answers that leave the shortest path, each with the percentage of cases that give it once.
@@ -39,9 +39,6 @@ type admissionPlan struct {
 	mergeAt    string // the stage in which two of its communities merge
 	complaints int
 }
-
-// admissionPlanKey is where fileAdmission leaves the plan for the driver of its case.
-const admissionPlanKey = "admission.plan"
 
 func drawAdmissionPlan(w *World) admissionPlan {
 	plan := admissionPlan{detours: map[string][]procedure.Answer{}, delays: drawDelayPlan(w), complaints: Pick(w, []int{0, 1, 2})}
@@ -100,8 +97,7 @@ func fileAdmission(w *World) {
 		form["term"] = "long_term"
 		delete(form, "end")
 	}
-	w.Memory[admissionPlanKey] = drawAdmissionPlan(w)
-	_, r := w.File(by, "admission", form)
+	_, r := w.FileDriven(by, "admission", form, drawAdmissionPlan(w).drive)
 	r.Must()
 	if form["reapplies"] != nil {
 		probeFiling(by, "admission", form, false, "a second application after one rejection", nil)
@@ -117,9 +113,7 @@ type admissionRun struct {
 	wasProbed bool // while it was carried out
 }
 
-func driveAdmission(c *Case) Driver {
-	plan, planned := c.W.Memory[admissionPlanKey].(admissionPlan)
-	delete(c.W.Memory, admissionPlanKey)
+func (plan admissionPlan) drive(c *Case) Driver {
 	run := &admissionRun{Case: c, admissionPlan: plan, delayer: newDelayer(c, plan.delays)}
 	audit := newAdmissionAudit(c)
 	return Driver{
@@ -130,9 +124,7 @@ func driveAdmission(c *Case) Driver {
 		Answer: run.answer,
 		Check: func() {
 			audit.check()
-			if planned {
-				run.delayer.messages.check()
-			}
+			run.delayer.check()
 		},
 	}
 }
@@ -229,7 +221,7 @@ func (r *admissionRun) correct(t *Turn) {
 	}
 	start := w.Today().AddDays(1)
 	if !form.Urgent {
-		start = latest(start, addWorkingDays(calendar.DateOf(r.Events[0].At), admissionLeadDays))
+		start = laterDay(start, addWorkingDays(calendar.DateOf(r.Events[0].At), admissionLeadDays))
 	}
 	t.Form["start"] = start.String()
 	t.Form["communities"] = w.someOf(w.Communities, 4)

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -53,29 +54,19 @@ func TestCountingDays(t *testing.T) {
 	require.Equal(t, day("2026-02-28"), addCivilMonths(day("2026-01-31"), 1))
 }
 
-// requireNoticed checks spoiled copies of the record of a closed case, and expects the rule of each fault.
+// requireNoticed audits a closed case anew with each fault in its record, and expects the rule of the fault.
 func requireNoticed(t *testing.T, c *Case, faults []recordFault) {
 	t.Helper()
 	require.Empty(t, rulesOf(c.W.violations))
 	require.False(t, c.Open())
-	check := func(events []cases.EventView) (rules []string) {
-		spoiled := &Case{W: c.W, Number: c.Number, CaseDetail: c.CaseDetail, Events: events, model: c.model}
-		defer func() {
-			if p := recover(); p != nil && p != (abort{}) {
-				panic(p)
-			}
-			rules = rulesOf(c.W.violations)
-			c.W.violations = nil
-		}()
-		spoiled.checkReminders(events)
-		c.model.Drive(spoiled).Check()
-		return nil
+	audit := func() {
+		unchecked := &Case{W: c.W, Number: c.Number, CaseDetail: c.CaseDetail, Events: c.Events, model: c.model}
+		unchecked.checkReminders(c.Events)
+		c.model.Drive(unchecked).Check()
 	}
-	require.Empty(t, check(c.Events))
+	require.Empty(t, violationsOf(c.W, audit))
 	for _, f := range faults {
-		if found := check(f.apply(t, c.Events)); !slices.Contains(found, f.rule) {
-			t.Errorf("%+v: found %v", f, found)
-		}
+		require.Contains(t, violationsInRecord(t, c, f, audit), f.rule, "%+v", f)
 	}
 }
 
@@ -206,7 +197,7 @@ func TestAdmissionInvariants(t *testing.T) {
 			{rule: "reminder.missing", on: `task.reminded .*"escalate"`, drop: true},
 			{rule: "reminder.extra", on: `task.reminded .*"escalate"`, shift: -24 * time.Hour},
 			{rule: "reminder.extra", on: `task.reminded .*"yellow"`, repeat: true},
-			{rule: "reminder.closed", on: `stage.left .*"formal-review"`, from: `.+`, to: `task.reminded {"task":"` + firstTask + `"}`},
+			{rule: "reminder.closed", on: `stage.left .*"formal-review"`, from: `^.+`, to: `task.reminded {"task":"` + firstTask + `"}`},
 			{rule: "reminder.silence", on: `task.closed .*逾期未反馈`, drop: true},
 			{rule: "reminder.superior", on: `task.reminded .*"escalate"`, from: string(procedure.GovernmentOffice), to: string(procedure.Supervision)},
 		})
@@ -230,8 +221,7 @@ func TestListInvariants(t *testing.T) {
 			{rule: "refusal.outcome", on: `stage.left .*"supervision-knows"`, drop: true},
 			{rule: "refusal.receipt", on: `receipt.issued`, drop: true},
 		})
-		form := Object{"title": "清单调整", "why": "社区反映", "changes": []Object{{"op": "add", "item": Object{"title": "探访老人", "kind": "duty"}}}}
-		revision, r := w.File(w.Actor(DistrictCode+"-SGB", procedure.AdmissionOffice), "revision", form)
+		revision, r := w.File(w.Actor(social, procedure.AdmissionOffice), "revision", sampleform.Revision())
 		r.Must()
 		w.PlayOut()
 		requireNoticed(t, revision, []recordFault{
@@ -249,8 +239,9 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
 		probe := func() { probeAdmissionDates(clerk, admissionApplication(w, w.Today())) }
 		missDeadline := func() {
-			w.Memory[admissionPlanKey] = admissionPlan{}
-			c := fileSampleAdmission(w, false)
+			plan := admissionPlan{delays: delayPlan{checksMessages: true}}
+			c, r := w.FileDriven(clerk, "admission", admissionApplication(w, w.Today().AddDays(90)), plan.drive)
+			r.Must()
 			passWorkingDays(w, admissionReviewDays+1)
 			answerStage(c, "formal-review", procedure.Refuse)
 		}
@@ -261,7 +252,6 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			answerStage(c, "joint-review", procedure.Object)
 			w.PlayOut()
 		}
-		program := w.program.Handler
 		for _, tc := range []struct {
 			script func()
 			fault  plantedFault
@@ -273,11 +263,7 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			{missDeadline, plantedFault{on: "GET /cases/", from: `("escalate_to":\{"role":")[\w.]+`, to: `${1}`}, []string{"admission.overdue"}},
 			{decide, plantedFault{on: "GET /tasks/", from: `("answer":"agree_if"[^{}]*"allowed":)true`, to: `${1}false`}, []string{"admission.expired"}},
 		} {
-			tc.fault.plant(&Case{W: w})
-			tc.script()
-			require.Subset(t, rulesOf(w.violations), tc.rules)
-			w.program.Handler = program
-			w.violations = nil
+			require.Subset(t, violationsWithFault(&Case{W: w}, tc.fault, tc.script), tc.rules)
 		}
 	})
 }

@@ -52,6 +52,13 @@ func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response
 	return c, r
 }
 
+// FileDriven is File for a case with a plan of its own: drive takes the place of its model's Drive.
+func (w *World) FileDriven(by *Actor, kind procedure.Kind, form any, drive func(*Case) Driver) (*Case, *Response) {
+	w.planned = Model{Kinds: []procedure.Kind{kind}, Drive: drive}
+	defer func() { w.planned = Model{} }()
+	return w.File(by, kind, form)
+}
+
 // Case finds a case that has been observed; nil: there is none.
 func (w *World) Case(number string) *Case {
 	i := slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Number == number })
@@ -127,7 +134,9 @@ func (c *Case) attachDriver() {
 			c.model = m
 		}
 	}
-	if c.model.Drive != nil {
+	if slices.Contains(c.W.planned.Kinds, c.Case.Kind) {
+		c.driver = c.W.planned.Drive(c)
+	} else if c.model.Drive != nil {
 		c.driver = c.model.Drive(c)
 	}
 }

@@ -35,7 +35,7 @@ type Response struct {
 }
 
 // File is a file of a multipart request.
-type File apiclient.File
+type File = apiclient.File
 
 // transport hands requests to the world's program, without a network.
 type transport struct {
@@ -89,57 +89,48 @@ func (w *World) Stranger(name string) *Client {
 }
 
 // Get reads.
-func (c *Client) Get(path string) *Response { return c.send(http.MethodGet, path, "", nil, "") }
+func (c *Client) Get(path string) *Response { return c.send(http.MethodGet, path, nil, "") }
 
 // Post sends JSON.
 func (c *Client) Post(path string, body any) *Response { return c.Do(http.MethodPost, path, body) }
 
 // Do sends JSON with any method; body may be nil.
 func (c *Client) Do(method, path string, body any) *Response {
-	var raw []byte
-	if body != nil {
-		var err error
-		if raw, err = json.Marshal(body); err != nil {
-			c.w.Fatalf("sim.request", "", "%s %s: %v", method, path, err)
-		}
-	}
-	return c.send(method, path, "application/json", raw, string(raw))
+	summary, _ := json.Marshal(body) // for the trace; apiclient reports a body that cannot be encoded
+	return c.send(method, path, body, string(summary))
 }
 
 // PostForm sends the form of a page.
 func (c *Client) PostForm(path string, values url.Values) *Response {
-	form := apiclient.Form(values)
-	return c.send(http.MethodPost, path, form.Type, form.Data, fmt.Sprint(values))
+	return c.send(http.MethodPost, path, apiclient.Form(values), fmt.Sprint(values))
 }
 
 // Upload sends a multipart form.
 func (c *Client) Upload(path string, fields map[string]string, files ...File) *Response {
-	var parts []apiclient.File
-	for _, f := range files {
-		parts = append(parts, apiclient.File(f))
-	}
-	form := apiclient.Multipart(fields, parts...)
-	return c.send(http.MethodPost, path, form.Type, form.Data, fmt.Sprint(fields))
+	return c.send(http.MethodPost, path, apiclient.Multipart(fields, files...), fmt.Sprint(fields))
 }
 
 // Attach uploads a small file and returns its id.
 func (c *Client) Attach() string {
 	var a struct{ ID string }
-	c.Upload("/attachments", nil, File{"file", "材料.txt", fmt.Appendf(nil, "材料 %d", c.w.requests)}).Into(&a)
+	c.Upload("/attachments", nil, File{Field: "file", Name: "材料.txt", Content: fmt.Appendf(nil, "材料 %d", c.w.requests)}).Into(&a)
 	return a.ID
 }
 
+// signInPaths are the requests that open a session.
+var signInPaths = []string{"/session", "/session/post"}
+
 // unlogged are the writes that say nothing about a case.
-var unlogged = []string{"/session", "/session/post", "/attachments"}
+var unlogged = append([]string{"/attachments"}, signInPaths...)
 
 // send makes one request. A write takes a second of the world's time, after which signals between cases are delivered.
-func (c *Client) send(method, path, contentType string, body []byte, summary string) *Response {
+func (c *Client) send(method, path string, body any, summary string) *Response {
 	if method != http.MethodGet {
-		c.tryAsLeader(method, path, contentType, body, summary)
+		c.tryAsLeader(method, path, body, summary)
 		c.w.requests++
 	}
 	key := fmt.Sprintf("sim-%020d-%08d", c.w.Seed, c.w.requests)
-	return c.sendWithKey(apiclient.Request{Method: method, Path: path, Key: key, Body: apiclient.Content{Type: contentType, Data: body}}, summary)
+	return c.sendWithKey(apiclient.Request{Method: method, Path: path, Key: key, Body: body}, summary)
 }
 
 func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
@@ -154,8 +145,11 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	}
 	r := &Response{Response: response, Problem: response.Refusal(), w: w, request: q.Method + " " + q.Path}
 	r.repeat = func() *Response { return c.sendWithKey(q, summary) }
-	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(unlogged[:2], q.Path) { // the session has ended
+	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(signInPaths, q.Path) { // the session has ended
 		c.signIn()
+		return r.repeat()
+	}
+	if r.Says("definition.rehearsing") { // a request waits for the rehearsal in real time, which a busy machine exceeds
 		return r.repeat()
 	}
 	if q.Method != http.MethodGet && !slices.Contains(unlogged, q.Path) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/apiclient"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure/purchase/purchasing"
 )
@@ -26,7 +27,7 @@ func (w *World) expertAt(name, link string) *expertBrowser {
 
 // post keeps the secret, which is random, out of the trace.
 func (e *expertBrowser) post(path string, form url.Values) *Response {
-	return e.send(http.MethodPost, "//ps"+path, "application/x-www-form-urlencoded", []byte(form.Encode()), "")
+	return e.send(http.MethodPost, "//ps"+path, apiclient.Form(form), "")
 }
 
 func (e *expertBrowser) enter() *Response {

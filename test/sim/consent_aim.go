@@ -26,9 +26,13 @@ func voteAims() (aims []voteAim) {
 }
 
 // nextAim walks through a list of aims, so that consecutive seeds play all of them before one is repeated. The stride makes the cases
-// of one seed differ in their rules. It must share no factor with the length of the list.
+// of one seed differ in their rules.
 func nextAim[T any](w *World, aims []T) T {
-	const rounds, stride = 3, 11
+	const rounds = 3
+	stride := uint64(11)
+	if uint64(len(aims))%stride == 0 { // a prime stride skips aims only if it divides their number
+		stride = 1
+	}
 	return aims[(w.Seed*rounds+uint64(len(w.Cases)))*stride%uint64(len(aims))]
 }
 

@@ -208,7 +208,7 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 		entry["proxy"], again["proxy"] = "受托人", "受托人"
 	case castAtDoor:
 		var photo struct{ ID string }
-		first.Upload("/attachments", nil, File{"file", "表决票.png", []byte("\x89PNG\r\n\x1a\n" + home)}).Into(&photo)
+		first.Upload("/attachments", nil, File{Field: "file", Name: "表决票.png", Content: []byte("\x89PNG\r\n\x1a\n" + home)}).Into(&photo)
 		path = "/door"
 		entry["files"], entry["witness"] = []string{photo.ID}, second.Name
 	}

@@ -22,7 +22,7 @@ func (p *consentPoll) importRoll() {
 	}
 	p.imported = p.W.Now()
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, File{"file", "清册.csv", []byte(file.text.String())}).Must()
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, File{Field: "file", Name: "清册.csv", Content: []byte(file.text.String())}).Must()
 }
 
 // rollFile writes a roll as CSV.

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"maps"
 	"net/http"
-	"regexp"
 	"slices"
 	"testing"
 
@@ -24,25 +23,9 @@ func withoutDetours(c *Case, stages ...string) {
 	}
 }
 
-// recordEdit replaces a pattern in the JSON of a case's events.
-type recordEdit struct{ from, to string }
-
-// violationsAfterEdit returns the rules that a check reports of an edited record.
-func violationsAfterEdit(t *testing.T, c *Case, edit recordEdit, check func()) []string {
-	t.Helper()
-	events := c.Events
-	defer func() { c.Events = events }()
-	raw, err := json.Marshal(events)
-	require.NoError(t, err)
-	require.Regexp(t, edit.from, string(raw))
-	c.Events = nil
-	require.NoError(t, json.Unmarshal(regexp.MustCompile(edit.from).ReplaceAll(raw, []byte(edit.to)), &c.Events))
-	return violationsOf(c.W, check)
-}
-
 // noticeUntil moves the last day of each notice of a kind to the first day of a year.
-func noticeUntil(what, year string) recordEdit {
-	return recordEdit{`"until":"[\d-]+"((?:,"objections":"[\d-]+")?,"what":"` + what + `")`, `"until":"` + year + `-01-01"$1`}
+func noticeUntil(rule, what, year string) recordFault {
+	return recordFault{rule: rule, on: `"what":"` + what + `"`, from: `"until":"[\d-]+"`, to: `"until":"` + year + `-01-01"`}
 }
 
 func TestEachThresholdDecidesAVote(t *testing.T) {
@@ -61,6 +44,19 @@ func TestEachThresholdDecidesAVote(t *testing.T) {
 			require.Equal(t, ends[p.aim.side], p.Case.Case.State, p.aim.key())
 		}
 	})
+}
+
+func TestConsecutiveCasesTakeEveryAim(t *testing.T) {
+	t.Parallel()
+	var aims []int
+	for n := range 33 {
+		aims = append(aims, n)
+		var taken []int
+		for earlier := range aims {
+			taken = append(taken, nextAim(&World{Cases: make([]*Case, earlier)}, aims))
+		}
+		require.ElementsMatch(t, aims, taken)
+	}
 }
 
 func TestTheModelKnowsEveryVoteRule(t *testing.T) {
@@ -98,25 +94,22 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 			require.Equal(t, []string{rule}, violationsWithFault(p.Case, f, p.check))
 		}
 
-		for _, tc := range []struct {
-			rule string
-			edit recordEdit
-		}{
-			{"consent.display.roll", noticeUntil("roll", "2020")},
-			{"consent.display.vote", noticeUntil("vote", "2020")},
-			{"consent.display.provisional", noticeUntil("provisional", "2020")},
-			{"consent.display.result", noticeUntil("result", "2020")},
-			{"consent.cut.roll", noticeUntil("roll", "2030")},
-			{"consent.cut.vote", noticeUntil("vote", "2030")},
-			{"consent.cut.provisional", noticeUntil("provisional", "2030")},
-			{"consent.cut.result", noticeUntil("result", "2030")},
-			{"consent.cut.window", recordEdit{`00:00 至 \d{4}`, "00:00 至 2020"}},
-			{"consent.cut.window", recordEdit{`00:00 至 \d{4}`, "00:00 至 2030"}},
-			{"consent.unapproved", recordEdit{`"stage":"meeting"`, `"stage":"other"`}},
-			{"consent.stopped", recordEdit{`"stage":"accounts"`, `"stage":"other"`}},
-			{"consent.unreviewed", recordEdit{`"stage":"deliberation"`, `"stage":"other"`}},
+		for _, f := range []recordFault{
+			noticeUntil("consent.display.roll", "roll", "2020"),
+			noticeUntil("consent.display.vote", "vote", "2020"),
+			noticeUntil("consent.display.provisional", "provisional", "2020"),
+			noticeUntil("consent.display.result", "result", "2020"),
+			noticeUntil("consent.cut.roll", "roll", "2030"),
+			noticeUntil("consent.cut.vote", "vote", "2030"),
+			noticeUntil("consent.cut.provisional", "provisional", "2030"),
+			noticeUntil("consent.cut.result", "result", "2030"),
+			{rule: "consent.cut.window", from: `00:00 至 \d{4}`, to: "00:00 至 2020"},
+			{rule: "consent.cut.window", from: `00:00 至 \d{4}`, to: "00:00 至 2030"},
+			{rule: "consent.unapproved", from: `"stage":"meeting"`, to: `"stage":"other"`},
+			{rule: "consent.stopped", from: `"stage":"accounts"`, to: `"stage":"other"`},
+			{rule: "consent.unreviewed", from: `"stage":"deliberation"`, to: `"stage":"other"`},
 		} {
-			require.Equal(t, []string{tc.rule}, violationsAfterEdit(t, p.Case, tc.edit, p.check))
+			require.Equal(t, []string{f.rule}, violationsInRecord(t, p.Case, f, p.check))
 		}
 
 		for rule, spoil := range map[string]func(p *consentPoll){
@@ -138,9 +131,7 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 		aim := voteAim{rule: "lift.two_thirds_heads", threshold: consentHeads, side: justShort}
 		p := fileVote(w, aim, nil)
 		withoutDetours(p.Case, "roll")
-		for p.Waiting("notice") == nil {
-			w.step([]*Case{p.Case})
-		}
+		stepUntil(p.Case, func() bool { return p.Waiting("notice") != nil })
 		notices := func(rule string, f plantedFault, action func()) {
 			t.Helper()
 			require.Equal(t, []string{rule}, violationsWithFault(p.Case, f, action))

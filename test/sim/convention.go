@@ -70,25 +70,19 @@ func fileConvention(w *World) {
 	fileConventionFor(w, Pick(w, w.Communities).Code, nextAim(w, assemblyAims()))
 }
 
-// conventionAimKey is the key of World.Memory for the aim of the convention that is being filed.
-const conventionAimKey = "convention.aim"
-
 // fileConventionFor files a convention whose first meeting is going to land on an aim.
 func fileConventionFor(w *World, community string, aim assemblyAim) *Case {
-	w.Memory[conventionAimKey] = aim
-	defer delete(w.Memory, conventionAimKey)
-	c, r := w.File(w.Actor(community, procedure.CommunityDirector), "convention",
-		Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": Pick(w, conventionBodies)})
+	by := w.Actor(community, procedure.CommunityDirector)
+	form := Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": Pick(w, conventionBodies)}
+	c, r := w.FileDriven(by, "convention", form, aim.drive)
 	r.Must()
 	return c
 }
 
-func driveConvention(c *Case) Driver {
+func driveConvention(c *Case) Driver { return Pick(c.W, assemblyAims()).drive(c) }
+
+func (aim assemblyAim) drive(c *Case) Driver {
 	w := c.W
-	aim, ok := w.Memory[conventionAimKey].(assemblyAim)
-	if !ok {
-		aim = Pick(w, assemblyAims())
-	}
 	hold := func(t *Turn) {
 		aim.body, _ = t.Form["body"].(string)
 		a := drawAssembly(w, aim)

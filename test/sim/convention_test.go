@@ -13,9 +13,7 @@ func TestEachThresholdDecidesAnAssembly(t *testing.T) {
 	playScript(t, scriptSeed, conventionModel(), func(w *World) {
 		for _, aim := range assemblyAims() {
 			c := fileConventionFor(w, w.Communities[0].Code, aim)
-			for w.coverage[aim.key()] == 0 {
-				w.step([]*Case{c})
-			}
+			stepUntil(c, func() bool { return w.coverage[aim.key()] > 0 })
 			switch {
 			case aim.side == justMet:
 				require.True(t, c.At("report"), aim.key())
@@ -39,18 +37,18 @@ func TestConventionInvariantsNoticeFaults(t *testing.T) {
 		withoutDetours(c, "draft", "assembly")
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State)
-		for rule, edit := range map[string]recordEdit{
-			"convention.display.opinions": noticeUntil("opinions", "2020"),
-			"convention.display.notice":   noticeUntil("notice", "2020"),
-			"convention.display.display":  noticeUntil("display", "2020"),
-			"convention.cut.opinions":     noticeUntil("opinions", "2030"),
-			"convention.cut.notice":       noticeUntil("notice", "2030"),
-			"convention.cut.display":      noticeUntil("display", "2030"),
-			"convention.held":             {`"held":"\d{4}`, `"held":"2020`},
-			"convention.outcome":          {`"eligible":`, `"eligible":1`},
-			"convention.unadopted":        {`"answer":"accept"`, `"answer":"correct"`},
+		for _, f := range []recordFault{
+			noticeUntil("convention.display.opinions", "opinions", "2020"),
+			noticeUntil("convention.display.notice", "notice", "2020"),
+			noticeUntil("convention.display.display", "display", "2020"),
+			noticeUntil("convention.cut.opinions", "opinions", "2030"),
+			noticeUntil("convention.cut.notice", "notice", "2030"),
+			noticeUntil("convention.cut.display", "display", "2030"),
+			{rule: "convention.held", from: `"held":"\d{4}`, to: `"held":"2020`},
+			{rule: "convention.outcome", from: `"eligible":`, to: `"eligible":1`},
+			{rule: "convention.unadopted", from: `"answer":"accept"`, to: `"answer":"correct"`},
 		} {
-			require.Contains(t, violationsAfterEdit(t, c, edit, c.driver.Check), rule)
+			require.Contains(t, violationsInRecord(t, c, f, c.driver.Check), f.rule)
 		}
 	})
 }

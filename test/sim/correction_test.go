@@ -17,11 +17,7 @@ func correct(by *Actor, c *Case, change func(form Object)) *Response {
 func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
-		c := apply(w, clerk)
-		for !c.At("decision") {
-			require.True(t, w.answerOne([]*Case{c}) || c.remedy())
-			w.Observe()
-		}
+		c := stepTo(apply(w, clerk), "decision")
 		office := only(w, social, procedure.AdmissionOffice)
 		review := func(a procedure.Answer) { say(office, c.OpenTasks()[0].ID, a).Must() }
 		sendBack := func() {
@@ -45,14 +41,7 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
-		at := func(stage string) *Case {
-			c := apply(w, clerk)
-			for !c.At(stage) {
-				require.True(t, w.answerOne([]*Case{c}) || c.remedy())
-				w.Observe()
-			}
-			return c
-		}
+		at := func(stage string) *Case { return stepTo(apply(w, clerk), stage) }
 		undecided, unpublished, unfunded := at("decision"), at("publication"), at("funding")
 		w.Advance(w.Now().AddDate(0, 0, 91))
 		task := undecided.OpenTasks()[0]

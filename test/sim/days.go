@@ -92,7 +92,7 @@ func simultaneous(a, b time.Time) bool { return a.Sub(b).Abs() < sameMoment }
 
 func formatMoment(t time.Time) string { return t.In(calendar.Zone).Format(time.DateTime) }
 
-func latest(a, b calendar.Date) calendar.Date {
+func laterDay(a, b calendar.Date) calendar.Date {
 	if a.Before(b) {
 		return b
 	}

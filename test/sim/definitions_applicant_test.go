@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/residents"
 )
@@ -101,7 +102,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		require.Contains(t, asked.Due, "过期不再等候")
 		require.Contains(t, asked.Form, "card")
 		require.NotContains(t, asked.Form, "earlier")
-		ask, pdf := asked.Answers[0], File{"papers", "x.pdf", []byte("%PDF-1.4\n%%EOF\n")}
+		ask, pdf := asked.Answers[0], File{Field: "papers", Name: "x.pdf", Content: []byte(sampleform.PDF)}
 		require.True(t, resident.Post("/public/cases/answer", Object{"code": code, "task": ask.Task, "answer": ask.Answer}).Says("resident.not_asked"))
 		require.True(t, correctAsResident(resident, code, ask, form, "").Says("correction.unchanged"))
 		require.True(t, correctAsResident(resident, code, ask, with(Object{"born": "2000-01-01"}), "").Says("case.blocked"))

@@ -32,7 +32,7 @@ func withPapers(d *flow.Definition, form Object, upload func() string) Object {
 // residentPapers returns a form as a resident sends it, with the parts of the request that hold its new papers.
 func residentPapers(d *flow.Definition, form Object) (sent Object, parts []File) {
 	sent = withPapers(d, form, func() string {
-		parts = append(parts, File{"papers", "材料.pdf", fmt.Appendf(nil, "%%PDF-1.4\n%% %d\n%%%%EOF\n", len(parts))})
+		parts = append(parts, File{Field: "papers", Name: "材料.pdf", Content: fmt.Appendf(nil, "%%PDF-1.4\n%% %d\n%%%%EOF\n", len(parts))})
 		return fmt.Sprint("upload:", len(parts)-1)
 	})
 	return sent, parts

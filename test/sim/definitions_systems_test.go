@@ -123,12 +123,10 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			"system.fields":  func(id string) { p.accepted[id] = []string{"matter", "phone"} },
 			"system.arrived": func(id string) { delete(p.accepted, id) },
 		} {
-			require.Empty(t, w.violations)
 			plant("call_" + c.Number + "_send_1")
-			(&definitionCase{Case: c, def: w.library().versions[v.Kind][0]}).checkSystems()
-			require.Len(t, w.violations, 1)
-			require.True(t, strings.HasPrefix(w.violations[0].Rule, rule))
-			w.violations = nil
+			broken := violationsOf(w, (&definitionCase{Case: c, def: w.library().versions[v.Kind][0]}).checkSystems)
+			require.Len(t, broken, 1)
+			require.True(t, strings.HasPrefix(broken[0], rule))
 		}
 	})
 }

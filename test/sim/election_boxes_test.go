@@ -110,29 +110,15 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.Len(t, e.seated(), 5)
 		require.Equal(t, "累计当选 5 人", e.row().Outcome.Label)
 
-		require.Empty(t, e.brokenBoxRules(func(*procedure.Event) {}))
-		require.Equal(t, []string{"box.decider"}, e.brokenBoxRules(func(ev *procedure.Event) { ev.Actor.Unit = scriptedCommunity }))
-		require.Equal(t, []string{"box.notice"}, e.brokenBoxRules(func(ev *procedure.Event) {
-			if ev.Type == procedure.NoticePosted {
-				ev.Note = ""
-			}
-		}))
+		checkBoxes := func() { newPaperPoll(e.Case, &electionCommunity{code: scriptedCommunity}).checkBoxes() }
+		require.Empty(t, violationsOf(e.W, checkBoxes))
+		for _, f := range []recordFault{
+			{rule: "box.decider", edit: func(ev *procedure.Event) { ev.Actor.Unit = scriptedCommunity }},
+			{rule: "box.notice", on: "^notice.posted", edit: func(ev *procedure.Event) { ev.Note = "" }},
+		} {
+			require.Equal(t, []string{f.rule}, violationsInRecord(t, e.Case, f, checkBoxes))
+		}
 	})
-}
-
-// brokenBoxRules returns the invariants of checkBoxes that the record breaks once a fault is planted in its events.
-func (e *scriptedElection) brokenBoxRules(plant func(*procedure.Event)) (rules []string) {
-	c, before := *e.Case, len(e.W.violations)
-	c.Events = slices.Clone(c.Events)
-	for i := range c.Events {
-		plant(&c.Events[i].Event)
-	}
-	newPaperPoll(&c, &electionCommunity{code: scriptedCommunity}).checkBoxes()
-	for _, v := range e.W.violations[before:] {
-		rules = append(rules, v.Rule)
-	}
-	e.W.violations = e.W.violations[:before]
-	return rules
 }
 
 func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {

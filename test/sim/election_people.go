@@ -180,10 +180,3 @@ func datesInNotice(text string) (days []calendar.Date) {
 	}
 	return days
 }
-
-func laterDay(a, b calendar.Date) calendar.Date {
-	if a.After(b) {
-		return a
-	}
-	return b
-}

@@ -29,9 +29,10 @@ var (
 // explore plays a seed, and with -losses plays it again. What that changes is a finding.
 func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
 	undisturbed, err := onSQLite(ctx, seed, model)
-	if model.Losses = *lossFlag; model.Losses == 0 || err != nil || len(undisturbed.Violations) > 0 {
+	if *lossFlag == 0 || err != nil || len(undisturbed.Violations) > 0 {
 		return undisturbed, err
 	}
+	model.Losses = *lossFlag
 	r, err := onSQLite(ctx, seed, model)
 	if len(r.Violations) == 0 {
 		r.CompareWith(undisturbed)
@@ -46,6 +47,8 @@ func chosenModels(t *testing.T) []Model {
 	}
 	models := slices.DeleteFunc(Models(), func(m Model) bool { return !slices.Contains(strings.Split(*modelFlag, ","), m.Name) })
 	require.NotEmpty(t, models, "no model is named %s", *modelFlag)
+	filesCases := slices.ContainsFunc(models, func(m Model) bool { return m.Weight > 0 })
+	require.True(t, filesCases, "%s files no cases: choose the model whose cases open them", *modelFlag)
 	return models
 }
 
@@ -70,7 +73,7 @@ func exploreBatch(ctx context.Context, first uint64, n int, models []Model) ([]R
 // progressInterval is the time between two progress lines of a long run.
 const progressInterval = 2 * time.Minute
 
-// TestExplore is make sim. Without a flag it plays one seed. With -failfast it stops at the first seed that has a finding.
+// TestExplore is make sim. Without a flag it plays one seed.
 func TestExplore(t *testing.T) {
 	models := chosenModels(t)
 	first, count, length := *fromFlag, *seedsFlag, *forFlag
@@ -85,15 +88,10 @@ func TestExplore(t *testing.T) {
 	if count > 0 {
 		length = 0 // make sim passes -for also with a seed
 	}
-	failFast := flag.Lookup("test.failfast").Value.String() == "true"
-	batchSize := 4 * runtime.GOMAXPROCS(0)
-	if failFast {
-		batchSize = runtime.GOMAXPROCS(0)
-	}
 	t.Logf("seeds from %d", first)
 	report, logged, end := NewReport(models), time.Now(), time.Now().Add(length)
 	for report.Seeds < count || time.Now().Before(end) {
-		n := batchSize
+		n := 4 * runtime.GOMAXPROCS(0)
 		if count > 0 {
 			n = min(n, count-report.Seeds)
 		}
@@ -108,10 +106,6 @@ func TestExplore(t *testing.T) {
 			if *seedFlag != 0 {
 				t.Log("\n" + strings.Join(r.Steps, "\n"))
 			}
-			if failFast && len(report.Findings) > 0 {
-				printReport(t, report)
-				return
-			}
 		}
 		if time.Since(logged) > progressInterval {
 			var mem runtime.MemStats
@@ -120,13 +114,6 @@ func TestExplore(t *testing.T) {
 			logged = time.Now()
 		}
 	}
-	printReport(t, report)
-	require.NoError(t, report.CheckStages(length))
-}
-
-// printReport logs the report, and fails the test with each of its findings.
-func printReport(t *testing.T, report *Report) {
-	t.Helper()
 	for _, f := range report.Findings {
 		t.Error(f)
 	}
@@ -134,4 +121,5 @@ func printReport(t *testing.T, report *Report) {
 	if *countFlag != "" {
 		t.Log(report.Counts(regexp.MustCompile(*countFlag)))
 	}
+	require.NoError(t, report.CheckStages(length))
 }

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"bytes"
-	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -212,32 +212,33 @@ func violationsWithFault(c *Case, f plantedFault, action func()) []string {
 	return violationsOf(c.W, action)
 }
 
-// recordFault spoils a record: it changes the events whose line, "type data", matches.
+// recordFault spoils the events of a record that match on and from. An event is matched as "type data", with its fields on a second line.
 type recordFault struct {
-	rule     string
+	rule     string // that must notice it
 	on       string
+	from, to string // replaced in the event
 	drop     bool
 	repeat   bool
 	shift    time.Duration
-	from, to string // replaced in the line
+	edit     func(*procedure.Event)
 }
 
 func (f recordFault) apply(t *testing.T, events []cases.EventView) (spoiled []cases.EventView) {
 	t.Helper()
-	on, hit := regexp.MustCompile(f.on), false
+	on, from, hit := regexp.MustCompile(f.on), regexp.MustCompile(f.from), false
 	for _, e := range events {
-		line := string(e.Type) + " " + string(e.Data)
-		if !on.MatchString(line) {
+		text := fmt.Sprintf("%s %s\n%s", e.Type, e.Data, e.Fields)
+		if !on.MatchString(text) || !from.MatchString(text) {
 			spoiled = append(spoiled, e)
 			continue
 		}
 		hit = true
-		if f.from != "" {
-			kind, data, _ := strings.Cut(regexp.MustCompile(f.from).ReplaceAllString(line, f.to), " ")
-			e.Type = procedure.EventType(kind)
-			e.Data = json.RawMessage(data)
+		kind, payload, _ := strings.Cut(from.ReplaceAllString(text, f.to), " ")
+		data, fields, _ := strings.Cut(payload, "\n")
+		e.Type, e.Data, e.Fields, e.At = procedure.EventType(kind), []byte(data), []byte(fields), e.At.Add(f.shift)
+		if f.edit != nil {
+			f.edit(&e.Event)
 		}
-		e.At = e.At.Add(f.shift)
 		if f.repeat {
 			spoiled = append(spoiled, e)
 		}
@@ -245,6 +246,15 @@ func (f recordFault) apply(t *testing.T, events []cases.EventView) (spoiled []ca
 			spoiled = append(spoiled, e)
 		}
 	}
-	require.True(t, hit, "no event matches %s", f.on)
+	require.True(t, hit, "no event matches %+v", f)
 	return spoiled
+}
+
+// violationsInRecord returns the rules that a check reports while the record of a case has a fault.
+func violationsInRecord(t *testing.T, c *Case, f recordFault, check func()) []string {
+	t.Helper()
+	events := c.Events
+	defer func() { c.Events = events }()
+	c.Events = f.apply(t, events)
+	return violationsOf(c.W, check)
 }

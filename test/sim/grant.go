@@ -134,7 +134,7 @@ func (g *grantRun) answer(t *Turn) {
 		}
 	case "change":
 		t.Skip = !w.Upset(8)
-		t.Form["change"], t.Form["last"] = "申报书可以不装订。", latest(t.day("last"), workdaysAfter(w.Today(), 4)).String()
+		t.Form["change"], t.Form["last"] = "申报书可以不装订。", laterDay(t.day("last"), addWorkingDays(w.Today(), 4)).String()
 		g.postponeTerm(t, t.day("last").AddDays(1))
 	case "screening":
 		for _, p := range g.proposals {
@@ -274,7 +274,7 @@ func (g *grantRun) check() {
 			g.shown = g.W.Today()
 			g.checkList(e.Note)
 		case data.What == "result":
-			if !g.W.Today().After(workdaysAfter(g.shown, 5)) {
+			if !g.W.Today().After(addWorkingDays(g.shown, 5)) {
 				g.Failf("grant.short-display", "the list hangs since %s", g.shown)
 			}
 			g.checkList(e.Note)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -59,15 +60,7 @@ func TestCommonInvariants(t *testing.T) {
 				c.Events = append(c.Events, cases.EventView{Event: e})
 			}
 			c.checkCommon()
-			var rules []string
-			for _, v := range w.violations {
-				rules = append(rules, v.Rule)
-			}
-			if tc.rule == "" {
-				require.Empty(t, rules)
-			} else {
-				require.Equal(t, []string{tc.rule}, rules)
-			}
+			require.Equal(t, tc.rule, strings.Join(rulesOf(w.violations), " "))
 		})
 	}
 }

@@ -30,13 +30,13 @@ func (w *World) leader() *Actor {
 var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contracts/schedule)|/(forecast|archive\.zip)$`)
 
 // tryAsLeader has a leader send an official's write just before the official does, when its input is known to fit. It must be refused.
-func (c *Client) tryAsLeader(method, path, contentType string, body []byte, summary string) {
+func (c *Client) tryAsLeader(method, path string, body any, summary string) {
 	w := c.w
 	official := c.signIn != nil && !slices.ContainsFunc(w.leaders, func(a *Actor) bool { return a.Client == c })
 	// The first leaders are not appointed in the middle of a unit's change, which is compared with the staff before it.
 	mayAppoint := len(w.leaders) > 0 || !strings.HasPrefix(path, "/units/")
 	if official && !w.racing && !w.observing && !openToReaders.MatchString(path) && w.Upset(3) && mayAppoint {
-		w.checkLeaderRefused(w.leader().send(method, path, contentType, body, summary))
+		w.checkLeaderRefused(w.leader().send(method, path, body, summary))
 	}
 }
 

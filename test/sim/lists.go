@@ -86,7 +86,7 @@ func lastStageAnswers(c *Case) map[string]procedure.Answer {
 
 // revisionModel drives 年度清单调整.
 func revisionModel() Model {
-	return Model{Name: "revision", Kinds: []procedure.Kind{"revision"}, Weight: 1, Rounds: 4, File: fileRevisions, Drive: driveRevision}
+	return Model{Name: "revision", Kinds: []procedure.Kind{"revision"}, Weight: 1, Rounds: 4, File: fileRevisions, Drive: delayPlan{}.driveRevision}
 }
 
 // listedItems are the items of the district's list; there are none before its first version.
@@ -117,16 +117,12 @@ func fileRevisions(w *World) {
 		if n == 0 {
 			probeRevisionLimits(by, form)
 		}
-		w.Memory[revisionPlanKey] = drawDelayPlan(w)
-		_, r := w.File(by, "revision", form)
+		_, r := w.FileDriven(by, "revision", form, drawDelayPlan(w).driveRevision)
 		if n == 0 {
 			r.Must()
 		}
 	}
 }
-
-// revisionPlanKey is where fileRevisions leaves the delays for the driver of its case.
-const revisionPlanKey = "revision.plan"
 
 // probeRevisionLimits checks that a revision has a reason and a change, and changes only items of the list, each once.
 func probeRevisionLimits(by *Actor, form Object) {
@@ -178,10 +174,8 @@ func newRevisionAudit(c *Case) *roundAudit {
 }
 
 // driveRevision: a list is published only after the joint meeting has agreed, says what was decided, and loses nothing else.
-func driveRevision(c *Case) Driver {
+func (plan delayPlan) driveRevision(c *Case) Driver {
 	var before []procedure.ListItem
-	plan, planned := c.W.Memory[revisionPlanKey].(delayPlan)
-	delete(c.W.Memory, revisionPlanKey)
 	delays, audit := newDelayer(c, plan), newRevisionAudit(c)
 	return Driver{
 		Judges: func(stage string) bool { return stage == "decision" },
@@ -192,9 +186,7 @@ func driveRevision(c *Case) Driver {
 		Answer: func(t *Turn) { delays.delay(t) },
 		Check: func() {
 			audit.check()
-			if planned {
-				delays.messages.check()
-			}
+			delays.check()
 			published := len(EventsOf[procedure.Published](c, procedure.ListPublished)) > 0
 			last := lastStageAnswers(c)
 			if published != (c.Case.State == procedure.Completed) || published && last["decision"] != procedure.Agree {

@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"gongzhi/procedure"
 )
 
 // TestPaperInvariantsNoticeFaults reads the documents of a new purchase without a fault, and then with one for each rule.
@@ -21,19 +19,16 @@ func TestPaperInvariantsNoticeFaults(t *testing.T) {
 		require.Positive(t, w.coverage[paperFilled])
 		require.Positive(t, w.coverage[paperAwaited])
 
-		sound := w.program.Handler
+		check, sound := func() { c.checkPapers(s.clerk()) }, w.program.Handler
 		for rule, f := range map[string]plantedFault{
 			"paper.refused":  {on: "/docx", status: http.StatusNotFound},
 			"paper.unfilled": {on: "/docx", from: "word/document", to: "word/elsewise"},
 			"paper.awaited":  {on: "/docx", from: "not_yet", to: "private"},
-			"paper.unlisted": {on: "/documents ", additionally: func(*Case) { w.program.Handler = sound }},
 		} {
-			if f.plant(c); rule == "paper.unlisted" { // only the first list is emptied
-				plantedFault{on: "/documents ", from: `(?s).+`, to: `{}`}.plant(c)
-			}
-			c.checkPapers(w.Actor(s.street, procedure.StreetOffice))
-			require.Contains(t, rulesOf(w.violations), rule)
-			w.program.Handler, w.violations = sound, nil
+			require.Contains(t, violationsWithFault(c, f, check), rule)
 		}
+		plantedFault{on: "/documents ", additionally: func(*Case) { w.program.Handler = sound }}.plant(c) // only the first list is emptied
+		plantedFault{on: "/documents ", from: `(?s).+`, to: `{}`}.plant(c)
+		require.Contains(t, violationsOf(w, check), "paper.unlisted")
 	})
 }

@@ -54,7 +54,7 @@ func filePurchase(w *World) {
 	}
 	channel := Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
 	budget := int64(w.Between(310, 1900)) * 1000_00
-	start := workdaysAfter(w.Today().AddDays(w.Between(40, 50)), 1)
+	start := addWorkingDays(w.Today().AddDays(w.Between(40, 50)), 1)
 	from := start.AddDays(w.Between(45, 90))
 	form := Object{
 		"title": fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1), "nature": "service", "communities": w.someCommunities(street), "need": "每周上门两次，按月回访",
@@ -176,7 +176,7 @@ func (p *purchaseRun) answer(t *Turn) {
 	switch t.Task.Stage {
 	case "need":
 		t.Form["survey"], t.Form["asked"], t.Form["heard"] = w.Today().String(), supplierNames[:3], "采纳了增加回访的意见"
-		p.postponeTerm(t, latest(w.Today(), t.day("start")).AddDays(45))
+		p.postponeTerm(t, laterDay(w.Today(), t.day("start")).AddDays(45))
 		tenderIfSplit(t)
 	case "start":
 		p.invite(t)
@@ -184,7 +184,7 @@ func (p *purchaseRun) answer(t *Turn) {
 		t.Skip = !w.Upset(6)
 		t.Form["change"] = "回访改为每两周一次。"
 		if t.Doubtful = w.Upset(25); !t.Doubtful { // a late change must postpone the closing
-			t.Form["open"] = workdaysAfter(latest(t.day("open"), w.Today().AddDays(21)), 1).String()
+			t.Form["open"] = addWorkingDays(laterDay(t.day("open"), w.Today().AddDays(21)), 1).String()
 		}
 	case "argument":
 		t.vary(w, 50)
@@ -277,7 +277,7 @@ func (p *purchaseRun) restart(t *Turn) {
 	if w.Calm && p.rounds > 2 {
 		t.Answer = procedure.Abandon
 	}
-	t.Form["start"] = workdaysAfter(w.Today(), 1).String()
+	t.Form["start"] = addWorkingDays(w.Today(), 1).String()
 	p.postponeTerm(t, w.Today().AddDays(45))
 	if p.form.Channel == "sole_source" {
 		t.Form["channel"] = "talks"

@@ -30,7 +30,7 @@ func (s *scriptedTender) talksUntilTheReport() {
 		s.answer(c, step[0], step[1], nil).Must()
 	}
 	s.task(c, "start")
-	day := workdaysAfter(w.Today().AddDays(21), 1)
+	day := addWorkingDays(w.Today().AddDays(21), 1)
 	s.refused(s.answer(c, "start", "publish", Object{"open": day.String(), "open_at": "25:00", "weight": 20, "deduction": 10}), "purchase.hour")
 	s.answer(c, "start", "publish", Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).Must()
 	s.refused(s.answer(c, "change", "publish", Object{"change": "提前。", "open_at": "09:00"}), "purchase.closing_earlier")
@@ -112,7 +112,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		require.NotContains(t, s.page(0), "79.34")
 		require.NotContains(t, s.page(0), "没有食品经营许可")
 
-		s.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"}, File{"files", "证据.txt", []byte("合同复印件")}).mustPage()
+		s.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"}, File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}).mustPage()
 		w.Observe()
 		var letters []purchaseapi.SupplierLetter
 		s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)

@@ -126,7 +126,7 @@ func (p *purchaseRun) sendOffer(b *bid) *Response {
 		if m.small {
 			fields[field+"small"] = "1"
 		}
-		files = []File{{"agreement", "联合协议.txt", []byte("联合协议 " + b.code)}}
+		files = []File{{Field: "agreement", Name: "联合协议.txt", Content: []byte("联合协议 " + b.code)}}
 	}
 	return p.W.online(b.supplier).Upload("//gys/cg/"+p.Number+"/offer", fields, files...)
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -46,14 +47,11 @@ func TestFirmInvariantsNoticeFaults(t *testing.T) {
 			if tc.also != nil {
 				p.bids = append(p.bids, tc.also)
 			}
-			if p.checkFirms(tc.stage); tc.notice != "" {
+			p.checkFirms(tc.stage)
+			if tc.notice != "" {
 				p.checkResultNotice(consortium, p.bids, tc.notice)
 			}
-			if tc.rule == "" {
-				require.Empty(t, p.W.violations)
-			} else {
-				require.Equal(t, []string{tc.rule}, rulesOf(p.W.violations))
-			}
+			require.Equal(t, tc.rule, strings.Join(rulesOf(p.W.violations), " "))
 		})
 	}
 }

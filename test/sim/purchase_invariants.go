@@ -226,7 +226,7 @@ func (p *purchaseRun) checkSigning() {
 }
 
 // challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow (实施条例 art. 53).
-func (p *purchaseRun) challengeEnd() calendar.Date { return workdaysAfter(p.awarded, 8) }
+func (p *purchaseRun) challengeEnd() calendar.Date { return addWorkingDays(p.awarded, 8) }
 
 // checkSuspension: the purchase stands still for the 30 days that finance has ordered (政府采购法 art. 57).
 func (p *purchaseRun) checkSuspension(stage string) {

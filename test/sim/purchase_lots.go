@@ -118,7 +118,7 @@ func (p *purchaseRun) answerContinued(t *Turn) {
 
 // keepTerm lets a late renewal begin today and end as planned. It gives up where little of the year is left.
 func (p *purchaseRun) keepTerm(t *Turn, giveUp procedure.Answer) {
-	from := latest(p.form.From, p.W.Today())
+	from := laterDay(p.form.From, p.W.Today())
 	if t.Form["from"], t.Form["until"] = from.String(), p.form.Until.String(); from.DaysUntil(p.form.Until) < 30 {
 		t.Answer = giveUp
 	}

@@ -47,7 +47,7 @@ func (s *scriptedTender) announce(fields Object) {
 		s.answer(s.c, step[0], step[1], nil).Must()
 	}
 	s.task(s.c, "start")
-	s.answer(s.c, "start", "publish", Object{"open": workdaysAfter(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
+	s.answer(s.c, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
 }
 
 func (s *scriptedTender) lots() (rows []purchaseapi.PurchaseLot, own []*Case) {
@@ -134,9 +134,9 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		require.Contains(t, page("/cg/"+baths.Number), "/papers/", "a lot has the documents")
 
 		// A correction of the project reaches both lots, and leaves what one has corrected for itself.
-		later := workdaysAfter(s.w.Today(), 18).String()
+		later := addWorkingDays(s.w.Today(), 18).String()
 		s.answer(baths, "change", "publish", Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).Must()
-		s.answer(s.c, "change", "publish", Object{"change": "回访每月两次。", "open": workdaysAfter(s.w.Today(), 16).String()}).Must()
+		s.answer(s.c, "change", "publish", Object{"change": "回访每月两次。", "open": addWorkingDays(s.w.Today(), 16).String()}).Must()
 		require.False(t, s.c.At("lots_retry"))
 		require.Equal(t, s.c.Form()["open"], meals.Form()["open"])
 		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{baths.Form()["open"], baths.Form()["weight"], baths.Form()["change"]})
@@ -164,7 +164,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		again["channel"] = "talks"
 		s.answer(baths, "again", "submit", again).Must()
 		s.task(baths, "start")
-		s.answer(baths, "start", "publish", Object{"open": workdaysAfter(s.w.Today(), 10).String(), "weight": 20, "deduction": 10}).Must()
+		s.answer(baths, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 10).String(), "weight": 20, "deduction": 10}).Must()
 		require.Contains(t, page(""), "第 2 包：助浴）")
 		s.answer(baths, "open", "submit", Object{"bidders": []Object{{"name": "示例-甲", "passed": true}, {"name": "示例-乙", "passed": true}, {"name": "示例-丙", "passed": true}}}).Must()
 		proposed := (&Turn{Task: s.task(baths, "report"), By: s.clerk(), Form: baths.Form()}).precheck().Proposed

@@ -8,8 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
-
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/record"
 )
@@ -79,12 +77,12 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		s.firms = append(s.firms, firm)
 		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {"示例-联系人"}, "phone": {"010-5550100"},
 			"password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
-		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
-		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "900000", "statement": "每日送餐。"}, File{"files", "方案.txt", []byte("方案")}).Must()
+		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
+		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "900000", "statement": "每日送餐。"}, File{Field: "files", Name: "方案.txt", Content: []byte("方案")}).Must()
 		require.NotContains(t, s.says(s.page(0), "开启以后，对方")+s.public("/cg/"+s.c.Number), ended)
 		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
 		s.withdraw(s.c).Must()
-		last, _ := calendar.Official().AddWorkdays(s.w.Today(), 5)
+		last := addWorkingDays(s.w.Today(), 5)
 		s.says(s.public("/cg/"+s.c.Number), ended, refund, "本次采购已经终止", "保证金最迟 "+last.Long())
 		form := s.says(scriptedSmall{s}.paper(s.c, "approval"), "任务取消。", "中途停止")
 		require.NotContains(t, form, "办件已结束")
@@ -113,7 +111,7 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 		task := "/tasks/" + s.task(s.c, "result").ID
 		s.says(string(s.clerk().Post(task+"/check", Object{"form": s.c.Form()}).Must().Body), "purchase.declaration_file")
 		var declaration struct{ ID string }
-		s.clerk().Upload("/attachments", nil, File{"file", "中小企业声明函.txt", []byte("属于小型企业")}).Must().Into(&declaration)
+		s.clerk().Upload("/attachments", nil, File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).Must().Into(&declaration)
 		other := s.clerk().Attach()
 		s.clerk().Post(task+"/actions", Object{"action": "answer", "answer": "publish", "files": []string{declaration.ID, other}}).Must()
 		path := "/cg/" + s.c.Number + "/notices/"

@@ -14,7 +14,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/sampleform"
@@ -126,7 +125,7 @@ func (s *scriptedTender) open(scoring Object) {
 			contact = "示例-岑联"
 		}
 		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {contact}, "phone": {"010-555" + f.price}, "password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
-		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{"files", "授权.txt", []byte(f.code)}).Must()
+		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
 		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": f.price, "statement": "每日送餐。"}, s.offerFiles(firm, f.code)...).Must()
 		s.firms = append(s.firms, firm)
 	}
@@ -138,10 +137,10 @@ func (s *scriptedTender) open(scoring Object) {
 
 // offerFiles are a supplier's own plan and, where a script asks for it, what the buyer has published.
 func (s *scriptedTender) offerFiles(firm *Client, code string) []File {
-	files := []File{{"files", "方案.txt", []byte("方案" + code)}}
+	files := []File{{Field: "files", Name: "方案.txt", Content: []byte("方案" + code)}}
 	if s.returnsDocuments {
 		link := regexp.MustCompile(`/gys/cg/[^"]+/ws/[^"]+`).FindString(s.public("/cg/" + s.c.Number))
-		files = append(files, File{"files", "招标文件.docx", firm.Get("/" + link).Must().Body})
+		files = append(files, File{Field: "files", Name: "招标文件.docx", Content: firm.Get("/" + link).Must().Body})
 	}
 	return files
 }
@@ -212,7 +211,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.Contains(t, string(s.clerk().Get("/cases/"+s.c.Number+"/archive").Must().Body), early.Number)
 		s.answer(s.c, "result", "publish", nil).Must()
 
-		lastDay, _ := calendar.Official().AddWorkdays(s.w.Today(), 8)
+		lastDay := addWorkingDays(s.w.Today(), 8)
 		s.w.Advance(lastDay.End().Add(-time.Hour))
 		letter, timely := s.challenge("评分有误。")
 		s.w.Advance(lastDay.End().Add(10 * time.Hour))

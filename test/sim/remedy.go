@@ -86,7 +86,7 @@ func (p *purchaseRun) correspond() {
 		case c != nil && !c.Open() && l.about != "question" && !l.followed:
 			if l.followed = true; w.Chance(65) {
 				received := w.Today()
-				if sent := workdaysAfter(l.received, 15); sent.Before(received) { // it has lain in the office
+				if sent := addWorkingDays(l.received, 15); sent.Before(received) { // it has lain in the office
 					received = sent
 				}
 				w.File(w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",

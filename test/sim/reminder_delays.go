@@ -12,12 +12,13 @@ import (
 
 // delayPlan says how late the people of one case are, also in a calm world. The zero value delays nothing.
 type delayPlan struct {
-	percent       int // of its tasks stay unanswered until the superior has been told
-	interventions int // how often somebody changes who has a task, or by when
+	percent        int  // of its tasks stay unanswered until the superior has been told
+	interventions  int  // how often somebody changes who has a task, or by when
+	checksMessages bool // its reminders are delivered, and compared with people's messages
 }
 
 func drawDelayPlan(w *World) delayPlan {
-	return delayPlan{percent: Pick(w, []int{0, 25, 40}), interventions: Pick(w, []int{2, 5, 8})}
+	return delayPlan{percent: Pick(w, []int{0, 25, 40}), interventions: Pick(w, []int{2, 5, 8}), checksMessages: true}
 }
 
 // delayer leaves tasks of a case unanswered, and extends, suspends and reassigns them meanwhile.
@@ -32,6 +33,13 @@ type delayer struct {
 func newDelayer(c *Case, plan delayPlan) *delayer {
 	c.W.coverage.expectReminders()
 	return &delayer{delayPlan: plan, c: c, messages: newMessageAudit(c), delayed: map[string]bool{}}
+}
+
+// check audits the messages of the case, if its plan asks for that.
+func (d *delayer) check() {
+	if d.checksMessages {
+		d.messages.check()
+	}
 }
 
 // delay skips the turn of a delayed task until the report to the superior is past, and reports whether it did.

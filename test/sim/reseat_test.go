@@ -79,10 +79,7 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 		items := w.listedItems()
 		first, second := items[len(items)-2].No, items[len(items)-1].No
 		late, early := revise(change("change", first, "丙事项"), change("change", second, "丁事项")), revise(change("remove", first, "甲事项"))
-		for early.Open() {
-			require.True(t, w.answerOne([]*Case{early}) || early.remedy())
-			w.Observe()
-		}
+		stepUntil(early, func() bool { return !early.Open() })
 		w.PlayOut()
 		now := w.listedItems()
 		require.Len(t, now, len(items)-1)

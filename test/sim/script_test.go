@@ -75,3 +75,19 @@ func say(by *Actor, task string, a procedure.Answer) *Response {
 func hand(by *Actor, task string, how procedure.Action, to *Actor) *Response {
 	return act(by, task, Object{"action": how, "target": Object{"unit": to.Unit, "user": to.User}, "opinion": "请办理。"})
 }
+
+// stepUntil plays one case until a condition holds. It is a dead end if the case closes first, or takes too many steps.
+func stepUntil(c *Case, reached func() bool) {
+	for n := 0; !reached(); n++ {
+		if !c.Open() || n > maxCalmRounds {
+			c.deadEnd()
+		}
+		c.W.step([]*Case{c})
+	}
+}
+
+// stepTo plays one case until a stage is open.
+func stepTo(c *Case, stage string) *Case {
+	stepUntil(c, func() bool { return c.At(stage) })
+	return c
+}

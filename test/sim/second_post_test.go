@@ -71,10 +71,7 @@ func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
 				fill(t)
 			}
 		}
-		for !c.At("approve") {
-			require.True(t, c.Open(), recordOf(c))
-			w.step([]*Case{c})
-		}
+		stepTo(c, "approve")
 		task := c.OpenTasks()[0].ID
 		promoted := secondPost(w, secretary, community.Parent, procedure.StreetOffice, w.Today().String())
 		w.Dismiss(secretary)

@@ -87,17 +87,17 @@ func TestASeedDecidesEveryStep(t *testing.T) {
 // TestPlantedFaultsAreReported is the control of the loop: what a driver finds, input that is refused, and a case that cannot end.
 func TestPlantedFaultsAreReported(t *testing.T) {
 	t.Parallel()
-	for rule, plant := range map[string]func(c *Case, d *Driver){
-		"planted":                          func(c *Case, d *Driver) { d.Check = func() { c.Failf("planted", "by the test") } },
-		"dead-end.admission.formal-review": func(_ *Case, d *Driver) { d.Answer = func(t *Turn) { t.Skip = true } },
-		"refused.admission.formal-review":  func(_ *Case, d *Driver) { d.Answer = func(t *Turn) { t.Body["days"] = 3 } },
+	for rule, drive := range map[string]func(*Case) Driver{
+		"planted":                          func(c *Case) Driver { return Driver{Check: func() { c.Failf("planted", "by the test") }} },
+		"dead-end.admission.formal-review": func(*Case) Driver { return Driver{Answer: func(t *Turn) { t.Skip = true }} },
+		"refused.admission.formal-review":  func(*Case) Driver { return Driver{Answer: func(t *Turn) { t.Body["days"] = 3 }} },
 	} {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()
 			m := admissionModel()
-			m.Drive = func(c *Case) (d Driver) { plant(c, &d); return d }
+			m.Drive = drive
 			r := playRound(t, m, func(w *World) {
-				fileAdmission(w)
+				fileSampleAdmission(w, false)
 				w.PlayOut()
 			})
 			require.NotEmpty(t, r.Violations)

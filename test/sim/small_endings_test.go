@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -21,7 +20,7 @@ func (s scriptedSmall) displayed(item string) *Case {
 func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		withdrawn := s.displayed("演出")
-		last, _ := calendar.Official().AddWorkdays(s.w.Today(), 3)
+		last := addWorkingDays(s.w.Today(), 3)
 		until := "到 " + last.Long() + "为止"
 		s.says(s.public(""), until)
 		require.NotContains(t, s.says(s.public("/cg/"+withdrawn.Number), "项目编号："+withdrawn.Number, "公示期："+s.w.Today().Long()+"至 "), "已作废")

@@ -3,7 +3,6 @@ package sim
 import (
 	"context"
 	"fmt"
-	purchasestore "gongzhi/internal/features/purchases/store"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -14,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/purchases/bidding"
+	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
 )
 
@@ -76,7 +76,7 @@ func (w *World) online(s *supplier) *Client {
 	}
 	s.client = w.Stranger(s.name)
 	s.client.PostForm("//gys/login", url.Values{"code": {s.code}, "password": {password}}).mustPage()
-	s.client.Upload("//gys/unit", nil, File{"files", "授权委托书.txt", []byte(s.code)}).mustPage()
+	s.client.Upload("//gys/unit", nil, File{Field: "files", Name: "授权委托书.txt", Content: []byte(s.code)}).mustPage()
 	return s.client
 }
 
@@ -96,12 +96,6 @@ func yuan(fen int64) string {
 		text = text[:i] + "," + text[i:]
 	}
 	return fmt.Sprintf("%s.%02d", text, fen%100)
-}
-
-// workdaysAfter is the n-th working day after a day.
-func workdaysAfter(day calendar.Date, n int) calendar.Date {
-	d, _ := calendar.Official().AddWorkdays(day, n)
-	return d
 }
 
 // clerk is somebody in the office that has filed the case.

@@ -32,6 +32,7 @@ type World struct {
 
 	models     []Model
 	model      Model
+	planned    Model    // drives the case that FileDriven is filing
 	without    []string // features that the program lacks
 	program    *app.InProcess
 	engine     *memengine.Engine

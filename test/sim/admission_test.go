@@ -1,14 +1,12 @@
 package sim
 
 import (
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
@@ -83,20 +81,13 @@ func inCalmDistrict(t *testing.T, script func(w *World)) {
 	})
 }
 
-// answerStage gives an answer to the first open task of a stage.
+// answerStage has the holder of a stage of an admission give an answer that must be accepted.
 func answerStage(c *Case, stage string, answer procedure.Answer) {
-	tasks := c.OpenTasks()
-	task := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool { return t.Stage == stage })]
-	by := c.W.Actor(task.Holder.Unit, task.Holder.Role)
-	body := Object{"action": procedure.ActAnswer, "answer": answer, "opinion": "已核对。"}
+	r := reply{opinion: "已核对。", attach: answer == procedure.Paid}
 	if answer == procedure.Submit {
-		body["form"] = c.Form()
+		r.form = c.Form()
 	}
-	if answer == procedure.Paid {
-		body["files"] = []string{by.Attach()}
-	}
-	by.Post("/tasks/"+task.ID+"/actions", body).Must()
-	c.W.Observe()
+	sendAnswer(c, stage, answer, r).Must()
 }
 
 func passWorkingDays(w *World, n int) { w.Advance(atHour(addWorkingDays(w.Today(), n), 11)) }
@@ -111,9 +102,7 @@ func fileSampleAdmission(w *World, urgent bool) *Case {
 		form["urgent"] = true
 		form["declaration"] = "临政发7号"
 	}
-	c, r := w.File(w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk), "admission", form)
-	r.Must()
-	return c
+	return mustFile(w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk), "admission", form)
 }
 
 func TestACommunityIsReportedToItsOwnStreet(t *testing.T) {
@@ -221,8 +210,7 @@ func TestListInvariants(t *testing.T) {
 			{rule: "refusal.outcome", on: `stage.left .*"supervision-knows"`, drop: true},
 			{rule: "refusal.receipt", on: `receipt.issued`, drop: true},
 		})
-		revision, r := w.File(w.Actor(social, procedure.AdmissionOffice), "revision", sampleform.Revision())
-		r.Must()
+		revision := mustFile(w.Actor(social, procedure.AdmissionOffice), "revision", sampleform.Revision())
 		w.PlayOut()
 		requireNoticed(t, revision, []recordFault{
 			{rule: "revision.unheard", on: `task.opened .*"hearing"`, from: `"LH-02"`, to: `"LH-01"`},

@@ -16,7 +16,6 @@ import (
 )
 
 func TestExpertsScoreThroughLinks(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.oneContact, s.returnsDocuments = true, true
 		s.open(Object{"weight": 20, "deduction": 10, "criteria": []Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}}})
@@ -28,12 +27,12 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 			}
 		})
 		compute := func() (v purchaseapi.Evaluation) {
-			s.clerk().Post(path, Object{"form": report}).Must().Into(&v)
+			s.clerk().Post(path, Object{"form": report}).Into(&v)
 			return v
 		}
 		invite := func(name, why string) *expertBrowser {
 			var link purchaseapi.ScoringLink
-			s.clerk().Post(path+"/links", Object{"name": name, "form": report, "why": why}).Must().Into(&link)
+			s.clerk().Post(path+"/links", Object{"name": name, "form": report, "why": why}).Into(&link)
 			require.Contains(t, link.URL, "/ps#")
 			e := s.w.expertAt(name, link.URL)
 			require.Contains(t, string(e.enter().Must().Body), "示例-邻里家政")
@@ -122,7 +121,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.False(t, first.page().OK() || first.score("1 1").OK() || change("评一", "replace", "晚了").OK())
 
 		var decided purchaseapi.Evaluation
-		head.Get(path).Must().Into(&decided)
+		head.Get(path).Into(&decided)
 		b := decided.Standings.Bidders[0]
 		require.Equal(t, purchasing.MemberMarks{Expert: "评一", Marks: []string{"45", "30"}, Total: "75", Online: true}, b.Sheets[0])
 		require.Equal(t, "false 19.27 71.00 90.27 1", fmt.Sprint(b.Sheets[1].Online, " ", b.PriceScore, " ", b.OtherScore, " ", b.Total, " ", b.Rank))

@@ -6,21 +6,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/server/definitions"
 )
 
 func TestNobodySaysThatAResidentWithoutATelephoneIsSatisfied(t *testing.T) {
 	story(t, func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
-		require.True(t, w.publish(v))
+		v := w.publishTemplate("report")
 		community := w.Communities[0].Code
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
 		callBack := func(form Object) string {
 			form["topic"], form["what"], form["community"] = "垃圾、卫生", "垃圾没有清运", community
-			w.fileAsResident(v.Kind, form).Must()
-			w.Observe()
-			c := w.Cases[len(w.Cases)-1]
+			c := fileOnline(w, v.Kind, form)
 			say(worker, c.OpenTasks()[0].ID, "solved").Must()
 			return c.OpenTasks()[0].ID
 		}

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"maps"
 	"testing"
 	"time"
 
@@ -9,20 +8,14 @@ import (
 )
 
 func TestReversalCorrectsTheCase(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
-		s.answer(s.c, "decide", "agree", nil).Must()
-		s.answer(s.c, "result", "publish", nil).Must()
+		s.award(s.c)
 		s.task(s.c, "signed")
 		last := s.w.Today().AddDays(2)
 		s.answer(s.c, "signed", "submit", Object{"from": s.w.Today().String(), "until": last.String(), "parts": []Object{{"day": last.String(), "price": 239_000_000}}}).Must()
-		var awaited []struct{ Terms Object }
-		var book contractView
-		s.clerk().Get("/contracts/awaited").Into(&awaited)
-		maps.Copy(awaited[0].Terms, Object{"number": "HT-1", "pay_within": 10})
-		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		entries := entriesOf(s.registerContract(Object{"number": "HT-1", "pay_within": 10}))
 		openData := func() string { return string(s.w.Stranger("reader").Get("/public/ocds/" + s.c.Number).Must().Body) }
 		require.Contains(t, openData(), `"tag":["award"]`)
 		require.NotContains(t, openData(), "HT-1", "the contract has no notice yet")
@@ -33,7 +26,7 @@ func TestReversalCorrectsTheCase(t *testing.T) {
 
 		write := func(kind string, entry Object) *Response {
 			defer s.w.Observe()
-			return s.clerk().Post("/contracts/"+book.ID+"/entries", Object{kind: entry})
+			return s.clerk().Post(entries, Object{kind: entry})
 		}
 		undo := func(seq int) *Response { return write("undo", Object{"seq": seq, "why": "登记有误"}) }
 		accept := func(verdict Object) {

@@ -8,12 +8,6 @@ import (
 	"gongzhi/procedure"
 )
 
-func correct(by *Actor, c *Case, change func(form Object)) *Response {
-	form := c.Form()
-	change(form)
-	return act(by, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "opinion": "已补正。", "form": form})
-}
-
 func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
@@ -31,8 +25,11 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 
 		sendBack()
 		review(procedure.Supplement)
-		require.Contains(t, correct(clerk, c, func(form Object) { delete(form, "fen") }).String(), "没有经费的填 0")
-		correct(clerk, c, func(form Object) { form["fen"] = 0 }).Must()
+		correction := reply{by: clerk, opinion: "已补正。", form: c.Form()}
+		delete(correction.form, "fen")
+		require.Contains(t, sendAnswer(c, "correction", procedure.Submit, correction).String(), "没有经费的填 0")
+		correction.form["fen"] = 0
+		sendAnswer(c, "correction", procedure.Submit, correction).Must()
 		review(procedure.Accept)
 		require.True(t, c.At("street-hearing"))
 	})

@@ -109,14 +109,19 @@ func (w *World) setRetired(kind procedure.Kind, retired bool) {
 	}
 }
 
+// publishTemplate publishes a template of the library as it is.
+func (w *World) publishTemplate(name string) (v definitions.DefinitionView) {
+	w.Admin.Post("/definitions", Object{"template": name}).Into(&v)
+	if !w.publish(v) {
+		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
+	}
+	return v
+}
+
 // fileTemplate files one template in a world: publishing costs more than a case.
 func fileTemplate(w *World) {
 	if len(w.library().kinds) == 0 {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"template": Pick(w, templateNames(false))}).Into(&v)
-		if !w.publish(v) {
-			w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
-		}
+		w.publishTemplate(Pick(w, templateNames(false)))
 	}
 	for range 2 {
 		w.fileDefinition(w.library().kinds[0])

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"encoding/json"
-	"maps"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -63,15 +62,8 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		v, community, resident := publishFile(t, w, correctableAllowance), w.Communities[0].Code, w.Stranger("resident")
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		form := Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": "11010519491231002X"}
-		with := func(changes Object) Object {
-			changed := maps.Clone(form)
-			maps.Copy(changed, changes)
-			return changed
-		}
-		follow := func(code string) (seen residents.Followed) {
-			resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen)
-			return seen
-		}
+		with := func(changes Object) Object { return sampleform.Override(form, changes) }
+		follow := func(code string) residents.Followed { return followCode(resident, code) }
 		askFor := func(c *Case, what string) {
 			act(office, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "supplement", "opinion": what, "form": c.Form()}).Must()
 		}
@@ -80,9 +72,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 			return resident.Post("/public/cases/answer", Object{"code": code, "task": c.Number, "answer": "withdraw"})
 		}
 		file := func() (*Case, string) {
-			w.fileAsResident(v.Kind, form).Must()
-			w.Observe()
-			c := w.Cases[len(w.Cases)-1]
+			c := fileOnline(w, v.Kind, form)
 			return c, w.library().codes[c.Number]
 		}
 

@@ -9,7 +9,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
-	"gongzhi/server/definitions"
 )
 
 const allowance = `format: 2
@@ -56,9 +55,7 @@ order:
 func TestRandomCasesWithComputedFields(t *testing.T) {
 	t.Parallel()
 	r := playRound(t, definitionsModel(), func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"file": allowance}).Into(&v)
-		require.True(t, w.publish(v))
+		v := publishFile(t, w, allowance)
 		for range 2 {
 			w.fileDefinition(v.Kind)
 		}
@@ -68,9 +65,7 @@ func TestRandomCasesWithComputedFields(t *testing.T) {
 
 func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testing.T) {
 	story(t, func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"file": allowance}).Into(&v)
-		require.True(t, w.publish(v))
+		v := publishFile(t, w, allowance)
 		director := only(w, w.Communities[0].Code, procedure.CommunityDirector)
 		var card string
 		for serial := 1; !strings.HasSuffix(card, "X"); serial++ {
@@ -80,8 +75,7 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 			return Object{"matter": "生病", "card": card, "cause": cause, "members": []Object{{"pay": pay}, {"pay": 0}}, "earlier": 0, "share": 1}
 		}
 		file := func(card, cause string, earlier int) *Case {
-			c, r := w.File(director, v.Kind, form(card, cause, 50_000))
-			r.Must()
+			c := mustFile(director, v.Kind, form(card, cause, 50_000))
 			require.EqualValues(t, earlier, c.Form()["earlier"])
 			return c
 		}
@@ -99,11 +93,7 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 		office := only(w, other.OpenTasks()[0].Holder.Unit, procedure.StreetOffice)
 		answer := func(by *Actor, stage string, a procedure.Answer, form Object) {
 			require.Equal(t, stage, other.OpenTasks()[0].Stage)
-			body := Object{"action": procedure.ActAnswer, "answer": a}
-			if form != nil {
-				body["form"] = form
-			}
-			act(by, other.OpenTasks()[0].ID, body).Must()
+			sendAnswer(other, stage, a, reply{by: by, form: form}).Must()
 		}
 		answer(office, "review", procedure.Agree, Object{"months": 3, "grant": 1})
 		require.EqualValues(t, 60_000, other.Form()["grant"])

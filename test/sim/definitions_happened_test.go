@@ -42,8 +42,7 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		v, community := publishFile(t, w, advanceAndMeeting), w.Communities[0].Code
 		director, office := only(w, community, procedure.CommunityDirector), only(w, w.StreetOf(community), procedure.StreetOffice)
 		file := func(earlier int, answer string) *Case {
-			c, r := w.File(director, v.Kind, Object{"card": "11010519491231002X"})
-			r.Must()
+			c := mustFile(director, v.Kind, Object{"card": "11010519491231002X"})
 			require.EqualValues(t, earlier, c.Form()["earlier"])
 			act(office, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": answer}).Must()
 			return c

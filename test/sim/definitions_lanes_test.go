@@ -63,8 +63,7 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		office, counsel, party := only(w, street, procedure.StreetOffice), only(w, street, procedure.StreetCounsel), only(w, street, procedure.StreetParty)
 		head, first, second := only(w, street, procedure.StreetHead), only(w, a, procedure.CommunityDirector), only(w, b, procedure.CommunityDirector)
 		filed := Object{"matter": "3 号楼", "price": 100, "places": []string{a, b}}
-		c, r := w.File(office, v.Kind, filed)
-		r.Must()
+		c := mustFile(office, v.Kind, filed)
 		task := func(stage, unit string) string {
 			t.Helper()
 			open := c.OpenTasks()
@@ -123,7 +122,6 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		say(head, task("large", ""), "done").Must()
 		for _, runs := range []int{20, 30} {
 			w.Advance(w.Now().Add(72 * time.Hour))
-			w.Observe()
 			fill(party, "monthly", "", Object{"runs": runs}).Must()
 		}
 		require.Equal(t, "6/10/20.00 元/50", c.Case.Result)

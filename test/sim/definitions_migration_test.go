@@ -61,9 +61,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := playRound(t, templatesModel(), func(w *World) {
-				var v definitions.DefinitionView
-				w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
-				require.True(t, w.publish(v))
+				v := w.publishTemplate("simple")
 				w.fileDefinition(v.Kind)
 				path := "/definitions/" + string(v.Kind)
 				var draft, saved definitions.DefinitionView

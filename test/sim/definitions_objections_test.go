@@ -29,18 +29,14 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		v, community := publishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
 		street := w.StreetOf(community)
 		clerk, office, head := only(w, community, procedure.CommunityDirector), only(w, street, procedure.StreetOffice), only(w, street, procedure.StreetHead)
-		w.fileAsResident(v.Kind, Object{"matter": "王某低保", "community": community}).Must()
-		w.Observe()
-		c, neighbour := w.Cases[0], w.Stranger("neighbour")
+		c := fileOnline(w, v.Kind, Object{"matter": "王某低保", "community": community})
+		neighbour := w.Stranger("neighbour")
 		say(office, c.OpenTasks()[0].ID, "done").Must()
 		first, path := c.Notices[0].ID, "/cases/"+c.Number+"/objections"
 		object := func(notice, text string) *Response {
 			return neighbour.Post("/public/notices/"+notice+"/objections", Object{"text": text, "who": "李邻居", "phone": "13900000731"})
 		}
-		follow := func(code string) (seen residents.Followed) {
-			neighbour.Post("/public/cases/follow", Object{"code": code}).Into(&seen)
-			return seen
-		}
+		follow := func(code string) residents.Followed { return followCode(neighbour, code) }
 		list := func(by *Actor) (all cases.CaseObjections) {
 			by.Get(path).Into(&all)
 			return all
@@ -48,10 +44,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		reply := func(by *Actor, nos ...int) *Response {
 			return by.Post(path+"/replies", Object{"nos": nos, "upheld": true, "answer": "车辆属实"})
 		}
-		pass := func() {
-			w.Advance(w.Now().AddDate(0, 0, 18))
-			w.Observe()
-		}
+		pass := func() { w.Advance(w.Now().AddDate(0, 0, 18)) }
 
 		var page residents.DisplayedNotice
 		neighbour.Get("/public/notices/" + first).Into(&page)
@@ -119,9 +112,8 @@ func TestObjectionsFromOneAddressArePaced(t *testing.T) {
 	story(t, func(w *World) {
 		v, community := publishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
 		office := only(w, w.StreetOf(community), procedure.StreetOffice)
-		w.fileAsResident(v.Kind, Object{"matter": "低保", "community": community}).Must()
-		w.Observe()
-		c, flood := w.Cases[0], w.Stranger("flood")
+		c := fileOnline(w, v.Kind, Object{"matter": "低保", "community": community})
+		flood := w.Stranger("flood")
 		say(office, c.OpenTasks()[0].ID, "done").Must()
 		path, body := "/public/notices/"+c.Notices[0].ID+"/objections", Object{"text": "不同意"}
 		for range 20 {

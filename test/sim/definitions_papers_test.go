@@ -72,11 +72,8 @@ func (r relief) form(hukou ...any) Object {
 }
 
 func (r relief) answer(by *Actor, answer procedure.Answer, form Object) *Response {
-	body := Object{"action": procedure.ActAnswer, "answer": answer, "opinion": "收入超过标准。"}
-	if form != nil {
-		body["form"] = form
-	}
-	return act(by, r.Cases[0].OpenTasks()[0].ID, body)
+	c := r.Cases[0]
+	return sendAnswer(c, c.OpenTasks()[0].Stage, answer, reply{by: by, opinion: "收入超过标准。", form: form})
 }
 
 // letters returns the text of each letter that somebody gets listed, by title.
@@ -138,9 +135,7 @@ func TestPapersBelongToTheirSenderAndTheirField(t *testing.T) {
 func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 	story(t, func(w *World) {
 		r := newRelief(t, w)
-		w.fileAsResident(r.kind, r.form(newPaper)).Must()
-		w.Observe()
-		c := r.Cases[0]
+		c := fileOnline(w, r.kind, r.form(newPaper))
 		for _, words := range []string{"丁一：", c.Number, "86.50 平方米", "1,500.50 元", "1 份", "1. 项目：住院；金额：1,200.50 元"} {
 			require.Contains(t, r.letters(r.office)["受理告知书"], words)
 		}
@@ -167,8 +162,7 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 		require.False(t, r.head.Get("/documents/letter/html?case="+c.Number).Must().mentions("丁二"))
 
 		resident, code := w.Stranger("resident"), w.library().codes[c.Number]
-		var seen residents.Followed
-		resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen)
+		seen := followCode(resident, code)
 		require.Len(t, seen.Letters, 3, "without the internal one")
 		fetch := func(code, id string) *Response {
 			return resident.Post("/public/cases/letter", Object{"code": code, "id": id})

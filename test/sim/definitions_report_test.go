@@ -7,33 +7,22 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
-	"gongzhi/server/definitions"
 	"gongzhi/server/residents"
 )
 
 func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 	story(t, func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
-		require.True(t, w.publish(v))
+		v := w.publishTemplate("report")
 		community, resident := w.Communities[0].Code, w.Stranger("resident")
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
 		report := func(topic string) *Case {
-			var receipt residents.PublicReceipt
-			w.fileAsResident(v.Kind, Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼", "phone": "13900000731", "share": true}).Into(&receipt)
-			w.Observe()
-			return w.Case(receipt.Number)
+			return fileOnline(w, v.Kind, Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼", "phone": "13900000731", "share": true})
 		}
 		answer := func(by *Actor, c *Case, body Object) *Response {
 			body["action"], body["opinion"] = "answer", "已经处理"
-			r := by.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", body)
-			w.Observe()
-			return r
+			return act(by, c.OpenTasks()[0].ID, body)
 		}
-		follow := func(c *Case) (seen residents.Followed) {
-			resident.Post("/public/cases/follow", Object{"code": w.library().codes[c.Number]}).Into(&seen)
-			return seen
-		}
+		follow := func(c *Case) residents.Followed { return followCode(resident, w.library().codes[c.Number]) }
 		object := func(c *Case, answer string) *Response {
 			r := resident.Post("/public/cases/answer", Object{"code": w.library().codes[c.Number], "task": c.Number, "answer": answer, "opinion": "还是老样子"})
 			w.Observe()

@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/server/definitions"
 )
 
 const refusedByLetter = `format: 2
@@ -33,9 +32,7 @@ order:
 
 func TestARefusalIsGivenWithoutTheFieldsOfItsStage(t *testing.T) {
 	story(t, func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"file": refusedByLetter}).Into(&v)
-		require.True(t, w.publish(v))
+		v := publishFile(t, w, refusedByLetter)
 		community := w.Communities[0]
 		only(w, community.Code, procedure.CommunityDirector).Post("/cases", Object{"kind": v.Kind, "form": Object{"matter": "生病"}}).Must()
 		w.Observe()

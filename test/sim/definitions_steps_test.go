@@ -61,13 +61,25 @@ func publishFile(t *testing.T, w *World, file string) (v definitions.DefinitionV
 	return v
 }
 
+// fileOnline files a resident's application that must be accepted.
+func fileOnline(w *World, kind procedure.Kind, form Object) *Case {
+	var receipt residents.PublicReceipt
+	w.fileAsResident(kind, form).Into(&receipt)
+	w.Observe()
+	return w.Case(receipt.Number)
+}
+
+// followCode returns what a resident sees of a case with a code.
+func followCode(resident *Client, code string) (seen residents.Followed) {
+	resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen)
+	return seen
+}
+
 func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 	story(t, func(w *World) {
 		v, community := publishFile(t, w, liftByVote), w.Communities[0].Code
 		director := only(w, community, procedure.CommunityDirector)
-		w.fileAsResident(v.Kind, Object{"matter": "3 号楼", "community": community}).Must()
-		w.Observe()
-		c := w.Cases[0]
+		c := fileOnline(w, v.Kind, Object{"matter": "3 号楼", "community": community})
 		say(only(w, w.StreetOf(community), procedure.StreetOffice), c.OpenTasks()[0].ID, "done").Must()
 		move := func() {
 			t.Helper()
@@ -83,9 +95,7 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		file(flow.FileChild, Object{"effect": "费用由业主分摊"}).Must()
 		unfit := w.Cases[1]
 		require.Equal(t, []any{"是否同意3 号楼加装电梯？", "费用由业主分摊", director.User}, []any{unfit.Form()["question"], unfit.Form()["effect"], unfit.Case.Initiator})
-		var seen residents.Followed
-		w.Stranger("resident").Post("/public/cases/follow", Object{"code": w.library().codes[c.Number]}).Into(&seen)
-		require.Contains(t, seen.Sentence, unfit.Number)
+		require.Contains(t, followCode(w.Stranger("resident"), w.library().codes[c.Number]).Sentence, unfit.Number)
 
 		say(only(w, community, procedure.PartySecretary), unfit.OpenTasks()[0].ID, procedure.Object).Must()
 		require.True(t, c.At("vote"+procedure.ChildFailedSuffix), "a vote that was never held is no rejection")
@@ -163,10 +173,9 @@ func TestAnAnnulledElectionDecidesNothing(t *testing.T) {
 		act(e.street, parent.OpenTasks()[0].ID, Object{"action": "answer", "answer": flow.FileChild,
 			"form": Object{"term": 7, "day": "2026-11-22", "chooser": "representatives"}}).Must()
 		e.Case = w.Cases[1]
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.to("2026-11-23")
-		e.another(e.street, "election-void", e.about(nil)).do(e.street, "annul", "submit", Object{"scope": "whole", "ground": "committee", "reason": "经查属实"})
+		e.annul("committee")
 		w.Advance(w.Now())
 		require.True(t, parent.At("poll"+procedure.ChildFailedSuffix), parent.Case.Result)
 	})

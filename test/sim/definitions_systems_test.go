@@ -40,10 +40,7 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		v := publishFile(t, w, workOrder)
 		file := func(down bool) *Case {
 			p.locked(func() { p.fails = func(string) bool { return down } })
-			c, r := w.File(director, v.Kind, Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
-			r.Must()
-			w.Observe()
-			return c
+			return mustFile(director, v.Kind, Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
 		}
 		answer := func(by *Client, task string, form Object) *Response {
 			defer w.Observe()

@@ -8,16 +8,13 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/definitions"
 )
 
 // The control of the evaluator: it is given a definition with one approval more than the product runs.
 func TestASkippedApprovalIsReported(t *testing.T) {
 	t.Parallel()
 	r := playRound(t, templatesModel(), func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"template": "simple"}).Into(&v)
-		require.True(t, w.publish(v))
+		v := w.publishTemplate("simple")
 		d := w.library().newest(v.Kind)
 		d.Order = slices.Insert(d.Order, 1, newAuthor(w, procedure.CommunityDirector).stage("head", flow.Who{}, verdicts("")...))
 		for range 2 { // at most one of them is turned down

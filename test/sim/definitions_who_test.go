@@ -55,8 +55,7 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		require.True(t, w.publish(v))
 
 		form := Object{"matter": "发展党员", "reason": "本人申请"}
-		c, r := w.File(filer, v.Kind, form)
-		r.Must()
+		c := mustFile(filer, v.Kind, form)
 		sees := func(a *Actor) bool { return a.Get("/cases/" + c.Number).OK() }
 		taskOf := func(a *Actor) string {
 			w.Observe()
@@ -93,12 +92,10 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		require.True(t, c.Case.Unmanned, recordOf(c))
 		third := appoint(here, &members)
 		say(third, taskOf(third), procedure.Agree).Must()
-		w.Observe()
 		require.Equal(t, procedure.Completed, c.Case.State)
 
 		w.Dismiss(named)
-		c, r = w.File(filer, v.Kind, form)
-		r.Must()
+		c = mustFile(filer, v.Kind, form)
 		colleague.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": "answer", "answer": "object", "opinion": "材料不全"}).Must()
 	})
 }

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,9 +26,7 @@ func (e *scriptedElection) decide(by *Actor, stage string, fields Object) *Respo
 	if stage != stageRuling {
 		e.amend(by, stage)
 	}
-	r := by.Post("/tasks/"+e.open(stage).ID+"/actions", Object{"action": "answer", "answer": "submit", "opinion": "票箱被人抢走", "form": fields})
-	e.W.Observe()
-	return r
+	return sendAnswer(e.Case, stage, "submit", reply{by: by, opinion: "票箱被人抢走", form: fields})
 }
 
 func (e *scriptedElection) decided(by *Actor, stage string, fields Object) {
@@ -164,11 +161,7 @@ func TestElection_ADistrictDecidesOnBoxesAndCountsTheirVoters(t *testing.T) {
 
 func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(slices.Concat(scriptedNames, []string{"王一", "王二"})...)
-		e.submit("roll", Object{"voters": 10})
-		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.submit("final", Object{})
+		e.untilPlaceOnRoll("王一", "王二")
 		e.place("一站")
 		added := func(names ...string) Object {
 			list := []Object{}

@@ -16,8 +16,7 @@ func TestElection_PeriodsRunFromALateRoll(t *testing.T) {
 		require.Equal(t, []string{"2026-11-09", "2026-11-12", "2026-11-05"}, e.days("objection", "decision", "nomination_to"))
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-06")
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.to("2026-11-09")
 		require.Empty(t, e.openStages(), "objections are still possible")
 		e.to("2026-11-10")
@@ -42,8 +41,7 @@ func TestElection_RegistrationRunsFromALateMethod(t *testing.T) {
 
 func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		require.Contains(t, e.Sentence.Text, "登记被提名人")
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-01")
@@ -64,8 +62,7 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 
 func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		people := scriptedPeople(scriptedNames...)
 		e.refused(e.try(e.organiser, "nomination", "submit", Object{"people": people, "day": "2026-11-29"}), "form.fixed", "变更选举日")
 		e.refused(e.Act(e.organiser, Object{"action": "amend", "stage": "move_day"}), "amend.not_decider", "街道")
@@ -86,16 +83,14 @@ func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
 
 func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.move("2026-12-23").Must() // while people can still object to the first roll
 		require.Equal(t, "2026-11-27", e.open("roll").Day)
 		require.Equal(t, []string{"done", "coming", "coming", "coming"}, e.states("roll", "roll_again", "objection", "decision"))
 		e.to("2026-11-27")
 		require.ElementsMatch(t, []string{"roll", "vetting"}, e.openStages())
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.submit("roll", Object{"voters": 1010})
 		require.Contains(t, e.lastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
 		require.Len(t, e.notices("提名候选人公告"), 1)
@@ -152,8 +147,7 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 		e.move("2026-11-29").Must()
 		e.to("2026-11-10")
 		e.submit("decision", nil)
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.refused(e.try(e.organiser, "final", "submit", Object{"people": scriptedPeople("委乙", "委丁")}), "election.unvetted", "委丁")
 		e.submit("final", Object{})
 		e.place("一站")
@@ -226,8 +220,7 @@ func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
 
 func TestElection_NomineesAreRegisteredAsTheyComeIn(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		require.False(t, e.try(e.organiser, "nomination", "submit", Object{}).OK(), "an empty list")
 		e.submit("nomination", Object{"people": scriptedPeople("主甲")})
 		e.to("2026-11-02")

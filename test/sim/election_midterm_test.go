@@ -10,8 +10,7 @@ import (
 
 // untilFiled elects 主甲, 副甲, 委甲, 委乙 and 委戊 on 22 November.
 func (e *scriptedElection) untilFiled() {
-	e.untilPoll("一站")
-	e.vote(850, scriptedWinners)
+	e.untilElected()
 	e.do(e.street, "review", "agree", nil)
 }
 
@@ -32,8 +31,7 @@ func (e *scriptedElection) vacate(name, seats string, stay ...string) {
 
 func TestElection_TheElectedAndTheirRelativesDoNotSupervise(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		people := scriptedPeople(scriptedNames...)
 		people[0]["relative"] = "委丙"
 		e.untilFinal(people)
@@ -60,8 +58,7 @@ func TestByElection_PromotionOfAMemberOpensTheNext(t *testing.T) {
 		e.submit("nomination", Object{"people": people})
 		e.to("2026-12-31")
 		e.submit("decision", nil)
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.submit("final", Object{})
 		e.place("一站")
 		e.to("2027-01-17")
@@ -106,9 +103,8 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 
 		meet := func(body string, eligible int) {
 			e.file("departure", letter("主甲", "2026-11-22"))
-			e.director.Post("/tasks/"+e.open("adopt").ID+"/actions", Object{"action": "answer", "answer": "submit", "files": []string{e.director.Attach()},
-				"form": Object{"body": body, "held": e.W.Today(), "eligible": eligible, "present": eligible, "yes": eligible}}).Must()
-			e.W.Observe()
+			meeting := Object{"body": body, "held": e.W.Today(), "eligible": eligible, "present": eligible, "yes": eligible}
+			sendAnswer(e.Case, "adopt", "submit", reply{by: e.director, form: meeting, attach: true}).Must()
 		}
 		meet("households", 3)
 		require.Contains(t, e.open("change").Subject, "无法核对应到 3 人")

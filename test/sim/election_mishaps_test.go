@@ -9,8 +9,7 @@ import (
 
 func TestSelection_ARevoteMustBePossible(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
 		count := func(first, tied, again, other int) Object {
 			return Object{"pre_issued": 800, "pre_returned": 800, "pre_votes": []Object{{"name": "主甲", "votes": first},
@@ -53,8 +52,7 @@ func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
 
 func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		require.NotContains(t, e.lastNotice("选举结果"), "代替")
 		e.leaves("late_leave", "withdrawn", "主甲").Must()
 		require.Contains(t, e.lastNotice("选举结果"), "代替此前公布的第 1 次投票的结果")
@@ -103,13 +101,7 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 	back := Object{"reinstated": []string{"主甲"}}
 	t.Run("somebody has stepped in", func(t *testing.T) {
 		scriptElection(t, func(e *scriptedElection) {
-			e.untilRoll()
-			e.submit("roll", Object{"voters": 1000})
-			e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
-			e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
-				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
-			e.submit("final", Object{})
-			e.place("一站")
+			e.untilPlaceWithReserves()
 			for _, stage := range []string{"stand_down", "early_leave"} {
 				e.leaves("stand_down", "deceased", "主甲").Must()
 				require.Contains(t, e.lastNotice("候选人变动"), "去世：主甲")
@@ -164,8 +156,7 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 
 func TestRuling_AVoidSeatIsFilledOnlyByTheRepeatedElection(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.another(e.street, "election-void", e.about(nil)).do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"主甲"}, "reason": "贿选"})
 		e.refused(e.leaves("late_leave", "withdrawn", "主甲"), "election.annulled", "缺额由重新选举补足")
 		e.leaves("late_leave", "withdrawn", "副乙").Must()

@@ -8,13 +8,9 @@ import (
 
 // untilPlaceWithReserves leaves 主丙 and then 主丁 as reserves.
 func (e *scriptedElection) untilPlaceWithReserves() {
-	e.untilRoll()
-	e.submit("roll", Object{"voters": 1000})
+	e.untilNomination()
 	e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
-	e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
-		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
-	e.submit("final", Object{})
-	e.place("一站")
+	e.preselect()
 }
 
 func TestOffBallot_AMistakenDeathIsTakenBackAfterThePoll(t *testing.T) {
@@ -51,8 +47,7 @@ func TestOffBallot_AReserveIsTakenBack(t *testing.T) {
 
 func TestOffBallot_AMistakenDeathDoesNotBarFromTheRepeatedElection(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.leaves("late_leave", "deceased", "副乙").Must()
 		complaint := e.complain(nil)
 		complaint.do(e.street, "decide", "annul", nil)
@@ -92,4 +87,12 @@ func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
 		e.leaves("stand_down", "withdrawn", "主乙").Must()
 		e.refused(e.leaves("stand_down", "withdrawn", "主乙"), "election.withdrawn", "没有新的变动")
 	})
+}
+
+// preselect puts 主甲 and 主乙 before 主丙 and 主丁, and publishes the candidates and one station.
+func (e *scriptedElection) preselect() {
+	e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
+		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
+	e.submit("final", Object{})
+	e.place("一站")
 }

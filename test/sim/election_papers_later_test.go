@@ -29,8 +29,7 @@ func TestPapers_StateAVoidBoxAndAnAddedStation(t *testing.T) {
 
 func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.paper("filing", "", "主任 | 主甲")
 		e.complain(nil).do(e.street, "decide", "recount", nil)
 		e.to("2026-11-24")
@@ -102,8 +101,7 @@ func TestPapers_OfAStationThatVotesAgainAfterARecount(t *testing.T) {
 
 func TestPapers_OfAWinnerWhoDiesBeforeTheFiling(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.leaves("late_leave", "withdrawn", "副乙").Must()
 		e.leaves("late_leave", "deceased", "主甲").Must()
 		e.paper("ballot", "&id=1", "主甲", "副乙")

@@ -108,8 +108,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 
 func TestPapers_NoCertificateForAVoidedWinner(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.do(e.street, "review", "object", nil)
 		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
 		e.paper("report", "&id=1", "主甲的当选后来公告无效")
@@ -141,11 +140,7 @@ func TestPapers_OfATie(t *testing.T) {
 
 func TestPapers_ThatNameVotersAreGuardedLikeTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(append([]string{"王芳", "王芳", "李明"}, scriptedNames...)...)
-		e.submit("roll", Object{"voters": 11})
-		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.submit("final", Object{})
+		e.untilPlaceOnRoll("王芳", "王芳", "李明")
 		e.paperWaits("voter_cards", "投票时间和地点")
 		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "服务中心"}, {"name": "流动", "place": "上门", "mobile": 2}}})
 		e.paperWaits("register", "委托投票名单")
@@ -177,8 +172,7 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		e.submit("nomination", Object{"people": scriptedPeople("主丙", "主乙", "主丁")})
 		e.to("2026-12-31")
 		e.submit("decision", nil)
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.paper("preselection_ballot", "", "主任正式候选人（应选 2 人）", "姓名 | 主乙 | 主丁 | 主丙\n")
 		e.paper("count_sheet", "", "预选", "主丁")
 		e.submit("preselection", Object{"pre_issued": 600, "pre_returned": 600,
@@ -225,12 +219,9 @@ func TestPapers_OfAPartyElection(t *testing.T) {
 		}
 		text := func(kind, query string) string { return documenttest.TextOf(t, ask(kind, query).Must().Body) }
 		register := func(stage string, form Object) {
-			secretary.Post("/tasks/"+e.open(stage).ID+"/actions", Object{"action": "answer", "answer": "submit", "files": []string{secretary.Attach()}, "form": form}).Must()
-			e.W.Observe()
+			sendAnswer(e.Case, stage, "submit", reply{by: secretary, form: form, attach: true}).Must()
 		}
-		c, r := e.W.File(secretary, "party", Object{"term": 5, "day": "2026-10-25", "seats": 3})
-		r.Must()
-		e.Case = c
+		e.Case = mustFile(secretary, "party", Object{"term": 5, "day": "2026-10-25", "seats": 3})
 		e.do(e.street, "reply", "agree", Object{"departments": []string{department}})
 		e.do(secretary, "recommend", "submit", Object{"people": []string{"潘明", "丁明", "葛明", "于明"}})
 		e.do(e.W.Appoint(department, procedure.AdmissionMember), "vetting", "agree", nil)

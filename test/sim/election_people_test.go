@@ -1,14 +1,11 @@
 package sim
 
 import (
-	"bytes"
-	"maps"
 	"net/http"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/procedure"
@@ -19,8 +16,7 @@ var scriptedWinners = map[string]int{"主甲": 600, "主乙": 200, "副甲": 600
 
 func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		bar := func(names ...string) *Response { return e.try(e.street, "bar", "submit", Object{"barred": names}) }
 		e.do(e.street, "review", "object", nil)
 		e.refused(bar("主甲（一组）"), "election.barred", "是不是主甲")
@@ -70,10 +66,7 @@ func TestElection_ImpossibleSheetsAreEnteredAgain(t *testing.T) {
 
 func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		votes := maps.Clone(scriptedWinners)
-		votes["委乙"] = 400
-		e.vote(850, votes)
+		e.untilOneSeatIsOpen()
 		for range 2 {
 			e.submit("arrange", Object{"next": "2026-11-22"})
 			e.vote(400, map[string]int{"委乙": 250})
@@ -101,8 +94,7 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 
 func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		e.untilFinal(scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...))
 		with := func(at int, field, value string) Object {
 			people := scriptedPeople(scriptedNames...)
@@ -141,8 +133,7 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 		e.to("2026-11-22")
 		require.Equal(t, []string{"candidates_meeting", "renomination"}, e.openStages(), "nobody votes without a choice")
 		e.refused(e.try(e.organiser, "renomination", "submit", Object{}), "rules.invalid_election", "须多于应选名额")
-		e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
-		e.do(e.street, "revetting", "agree", nil)
+		e.renominate("主丙")
 		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主丙、主甲")
 		require.Equal(t, []string{"new_day"}, e.openStages(), "the day began with too few candidates")
 		e.do(e.street, "new_day", "submit", Object{"day": "2026-11-29"})
@@ -167,10 +158,7 @@ func TestElection_ADayThatWasMissedIsSetAnew(t *testing.T) {
 
 func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		names := slices.Concat([]string{"王芳", "王芳", "王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四"}, scriptedNames)
-		e.importRoll(names...)
-		e.submit("roll", Object{"voters": len(names)})
+		e.untilNominationOnRoll("王芳", "王芳", "王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四")
 		wang := func(numbers ...string) []Object {
 			people := scriptedPeople(scriptedNames...)
 			for _, no := range numbers {
@@ -222,9 +210,7 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 	for name, corrected := range map[string]bool{"corrected": true, "as published": false} {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
-				e.untilRoll()
-				e.importRoll(scriptedNames...)
-				e.submit("roll", Object{"voters": 8})
+				e.untilNominationOnRoll()
 				want := "8"
 				if corrected {
 					want = "9"
@@ -239,12 +225,7 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 				} else {
 					require.Empty(t, notices)
 				}
-				book, err := excelize.OpenReader(bytes.NewReader(e.street.Do(http.MethodGet, "/elections.xlsx", nil).Must().Body))
-				require.NoError(t, err)
-				rows, err := book.GetRows("统计")
-				require.NoError(t, err)
-				require.Equal(t, want, rows[1][slices.Index(rows[0], "名单人数")])
-				require.NoError(t, book.Close())
+				require.Equal(t, []string{want}, e.cells("统计", "名单人数")[0])
 			})
 		})
 	}
@@ -252,10 +233,8 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 
 func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
 		candidate, names := e.organiser, append(slices.Clone(scriptedNames), e.organiser.Name)
-		e.importRoll(names...)
-		e.submit("roll", Object{"voters": len(names)})
+		e.untilNominationOnRoll(candidate.Name)
 		e.submit("nomination", Object{"people": scriptedPeople(names...)})
 		e.organiser = e.W.Appoint(scriptedCommunity, procedure.ElectionCommittee) // the successor
 		recused := func(r *Response) { e.refused(r, "task.recused", "是本次选举的候选人") }

@@ -50,11 +50,7 @@ func TestElection_TheRollIsSearchedForSeveralPeopleAtOnce(t *testing.T) {
 
 func TestElection_AProxyIsRefusedAtItsRow(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(append([]string{"王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四", "赵五", "赵六"}, scriptedNames...)...)
-		e.submit("roll", Object{"voters": 17})
-		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.submit("final", Object{})
+		e.untilPlaceOnRoll("王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四", "赵五", "赵六")
 		require.Equal(t, slices.Sorted(slices.Values(scriptedNames)), e.choices("vetted"))
 		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "会场"}}})
 

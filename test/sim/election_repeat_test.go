@@ -25,10 +25,7 @@ func (e *scriptedElection) votedAfterPreselection() {
 	e.send(e.street, "vetting", "agree", decisions(names, "主戊", "gang", unfitReason)).Must()
 	e.do(e.organiser, "nominees", "publish", nil)
 	e.to("2026-11-16")
-	e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
-		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
-	e.submit("final", Object{})
-	e.place("一站")
+	e.preselect()
 	e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "二站", "place": "学校"}}})
 	e.to("2026-11-22")
 	e.sheet("二站", 10, 10, nil)
@@ -97,8 +94,7 @@ func TestRepeat_TheProgrammeCountsWhatStands(t *testing.T) {
 
 func TestRuling_AReviewSaysThatAnAnnulmentStands(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		complaint, government := e.complain(nil), e.government()
 		complaint.do(e.street, "decide", "annul", nil)
 		complaint.do(e.street, "annul", "submit", Object{"scope": "whole", "ground": "count", "reason": "经查属实"})
@@ -150,8 +146,7 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 
 func TestRepeat_TheDeadAreNotNominatedAndAnotherMayAskForTheReview(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.leaves("late_leave", "deceased", "副乙").Must()
 		complaint, government := e.complain(nil), e.government()
 		complaint.do(e.street, "decide", "annul", nil)
@@ -176,8 +171,7 @@ func TestRepeat_ASecondPreselectionWithoutVotesReplacesTheFirst(t *testing.T) {
 			return Object{"people": scriptedPeople(append(names, scriptedNames[1:]...)...)}
 		}
 		e.untilVetting(append([]string{"主丙"}, scriptedNames...)...)
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.to("2026-11-16")
 		e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []Object{
 			{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}}}).Must()

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,29 +9,25 @@ import (
 )
 
 // withoutOpinion answers a stage as the street, and gives no reason.
-func (e *scriptedElection) withoutOpinion(stage, answer string) *Response {
-	r := e.street.Post("/tasks/"+e.open(stage).ID+"/actions", Object{"action": "answer", "answer": answer})
-	e.W.Observe()
-	return r
+func (e *scriptedElection) withoutOpinion(stage string, answer procedure.Answer) *Response {
+	return sendAnswer(e.Case, stage, answer, reply{by: e.street})
 }
 
-// untilPlaceOnRoll publishes the candidates of an election with an imported roll of ten, on which 主甲 is line 3.
-func (e *scriptedElection) untilPlaceOnRoll() {
-	e.untilRoll()
-	e.importRoll(slices.Concat([]string{"李明", "王芳"}, scriptedNames)...)
-	e.submit("roll", Object{"voters": 10})
+// untilPlaceOnRoll publishes the candidates of an election whose imported roll begins with some other voters.
+func (e *scriptedElection) untilPlaceOnRoll(others ...string) {
+	e.untilNominationOnRoll(others...)
 	e.untilFinal(scriptedPeople(scriptedNames...))
 	e.submit("final", Object{})
 }
 
-// electOnRoll holds the poll of that election until the street is asked to file it.
+// electOnRoll holds the poll of an election with ten voters until the street is asked to file it.
 func (e *scriptedElection) electOnRoll() {
 	e.vote(8, map[string]int{"主甲": 8, "副甲": 8, "委甲": 8, "委乙": 8, "委戊": 8})
 }
 
 func TestElection_StruckCandidateIsCertifiedOnlyWithAReason(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPlaceOnRoll()
+		e.untilPlaceOnRoll("李明", "王芳") // 主甲 is line 3
 		e.move("2026-12-27").Must()
 		e.to("2026-12-01")
 		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{"00003"}, "why": "迁出"}).Must()
@@ -55,7 +50,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 	for name, voter := range map[string]bool{"李明": true, "赵外": false} {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
-				e.untilPlaceOnRoll()
+				e.untilPlaceOnRoll("李明", "王芳")
 				e.place("一站")
 				e.to("2026-11-22")
 				line := func(name string, votes int) Object { return Object{"name": name, "for": votes} }
@@ -64,12 +59,8 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 					{"office": "vice_chair", "votes": []Object{line("副甲", 8), line("副乙", 0)}},
 					{"office": "member", "votes": []Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)}},
 				}
-				e.closePolls()
-				for _, by := range []*Actor{e.organiser, e.witness} {
-					by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 8, "returned": 8, "offices": offices}}).Must()
-				}
-				e.submit("count", nil)
-				e.do(e.witness, "witness", "agree", nil)
+				e.agreeOn(Object{"station": "一站", "count": Object{"issued": 8, "returned": 8, "offices": offices}})
+				e.confirm()
 				e.do(e.street, "write_in_vetting", "agree", nil)
 				require.Equal(t, voter, e.withoutOpinion("review", "agree").OK())
 			})
@@ -79,7 +70,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 
 func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPlaceOnRoll()
+		e.untilPlaceOnRoll("李明", "王芳")
 		e.place("一站")
 		e.to("2026-11-22")
 		e.electOnRoll()
@@ -100,9 +91,7 @@ func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
 
 func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(append([]string{"主丙"}, scriptedNames...)...)
-		e.submit("roll", Object{"voters": 9})
+		e.untilNominationOnRoll("主丙")
 		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{"00001"}, "why": "迁出"}).Must()
 		e.untilFinal(scriptedPeople(scriptedNames...))
 		e.submit("final", Object{})
@@ -143,9 +132,7 @@ func TestByElection_SexOfASittingMemberIsReadFromTheRecord(t *testing.T) {
 
 func TestElection_NoticesTellANamesakeFromTheCandidate(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(slices.Concat([]string{"主甲", "王芳"}, scriptedNames)...)
-		e.submit("roll", Object{"voters": 10})
+		e.untilNominationOnRoll("主甲", "王芳")
 		people := scriptedPeople(scriptedNames...)
 		people[0]["no"], people[1]["no"] = "00003", "00004"
 		e.untilFinal(people)

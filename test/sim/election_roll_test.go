@@ -36,8 +36,7 @@ func TestElection_CorrectionAtTheObjectionsIsTheReasonForAnotherSize(t *testing.
 		e.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-03")
 		e.do(e.organiser, "decision", "publish", nil)
-		e.do(e.street, "vetting", "agree", nil)
-		e.do(e.organiser, "nominees", "publish", nil)
+		e.vetAndPublish()
 		e.submit("final", Object{"voters": 302})
 		require.Contains(t, e.lastNotice("更正公告"), "更正后共 302 人")
 	})
@@ -45,15 +44,12 @@ func TestElection_CorrectionAtTheObjectionsIsTheReasonForAnotherSize(t *testing.
 
 func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		names := slices.Concat([]string{"李明", "委丁"}, scriptedNames)
-		e.importRoll(names...)
-		e.submit("roll", Object{"voters": len(names)})
+		e.untilNominationOnRoll("李明", "委丁")
 		strike := func(no string) (v electionapi.CorrectionView) {
 			e.organiser.Post("/elections/"+e.Number+"/roll/corrections", Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
 			return v
 		}
-		people := scriptedPeople(names[1:]...)
+		people := scriptedPeople(append([]string{"委丁"}, scriptedNames...)...)
 		e.submit("nomination", Object{"people": people})
 		require.Empty(t, strike("00001").Warnings)
 		require.Contains(t, fmt.Sprint(strike("00002").Warnings), "委丁是本次选举的被提名人")
@@ -69,10 +65,7 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 
 func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		names := slices.Concat([]string{"王芳", "王芳", "王芳", "李明"}, scriptedNames) // 委甲 is line 9
-		e.importRoll(names...)
-		e.submit("roll", Object{"voters": len(names)})
+		e.untilNominationOnRoll("王芳", "王芳", "王芳", "李明") // 委甲 is line 9
 		e.untilFinal(append(scriptedPeople(scriptedNames...), Object{"name": "王芳", "no": "2", "office": "member", "sex": "female", "by": "party"}))
 		e.submit("final", Object{})
 		e.place("一站")
@@ -90,12 +83,8 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 			{"office": "member", "votes": lines("委甲", 5, "委乙", 8, "委丙", 0, "委戊", 0, "王芳", 4, "委甲（00009）", 1, "委甲（9-101）", 1, "王芳(2)", 3,
 				"王芳（3）", 1, "王芳（00003）", 1, "李明", 1, "李明（4）", 2)},
 		}
-		e.closePolls()
-		for _, by := range []*Actor{e.organiser, e.witness} {
-			by.Post("/elections/"+e.Number+"/ballots/1/sheets", Object{"station": "一站", "count": Object{"issued": 12, "returned": 12, "offices": offices}}).Must()
-		}
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.agreeOn(Object{"station": "一站", "count": Object{"issued": 12, "returned": 12, "offices": offices}})
+		e.confirm()
 		require.ElementsMatch(t, []string{"主甲", "副甲", "委甲", "委乙", "王芳"}, e.seated())
 		for _, says := range []string{"委甲 7 票", "王芳 7 票", "王芳（00003） 2 票", "李明 3 票"} {
 			require.Contains(t, e.lastNotice("结果"), says)
@@ -131,7 +120,6 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 		e.do(e.witness, "count", "submit", nil)
 		e.refused(e.try(e.witness, "witness", "agree", nil), "task.recused", "办理了「投票计票」")
 		e.W.housekeep()
-		e.W.Observe()
 		require.Equal(t, procedure.StreetOffice, e.open("witness").Holder.Role)
 		e.do(e.street, "witness", "agree", nil)
 		require.Len(t, e.seated(), 5)
@@ -140,8 +128,7 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 
 func TestElection_VoidingTakesNoSignerAfterIt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.do(e.street, "review", "object", nil)
 		signer := e.W.Appoint(government, procedure.GovernmentOffice)
 		add := func(action string) *Response {

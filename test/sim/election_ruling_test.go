@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -30,19 +31,12 @@ func (e *scriptedElection) government() *Actor {
 
 // about returns a form about the election, with further fields.
 func (e *scriptedElection) about(more Object) Object {
-	form := Object{"community": scriptedCommunity, "election": e.Number, "points": "唱票没有公开"}
-	for name, value := range more {
-		form[name] = value
-	}
-	return form
+	return sampleform.Override(Object{"community": scriptedCommunity, "election": e.Number, "points": "唱票没有公开"}, more)
 }
 
 // another files a case and returns a script for it.
 func (e *scriptedElection) another(by *Actor, kind procedure.Kind, form Object) *scriptedElection {
-	e.t.Helper()
-	c, r := e.W.File(by, kind, form)
-	require.True(e.t, r.OK(), "%s", r)
-	return e.on(c)
+	return e.on(mustFile(by, kind, form))
 }
 
 func (e *scriptedElection) on(c *Case) *scriptedElection {
@@ -140,8 +134,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 			again.submit("nomination", Object{})
 			again.to("2026-12-04")
 			again.submit("decision", nil)
-			again.do(again.street, "vetting", "agree", nil)
-			again.do(again.organiser, "nominees", "publish", nil)
+			again.vetAndPublish()
 			again.voteAgain("2026-12-23", 850, scriptedWinners)
 		},
 		"committee": func(void *scriptedElection) {
@@ -152,8 +145,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 			again.submit("roll", Object{"voters": 1000})
 			again.submit("nomination", Object{"people": scriptedPeople(scriptedNames...)})
 			again.to("2026-12-08")
-			again.do(again.street, "vetting", "agree", nil)
-			again.do(again.organiser, "nominees", "publish", nil)
+			again.vetAndPublish()
 		},
 	} {
 		t.Run(ground, func(t *testing.T) {
@@ -163,8 +155,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 				e.refused(r, "ruling.no_result", "还没有公布结果")
 				e.vote(850, scriptedWinners)
 				e.to("2026-11-23")
-				void := e.another(e.street, "election-void", e.about(nil))
-				void.do(e.street, "annul", "submit", Object{"scope": "whole", "ground": ground, "reason": "经查属实"})
+				void := e.annul(ground)
 				require.Equal(t, procedure.Rejected, e.Case.Case.State)
 				play(void)
 			})
@@ -174,15 +165,11 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 
 func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		names := slices.Clone(scriptedNames)
-		for i := len(names); i < 40; i++ {
-			names = append(names, fmt.Sprint("居民", string(rune('一'+i))))
+		var others []string
+		for i := len(scriptedNames); i < 40; i++ {
+			others = append(others, fmt.Sprint("居民", string(rune('一'+i))))
 		}
-		e.importRoll(names...)
-		e.submit("roll", Object{"voters": 40})
-		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.submit("final", Object{})
+		e.untilPlaceOnRoll(others...)
 		e.place("一站")
 		e.to("2026-11-22")
 		e.vote(40, map[string]int{"主甲": 30, "副甲": 30, "委甲": 30, "委乙": 29, "委戊": 28})
@@ -208,8 +195,7 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 
 func TestRuling_AComplaintLeadsToARecountBeforeTheFiling(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.refused(e.try(e.street, "review", "recount", nil), "election.no_recount", "选举结果申诉")
 		complaint := e.complain(nil)
 		require.Contains(t, string(e.street.Get("/cases/"+e.Number).Body), "还没有处理决定")
@@ -227,8 +213,7 @@ func TestRuling_AComplaintLeadsToARecountBeforeTheFiling(t *testing.T) {
 
 func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		accused, government := e.W.Appoint(e.street.Unit, procedure.StreetOffice), e.government()
 		complaint := e.complain(Object{"accused": []string{accused.Name, "委甲"}})
 		e.do(e.street, "review", "agree", nil) // a complaint suspends nothing
@@ -281,10 +266,7 @@ func TestRuling_APostponementMovesTheTermAndTheRunningElections(t *testing.T) {
 		party := e.another(e.W.Appoint(scriptedCommunity, procedure.PartySecretary), "party", Object{"term": 5, "day": "2026-11-10", "seats": 5})
 		request := func(more Object) (*Case, *Response) {
 			form := Object{"communities": []string{scriptedCommunity}, "until": "2027-03-31", "reason": "整体搬迁"}
-			for name, value := range more {
-				form[name] = value
-			}
-			return e.W.File(e.street, "election-postponement", form)
+			return e.W.File(e.street, "election-postponement", sampleform.Override(form, more))
 		}
 		_, r := request(Object{"until": "2026-11-30", "day": "2026-11-29"})
 		e.refused(r, "postponement.within_term", "变更选举日")
@@ -301,7 +283,6 @@ func TestRuling_APostponementMovesTheTermAndTheRunningElections(t *testing.T) {
 		postponement := e.on(c)
 		postponement.do(e.government(), "approve", "agree", nil)
 		e.to("2026-09-24")
-		e.W.Observe()
 		require.Empty(t, postponement.OpenTasks())
 		require.Contains(t, postponement.lastNotice("延期"), "整体搬迁")
 		require.Equal(t, []string{"2027-03-31", c.Number, "2027-03-21"}, []string{e.term().Ends, e.term().Postponed, e.board().Day})

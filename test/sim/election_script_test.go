@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -40,9 +41,7 @@ func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 }
 
 func (e *scriptedElection) file(kind procedure.Kind, form Object) {
-	c, r := e.W.File(e.street, kind, form)
-	r.Must()
-	e.Case = c
+	e.Case = mustFile(e.street, kind, form)
 }
 
 // to advances to nine in the morning of a day.
@@ -53,12 +52,7 @@ func (e *scriptedElection) to(day string) {
 	e.W.Advance(d.Start().Add(9 * time.Hour))
 }
 
-func (e *scriptedElection) open(stage string) cases.TaskView {
-	e.t.Helper()
-	at := slices.IndexFunc(e.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stage })
-	require.GreaterOrEqual(e.t, at, 0, "no task of %s; open are %v", stage, e.openStages())
-	return e.OpenTasks()[at]
-}
+func (e *scriptedElection) open(stage string) cases.TaskView { return openTask(e.Case, stage) }
 
 func (e *scriptedElection) openStages() (stages []string) {
 	for _, t := range e.OpenTasks() {
@@ -67,23 +61,12 @@ func (e *scriptedElection) openStages() (stages []string) {
 	return stages
 }
 
-// try answers a stage. With fields it sends the whole form, as released clients do.
-func (e *scriptedElection) try(by *Actor, stage, answer string, fields Object) *Response {
-	e.t.Helper()
-	body := Object{"action": "answer", "answer": answer, "opinion": "台风"}
-	if fields != nil {
-		form := e.Form()
-		for name, value := range fields {
-			form[name] = value
-		}
-		body["form"] = form
-	}
-	r := by.Post("/tasks/"+e.open(stage).ID+"/actions", body)
-	e.W.Observe()
-	return r
+// try answers a stage. With fields it sends the whole form.
+func (e *scriptedElection) try(by *Actor, stage string, answer procedure.Answer, fields Object) *Response {
+	return sendAnswer(e.Case, stage, answer, reply{by: by, opinion: "台风", form: wholeForm(e.Case, fields)})
 }
 
-func (e *scriptedElection) do(by *Actor, stage, answer string, fields Object) {
+func (e *scriptedElection) do(by *Actor, stage string, answer procedure.Answer, fields Object) {
 	e.t.Helper()
 	r := e.try(by, stage, answer, fields)
 	require.True(e.t, r.OK(), "%s: %s", stage, r)
@@ -165,6 +148,20 @@ func (e *scriptedElection) untilRoll() {
 	e.to("2026-10-28")
 }
 
+// untilNomination publishes a roll of 1,000 voters that is kept on paper.
+func (e *scriptedElection) untilNomination() {
+	e.untilRoll()
+	e.submit("roll", Object{"voters": 1000})
+}
+
+// untilNominationOnRoll imports and publishes a roll of some voters, followed by the scripted nominees.
+func (e *scriptedElection) untilNominationOnRoll(others ...string) {
+	e.untilRoll()
+	names := slices.Concat(others, scriptedNames)
+	e.importRoll(names...)
+	e.submit("roll", Object{"voters": len(names)})
+}
+
 func (e *scriptedElection) untilMethod() {
 	if e.Number == "" { // otherwise a programme has opened it
 		e.file("election", Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
@@ -191,15 +188,24 @@ func (e *scriptedElection) untilFinal(people []Object) {
 	e.submit("nomination", Object{"people": people})
 	e.to("2026-11-03")
 	e.submit("decision", nil)
+	e.vetAndPublish()
+	e.to("2026-11-16")
+}
+
+func (e *scriptedElection) vetAndPublish() {
 	e.do(e.street, "vetting", "agree", nil)
 	e.do(e.organiser, "nominees", "publish", nil)
-	e.to("2026-11-16")
+}
+
+// renominate adds a nominee, who passes the vetting.
+func (e *scriptedElection) renominate(name string) {
+	e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), name)...)})
+	e.do(e.street, "revetting", "agree", nil)
 }
 
 // untilPlace plays a plain election until its candidates are published.
 func (e *scriptedElection) untilPlace() {
-	e.untilRoll()
-	e.submit("roll", Object{"voters": 1000})
+	e.untilNomination()
 	e.untilFinal(scriptedPeople(scriptedNames...))
 	e.submit("final", Object{})
 }
@@ -220,18 +226,32 @@ func (e *scriptedElection) untilPoll(stations ...string) {
 	e.to("2026-11-22")
 }
 
-// closePolls lets the time pass until the polls of the last ballot close.
-func (e *scriptedElection) closePolls() {
+// untilElected fills all five seats in the first ballot.
+func (e *scriptedElection) untilElected() {
+	e.untilPoll("一站")
+	e.vote(850, scriptedWinners)
+}
+
+// untilOneSeatIsOpen holds a first ballot in which 委乙 has too few votes.
+func (e *scriptedElection) untilOneSeatIsOpen() {
+	e.untilPoll("一站")
+	votes := maps.Clone(scriptedWinners)
+	votes["委乙"] = 400
+	e.vote(850, votes)
+}
+
+// closePolls lets the time pass until the polls of the last ballot close, and returns its number.
+func (e *scriptedElection) closePolls() int {
 	var board struct{ Ballots []pollBallot }
 	e.W.Auditor.Get("/elections/" + e.Number).Into(&board)
 	if closes := board.Ballots[len(board.Ballots)-1].Closes; closes.After(e.W.Now()) {
 		e.W.Advance(closes)
 	}
+	return len(board.Ballots)
 }
 
 // sheet has two people enter the votes of a station for the last ballot. Candidates who are not named have none.
 func (e *scriptedElection) sheet(station string, issued, returned int, votes map[string]int) {
-	e.closePolls()
 	ballots := e.board().Ballots
 	var offices []Object
 	for _, c := range ballots[len(ballots)-1].Contests {
@@ -241,18 +261,15 @@ func (e *scriptedElection) sheet(station string, issued, returned int, votes map
 		}
 		offices = append(offices, Object{"office": c.Office, "votes": lines})
 	}
-	for _, by := range []*Actor{e.organiser, e.witness} {
-		by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", e.Number, len(ballots)),
-			Object{"station": station, "explanation": sheetExplanation, "count": Object{"issued": issued, "returned": returned, "offices": offices}}).Must()
-	}
+	count := Object{"issued": issued, "returned": returned, "offices": offices}
+	e.agreeOn(Object{"station": station, "explanation": sheetExplanation, "count": count})
 }
 
 // vote enters and confirms a ballot with one station.
 func (e *scriptedElection) vote(turnout int, votes map[string]int) {
 	e.t.Helper()
 	e.sheet("一站", turnout, turnout, votes)
-	e.submit("count", nil)
-	e.do(e.witness, "witness", "agree", nil)
+	e.confirm()
 }
 
 func (e *scriptedElection) seated() (names []string) {
@@ -266,9 +283,6 @@ func (e *scriptedElection) seated() (names []string) {
 // move asks for another election day as the street.
 func (e *scriptedElection) move(day string) *Response {
 	e.t.Helper()
-	if !e.At("move_day") {
-		e.Act(e.street, Object{"action": "amend", "stage": "move_day"}).Must()
-		e.W.Observe()
-	}
+	e.amend(e.street, "move_day")
 	return e.try(e.street, "move_day", "submit", Object{"day": day})
 }

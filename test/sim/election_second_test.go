@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"maps"
 	"slices"
 	"testing"
 
@@ -14,10 +13,7 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 			defer e.W.Observe()
 			return e.Act(e.organiser, Object{"action": "amend", "stage": "move_next"})
 		}
-		e.untilPoll("一站")
-		votes := maps.Clone(scriptedWinners)
-		votes["委乙"] = 400
-		e.vote(850, votes)
+		e.untilOneSeatIsOpen()
 		e.refused(amend(), "amend.closed", "公布以后")
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		e.refused(e.try(e.organiser, "stand_down", "submit", Object{"withdrawn": []string{"委甲"}}), "election.withdrawn", "已经当选")
@@ -42,13 +38,11 @@ func TestElection_RepeatedBallotTakesAWithdrawal(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
 		e.sheet("一站", 850, 851, scriptedWinners)
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.confirm()
 		e.submit("arrange", Object{"next": "2026-11-24"})
 		e.submit("stand_down", Object{"withdrawn": []string{"主乙"}})
 		e.to("2026-11-25") // the further nomination takes too long
-		e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
-		e.do(e.street, "revetting", "agree", nil)
+		e.renominate("主丙")
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		require.Contains(t, e.lastNotice("再次投票公告"), "主任（应选 1 人）：主甲、主丙")
 		e.to("2026-11-28")
@@ -58,18 +52,13 @@ func TestElection_RepeatedBallotTakesAWithdrawal(t *testing.T) {
 
 func TestElection_WriteInOfSomebodyVoidedBlocksNoSeat(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.do(e.street, "review", "object", nil)
 		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
 		e.submit("arrange", Object{"next": "2026-11-22"})
 		offices := []Object{{"office": "chair", "votes": []Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}}}
-		e.closePolls()
-		for _, by := range []*Actor{e.organiser, e.witness} {
-			by.Post("/elections/"+e.Number+"/ballots/2/sheets", Object{"station": "一站", "count": Object{"issued": 600, "returned": 600, "offices": offices}}).Must()
-		}
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.agreeOn(Object{"station": "一站", "count": Object{"issued": 600, "returned": 600, "offices": offices}})
+		e.confirm()
 		require.Equal(t, "主乙", e.seated()[0])
 	})
 }
@@ -79,8 +68,7 @@ func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
 		with := func(names ...string) []Object {
 			return scriptedPeople(slices.Concat(scriptedNames, []string{"委丁"}, names)...)
 		}
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		e.untilFinal(with("主丙", "委己", "委庚"))
 		e.submit("preselection", Object{"people": with()})
 		e.submit("final", Object{})
@@ -88,8 +76,7 @@ func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
 		e.submit("candidates_meeting", nil)
 		e.to("2026-11-22")
 		e.sheet("一站", 850, 851, scriptedWinners)
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.confirm()
 		e.submit("arrange", Object{"next": "2026-11-28"})
 
 		needless := Object{"withdrawn": []string{"委丁"}, "people": with("委己")}
@@ -112,14 +99,12 @@ func TestElection_AFailedBallotIsRepeatedWithEnoughCandidates(t *testing.T) {
 				e.sheet("一站", c.issued, c.returned, map[string]int{"主甲": 300})
 				e.submit("count", nil)
 				e.leaves("late_leave", "deceased", "主乙").Must()
-				e.W.Observe()
 				e.do(e.witness, "witness", "agree", nil)
 				if c.issued == c.returned {
 					e.do(e.street, "new_day", "submit", Object{"day": "2026-12-06"})
 				}
 				require.Equal(t, []string{"renomination"}, e.openStages())
-				e.submit("renomination", Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙")...)})
-				e.do(e.street, "revetting", "agree", nil)
+				e.renominate("主丙")
 				require.Subset(t, []string{"arrange", "place", "stand_down"}, e.openStages())
 				require.NotEmpty(t, e.openStages())
 			})

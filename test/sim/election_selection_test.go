@@ -15,10 +15,8 @@ import (
 )
 
 // send answers a stage with only the fields that it writes, as the console does.
-func (e *scriptedElection) send(by *Actor, stage, answer string, fields Object) *Response {
-	e.t.Helper()
-	defer e.W.Observe()
-	return by.Post("/tasks/"+e.open(stage).ID+"/actions", Object{"action": "answer", "answer": answer, "opinion": "已核实", "form": fields})
+func (e *scriptedElection) send(by *Actor, stage string, answer procedure.Answer, fields Object) *Response {
+	return sendAnswer(e.Case, stage, answer, reply{by: by, opinion: "已核实", form: fields})
 }
 
 // checked returns what the page is told about a form, as JSON.
@@ -45,8 +43,7 @@ func decisions(names []string, unfit, ground, reason string) Object {
 }
 
 func (e *scriptedElection) untilVetting(names ...string) {
-	e.untilRoll()
-	e.submit("roll", Object{"voters": 1000})
+	e.untilNomination()
 	e.submit("nomination", Object{"people": scriptedPeople(names...)})
 	e.to("2026-11-03")
 	e.submit("decision", nil)
@@ -55,10 +52,7 @@ func (e *scriptedElection) untilVetting(names ...string) {
 // leaves reports a withdrawal or a death from the polling day on.
 func (e *scriptedElection) leaves(stage, field, name string) *Response {
 	e.t.Helper()
-	if !e.At(stage) {
-		e.Act(e.organiser, Object{"action": "amend", "stage": stage}).Must()
-		e.W.Observe()
-	}
+	e.amend(e.organiser, stage)
 	return e.send(e.organiser, stage, "submit", Object{field: []string{name}})
 }
 
@@ -71,7 +65,6 @@ func (e *scriptedElection) candidates() []string {
 
 // writeIn holds the first ballot, in which somebody who is no candidate wins the chair.
 func (e *scriptedElection) writeIn(name string) {
-	e.closePolls()
 	var offices []Object
 	for _, c := range e.board().Ballots[0].Contests {
 		var lines []Object
@@ -85,12 +78,8 @@ func (e *scriptedElection) writeIn(name string) {
 		}
 		offices = append(offices, Object{"office": c.Office, "votes": lines})
 	}
-	for _, by := range []*Actor{e.organiser, e.witness} {
-		by.Post("/elections/"+e.Number+"/ballots/1/sheets",
-			Object{"station": "一站", "explanation": sheetExplanation, "count": Object{"issued": 850, "returned": 850, "offices": offices}}).Must()
-	}
-	e.submit("count", nil)
-	e.do(e.witness, "witness", "agree", nil)
+	e.agreeOn(Object{"station": "一站", "explanation": sheetExplanation, "count": Object{"issued": 850, "returned": 850, "offices": offices}})
+	e.confirm()
 }
 
 func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
@@ -182,8 +171,7 @@ func TestSelection_AFitWriteInIsFiled(t *testing.T) {
 
 func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
 		enter := func(returned, second, again int) *Response {
 			return e.send(e.organiser, "preselection", "submit", Object{"pre_issued": 700, "pre_returned": returned, "pre_votes": []Object{
@@ -221,8 +209,7 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 
 func TestSelection_AListWithoutAWomanIsWarnedOf(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.submit("roll", Object{"voters": 1000})
+		e.untilNomination()
 		men := append(slices.Clone(scriptedNames[:7]), "委丁")
 		require.Contains(t, e.checked(e.organiser, "nomination", Object{"people": scriptedPeople(men...)}), "election.no_woman")
 		people := scriptedPeople(scriptedNames...)
@@ -259,8 +246,7 @@ func TestSelection_OnThePollingDayTooFewAreLeft(t *testing.T) {
 		e.leaves("early_leave", "deceased", "主乙").Must()
 		require.Contains(t, e.lastNotice("投票日候选人变动"), "现在不发票")
 		require.Empty(t, e.board().Ballots)
-		e.submit("renomination", Object{"people": scriptedPeople(append([]string{"主丙"}, scriptedNames...)...)})
-		e.do(e.street, "revetting", "agree", nil)
+		e.renominate("主丙")
 		e.do(e.street, "new_day", "submit", Object{"day": "2026-11-29"})
 		e.place("一站")
 		e.to("2026-11-29")
@@ -272,11 +258,7 @@ func TestSelection_OnThePollingDayTooFewAreLeft(t *testing.T) {
 
 func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilRoll()
-		e.importRoll(append([]string{"路人", "路客"}, scriptedNames...)...)
-		e.submit("roll", Object{"voters": 10})
-		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.submit("final", Object{})
+		e.untilPlaceOnRoll("路人", "路客")
 		e.place("一站")
 		e.to("2026-11-22")
 		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", Object{"station": "一站"}).Must()
@@ -294,8 +276,7 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 
 func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, scriptedWinners)
+		e.untilElected()
 		e.leaves("late_leave", "withdrawn", "副乙").Must()
 		require.Len(t, e.notices("选举结果"), 1, "who lost changes no result")
 		require.Equal(t, []string{"review"}, e.openStages())
@@ -330,8 +311,7 @@ func TestSelection_DecliningTheSecondBallotLeadsToAFurtherNomination(t *testing.
 		e.refused(declines("委甲"), "election.runner", "委甲")
 		declines("委乙").Must()
 		require.Empty(t, e.notices("再次投票公告"))
-		e.submit("renomination", Object{"people": scriptedPeople(append([]string{"委丁"}, scriptedNames...)...)})
-		e.do(e.street, "revetting", "agree", nil)
+		e.renominate("委丁")
 		e.submit("arrange", Object{})
 		require.Contains(t, e.lastNotice("再次投票公告"), "委员（应选 1 人）：委丙、委丁")
 		e.to("2026-11-28")

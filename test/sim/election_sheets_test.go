@@ -26,17 +26,13 @@ func (e *scriptedElection) postSheet(by *Actor, n int, body Object) *Response {
 	return by.Post(fmt.Sprintf("/elections/%s/ballots/%d/sheets", e.Number, n), body)
 }
 
+// agreeOn has two people enter the same sheets once the polls of the last ballot have closed.
 func (e *scriptedElection) agreeOn(bodies ...Object) {
+	ballot := e.closePolls()
 	for _, body := range bodies {
-		e.postSheet(e.organiser, 1, body).Must()
-		e.postSheet(e.witness, 1, body).Must()
+		e.postSheet(e.organiser, ballot, body).Must()
+		e.postSheet(e.witness, ballot, body).Must()
 	}
-}
-
-func (e *scriptedElection) confirmWithoutReason() *Response {
-	r := e.witness.Post("/tasks/"+e.open("witness").ID+"/actions", Object{"action": "answer", "answer": "agree"})
-	e.W.Observe()
-	return r
 }
 
 func TestElection_NothingIsCountedBeforeThePollsClose(t *testing.T) {
@@ -85,7 +81,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.refused(choose(e.witness, "二站"), "count.ballot", "没有在等监票人确认")
 		e.submit("count", nil)
 		require.Len(t, e.board().Ballots[0].Result.Doubts, 1)
-		require.False(t, e.confirmWithoutReason().OK())
+		require.False(t, sendAnswer(e.Case, "witness", "agree", reply{by: e.witness}).OK())
 
 		e.refused(choose(e.organiser, "二站"), "count.forbidden", "监票人")
 		e.refused(choose(e.witness, "四站"), "count.station", "四站")
@@ -100,8 +96,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.do(e.witness, "witness", "object", nil) // the earlier choice has had its effect
 		require.Equal(t, []bool{false, false, false}, agreed())
 		e.agreeOn(balancedSheet("一站", 400, 380), stuffed, balancedSheet("三站", 300, 300))
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.confirm()
 		require.Contains(t, e.lastNotice("结果"), "二站的计票单有疑点，收回选票 115 张，比发出的 100 张多 15 张。录入人说明“两个票箱倒在了一起”。")
 		e.refused(choose(e.witness, "二站"), "count.ballot", "没有在等监票人确认")
 	})
@@ -114,7 +109,7 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 900, 800)), "count.doubtful", "100 张没有收回")
 		e.agreeOn(balancedSheet("一站", 810, 800))
 		e.submit("count", nil)
-		e.confirmWithoutReason().Must()
+		sendAnswer(e.Case, "witness", "agree", reply{by: e.witness}).Must()
 		require.NotContains(t, e.lastNotice("结果"), "疑点")
 	})
 }
@@ -124,14 +119,12 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 		e.untilPlace()
 		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "一站", "place": "会场"}, {"name": "流动票箱", "place": "上门", "mobile": 20}}})
 		e.to("2026-11-22")
-		e.closePolls()
 		box := balancedSheet("流动票箱", 21, 21)
 		box["explanation"] = "多去了一户"
 		e.agreeOn(balancedSheet("一站", 600, 600), box)
 		require.Contains(t, e.board().Ballots[0].Sheets[1].LeftOut, "20 人")
 		require.Empty(t, e.board().Ballots[0].Sheets[0].LeftOut)
-		e.submit("count", nil)
-		e.do(e.witness, "witness", "agree", nil)
+		e.confirm()
 		require.EqualValues(t, 600, e.board().Ballots[0].Result.Returned)
 		require.Contains(t, e.lastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，没有计入")
 	})
@@ -139,7 +132,7 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 
 func TestElection_BallotsIssuedAreComparedWithTheHandouts(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilPlaceOnRoll()
+		e.untilPlaceOnRoll("李明", "王芳")
 		e.place("一站")
 		e.to("2026-11-22")
 		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", Object{"station": "一站"}).Must()
@@ -152,7 +145,6 @@ func TestElection_BallotsIssuedAreComparedWithTheHandouts(t *testing.T) {
 func TestElection_ACandidateOnNoSheetIsListedWithoutVotes(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
-		e.closePolls()
 		var offices []Object
 		for office, name := range []string{"主甲", "副甲", "委戊"} {
 			offices = append(offices, Object{"office": []string{"chair", "vice_chair", "member"}[office], "votes": []Object{{"name": name, "for": 600}}})

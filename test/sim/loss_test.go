@@ -10,7 +10,6 @@ import (
 
 // A complaint's hold reaches the lots through their project and ends by a timer. Neither leaves an event in its sender.
 func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"lots": twoLots()})
 		_, lots := s.lots()
@@ -25,14 +24,13 @@ func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
 		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
 		r.Must()
 		s.answer(challenge, "answer", "object", nil).Must()
-		complaint, r := s.w.File(s.w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
+		complaint := mustFile(s.w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
 			Object{"purchase": s.c.Number, "challenge": challenge.Number, "by": "示例-乙", "received": s.w.Today().String(), "points": "对答复不满意。"})
-		r.Must()
 		heldAfterALoss(false)
 		s.answer(complaint, "admission", "suspend", nil).Must()
 		heldAfterALoss(true)
 		s.w.Advance(s.w.Now().AddDate(0, 0, 40))
 		heldAfterALoss(false)
-		s.awardTo(lots[1], 250_000_00, threeJudges)
+		s.awardTo(lots[1], 250_000_00)
 	})
 }

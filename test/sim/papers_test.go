@@ -9,11 +9,9 @@ import (
 
 // TestPaperInvariantsNoticeFaults reads the documents of a new purchase without a fault, and then with one for each rule.
 func TestPaperInvariantsNoticeFaults(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		w := s.w
-		c, r := w.File(s.clerk(), "purchase", s.belowLimitForm())
-		r.Must()
+		c := mustFile(s.clerk(), "purchase", s.belowLimitForm())
 		c.checkPapers(s.clerk())
 		require.Empty(t, w.violations)
 		require.Positive(t, w.coverage[paperFilled])

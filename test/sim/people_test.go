@@ -38,9 +38,7 @@ func secondPost(w *World, of *Actor, unit string, role procedure.Role, from stri
 
 func apply(w *World, by *Actor) *Case {
 	form := sampleform.AdmissionOn(w.Today(), "协助网点摸底登记", w.Communities[0].Code)
-	c, r := w.File(by, "admission", sampleform.Override(form, Object{"start": w.Today().AddDays(70).String(), "end": w.Today().AddDays(90).String()}))
-	r.Must()
-	return c
+	return mustFile(by, "admission", sampleform.Override(form, Object{"start": w.Today().AddDays(70).String(), "end": w.Today().AddDays(90).String()}))
 }
 
 // toJointReview has the application accepted and heard.

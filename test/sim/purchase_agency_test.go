@@ -14,8 +14,17 @@ import (
 	"gongzhi/procedure"
 )
 
+// answerOwnTasks has an agent answer the tasks that are given to him in person.
+func (s *scriptedTender) answerOwnTasks(agent *Actor) {
+	s.answers = func(stage string) *Actor {
+		if s.task(s.c, stage).Holder.User == agent.User {
+			return agent
+		}
+		return nil
+	}
+}
+
 func TestAgencyActsForTheBuyer(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		notice := Object{"weight": 15, "deduction": 10}
 		mandate := Object{}
@@ -24,12 +33,7 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		mandate["agency"].(Object)["until"] = until.String()
 		rival := s.w.Appoint(s.street, procedure.PurchaseAgent)
 		s.filing = mandate
-		s.answers = func(stage string) *Actor {
-			if s.task(s.c, stage).Holder.User == agent.User {
-				return agent
-			}
-			return nil
-		}
+		s.answerOwnTasks(agent)
 		s.open(notice)
 		report := s.task(s.c, "report")
 		require.Equal(t, agent.User, report.Holder.User)
@@ -61,16 +65,10 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 }
 
 func TestAgencyConductsTheTalksOfALot(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		form := Object{"lots": twoLots()}
 		agent := s.w.mandate(form, s.street)
-		s.answers = func(stage string) *Actor {
-			if s.task(s.c, stage).Holder.User == agent.User {
-				return agent
-			}
-			return nil
-		}
+		s.answerOwnTasks(agent)
 		s.announce(form)
 		notice := s.placements().Notices[2]
 		s.w.Advance(s.w.Today().End().Add(9 * time.Hour)) // it appears there a day later
@@ -84,7 +82,7 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 		firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"documents"}, "points": {"资格条件过高。"}}).mustPage()
 		s.w.Observe()
 		var letters []purchaseapi.SupplierLetter
-		agent.Get(path + "/letters").Must().Into(&letters)
+		agent.Get(path + "/letters").Into(&letters)
 		require.Len(t, letters, 1)
 		s.refused(agent.Post(path+"/letters/"+letters[0].ID, Object{}), "letter.forbidden")
 

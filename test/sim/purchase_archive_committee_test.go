@@ -3,7 +3,6 @@ package sim
 import "testing"
 
 func TestArchiveHasTheCommitteesHistory(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"deposit": 0})
 		s.answers = func(stage string) *Actor {
@@ -12,7 +11,7 @@ func TestArchiveHasTheCommitteesHistory(t *testing.T) {
 			}
 			return nil
 		}
-		s.awardTo(s.c, 900_000_00, threeJudges)
+		s.awardTo(s.c, 900_000_00)
 		index, texts := s.exported(false)
 		s.says(index, "打分和更换的经过")
 		s.says(texts, "评审人员：评一", "链接")

@@ -7,14 +7,13 @@ import (
 )
 
 func TestCorrectionOfTheNeedReachesTheContract(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		const need, correction = "为老人送餐，每周两次。", "“每周两次”更正为“每周五次”"
 		s.announce(Object{"need": need, "deposit": 0})
 		s.answer(s.c, "change", "publish", Object{"change_was": "一式两份", "change": "一式三份"}).Must()
 		require.Equal(t, need, s.c.Form()["need"])
 		s.answer(s.c, "change", "publish", Object{"change_was": "每周两次", "change": "每周五次"}).Must()
-		s.awardTo(s.c, 900_000_00, threeJudges)
+		s.awardTo(s.c, 900_000_00)
 		s.signYear(s.c, 900_000_00, "HT-1")
 		s.paper(s.c, "contract", "", correction)
 		s.says(s.openData(s.c).last(s.c.Number).Tender.String(), correction)
@@ -22,7 +21,6 @@ func TestCorrectionOfTheNeedReachesTheContract(t *testing.T) {
 }
 
 func TestCorrectionOfTheNeedReachesItsLot(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"need": "为老人送餐，每周两次。", "lots": twoLots()})
 		s.answer(s.c, "change", "publish", Object{"change_was": "每周两次", "change": "每周五次"}).Must()

@@ -17,19 +17,9 @@ import (
 
 // talksUntilTheReport plays a 磋商 that closes at an hour: four suppliers bid online, of whom the last is unqualified, and a fifth on paper.
 func (s *scriptedTender) talksUntilTheReport() {
-	w, today := s.w, s.w.Today()
-	for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview} {
-		w.Actor(s.street, role)
-	}
-	w.Actor(departmentsWith(procedure.PurchaseOffice)[0], procedure.PurchaseOffice)
-	c, r := w.File(s.clerk(), "purchase", s.purchaseForm(Object{"start": today.AddDays(10).String(), "urgent": true}))
-	r.Must()
-	s.c = c
-	s.answer(c, "need", "submit", Object{"survey": today.String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
-	for _, step := range [][2]string{{"funding", "accept"}, {"counsel", "agree"}, {"general", "agree"}, {"focused", "agree"}} {
-		s.answer(c, step[0], step[1], nil).Must()
-	}
-	s.task(c, "start")
+	fillPurchasePosts(s.w, s.street)
+	s.prepare(s.purchaseForm(Object{"start": s.w.Today().AddDays(10).String(), "urgent": true}))
+	w, c := s.w, s.c
 	day := addWorkingDays(w.Today().AddDays(21), 1)
 	s.refused(s.answer(c, "start", "publish", Object{"open": day.String(), "open_at": "25:00", "weight": 20, "deduction": 10}), "purchase.hour")
 	s.answer(c, "start", "publish", Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).Must()
@@ -60,7 +50,6 @@ func (s *scriptedTender) callFinals(until time.Time, paper ...Object) *Response 
 }
 
 func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.talksUntilTheReport()
 		w, path := s.w, "//gys/cg/"+s.c.Number
@@ -127,8 +116,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		s.firms[1].Get("/" + links[1][1]).Must()
 		require.Equal(t, http.StatusNotFound, s.firms[0].Get("/"+links[1][1]).Status)
 		require.Contains(t, s.page(0), "成交结果已经作废")
-		s.answer(s.c, "decide", "agree", nil).Must()
-		s.answer(s.c, "result", "publish", nil).Must()
+		s.award(s.c)
 		require.Contains(t, s.page(1), "贵单位成交")
 		require.Contains(t, s.page(0), "成交结果已经作废")
 	})

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
 )
@@ -27,26 +28,15 @@ func twoLots() []Object {
 
 // talksForm is the application for a 磋商 of one year.
 func (s *scriptedTender) talksForm(fields Object) Object {
-	w, from := s.w, s.w.Today().AddDays(100)
-	for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview} {
-		w.Actor(s.street, role)
-	}
-	w.Actor(departmentsWith(procedure.PurchaseOffice)[0], procedure.PurchaseOffice)
+	fillPurchasePosts(s.w, s.street)
+	from := s.w.Today().AddDays(100)
 	form := s.purchaseForm(Object{"title": "居家养老", "from": from.String(), "until": from.AddMonths(12).AddDays(-1).String(), "deposit": 9_600_00})
-	maps.Copy(form, fields)
-	return form
+	return sampleform.Override(form, fields)
 }
 
 // announce files a 磋商 and publishes its notice.
 func (s *scriptedTender) announce(fields Object) {
-	var r *Response
-	s.c, r = s.w.File(s.clerk(), "purchase", s.talksForm(fields))
-	r.Must()
-	s.answer(s.c, "need", "submit", Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
-	for _, step := range [][2]string{{"funding", "accept"}, {"counsel", "agree"}, {"intent", "publish"}, {"general", "agree"}, {"focused", "agree"}} {
-		s.answer(s.c, step[0], step[1], nil).Must()
-	}
-	s.task(s.c, "start")
+	s.prepare(s.talksForm(fields))
 	s.answer(s.c, "start", "publish", Object{"open": addWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
 }
 
@@ -58,18 +48,22 @@ func (s *scriptedTender) lots() (rows []purchaseapi.PurchaseLot, own []*Case) {
 	return rows, own
 }
 
-// awardTo opens three offers on paper and announces the first as the winner.
-func (s *scriptedTender) awardTo(c *Case, price int64, judges any) {
+// evaluate opens and scores three offers on paper, of which the first wins. Its offer may have further fields.
+func (s *scriptedTender) evaluate(c *Case, price int64, winner Object) {
 	var bidders, offers []Object
 	for i, name := range []string{"示例-甲", "示例-乙", "示例-丙"} {
 		bidders = append(bidders, Object{"name": name, "price": price + int64(i*i)*100_00, "passed": true})
 		offers = append(offers, Object{"name": name, "price": price + int64(i*i)*100_00, "points": "200"})
 	}
 	bidders[0]["code"] = scriptedFirms[0].code
+	maps.Copy(offers[0], winner)
 	s.answer(c, "open", "submit", Object{"bidders": bidders}).Must()
-	s.answer(c, "report", "submit", Object{"offers": offers, "judges": judges}).Must()
-	s.answer(c, "decide", "agree", nil).Must()
-	s.answer(c, "result", "publish", nil).Must()
+	s.answer(c, "report", "submit", Object{"offers": offers, "judges": threeJudges}).Must()
+}
+
+func (s *scriptedTender) awardTo(c *Case, price int64) {
+	s.evaluate(c, price, nil)
+	s.award(c)
 }
 
 var threeJudges = []Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}
@@ -84,7 +78,6 @@ func (s *scriptedTender) challengeOnPaper(number, about string) (*Case, *Respons
 }
 
 func TestLotsAndRenewalsAreChecked(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		changed := func(field string, value any) Object {
 			lots := twoLots()
@@ -116,7 +109,6 @@ func TestLotsAndRenewalsAreChecked(t *testing.T) {
 }
 
 func TestLotsGoOnByThemselves(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"lots": twoLots()})
 		_, lots := s.lots()
@@ -147,7 +139,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		s.says(s.openData(s.c).last(s.c.Number).Tender.String(), `"amount":940000.00`, "回访每月两次。", "截止和开启时间现为", "第 2 包\\n更正内容：本包的价格分改为 25 分。",
 			`"awardCriteria":"ratedCriteria"`, "/gys/cg/"+s.c.Number, "/gys/cg/"+baths.Number)
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Tender.String(), "enderers")
-		s.awardTo(meals, 650_000_00, threeJudges)
+		s.awardTo(meals, 650_000_00)
 		s.refused(s.withdraw(s.c), "case.sealed")
 		require.NotNil(t, meals.Waiting("remedy"))
 		s.answer(challenge, "answer", "object", nil).Must()
@@ -192,7 +184,6 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 }
 
 func TestLotsEndWithTheirProject(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"lots": twoLots()})
 		_, lots := s.lots()
@@ -211,25 +202,21 @@ func TestLotsEndWithTheirProject(t *testing.T) {
 	})
 }
 
-// signYear signs a contract of one part, and registers it.
-func (s *scriptedTender) signYear(c *Case, price int64, number string) (book string) {
+// signYear signs a contract of one part, registers it, and returns the path of its entries.
+func (s *scriptedTender) signYear(c *Case, price int64, number string) (entries string) {
 	s.answer(c, "signed", "submit", Object{"parts": []Object{{"day": c.Form()["until"], "price": price}}}).Must()
 	s.answer(c, "contract_notice", "publish", nil).Must()
 	s.answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
 	require.Contains(s, announced.Tag, "contract")
 	s.says(announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice", `"dateSigned":"`+s.w.Today().String())
-	var awaited []struct{ Terms Object }
-	var registered struct{ ID string }
-	s.clerk().Get("/contracts/awaited").Into(&awaited)
-	maps.Copy(awaited[0].Terms, Object{"number": number, "pay_within": 30})
-	s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&registered)
+	entries = entriesOf(s.registerContract(Object{"number": number, "pay_within": 30}))
 	var before, after []struct{ ID string }
 	continued := s.openData(c).last(c.Number)
 	require.NoError(s, errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
 	require.Equal(s, before, after, "the register continues the contract of the notice")
 	s.says(continued.Contracts.String(), number, `"status":"scheduled"`)
-	return registered.ID
+	return entries
 }
 
 // renewal answers the question when it comes, and returns the case of the next year.
@@ -249,17 +236,16 @@ func (s *scriptedTender) renewal(c *Case) *Case {
 }
 
 func TestRenewalYearByYear(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(Object{"renewals": 2, "steady": true, "deposit": 0})
-		s.awardTo(s.c, 900_000_00, threeJudges)
+		s.awardTo(s.c, 900_000_00)
 		s.signYear(s.c, 900_000_00, "HT-1")
 		second := s.renewal(s.c)
 		s.clerk().Post("/cases/"+second.Number+"/forecast", Object{}).Must()
 		s.refused(s.answer(second, "signed", "submit", Object{"parts": []Object{{"day": second.Form()["until"], "price": 900_000_01}}}), "purchase.renewal_price")
 		s.refused(s.answer(second, "signed", "submit", Object{"contract_no": "ht-1", "parts": []Object{{"day": second.Form()["until"], "price": 880_000_00}}}), "purchase.contract_no")
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess", "the renewal is not public yet")
-		book := s.signYear(second, 880_000_00, "HT-2")
+		entries := s.signYear(second, 880_000_00, "HT-2")
 		first, renewed := s.openData(s.c).last(s.c.Number), s.openData(second).last(second.Number)
 		s.says(first.Tender.String(), "最多续签 2 次")
 		s.says(first.Contracts.String(), "renewalProcess", renewed.OCID)
@@ -275,7 +261,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		// The third year is not signed when the second ends early.
 		third := s.renewal(second)
 		require.True(t, strings.HasSuffix(third.Case.Title, "居家养老（第 3 年续签）"))
-		s.clerk().Post("/contracts/"+book+"/entries", Object{"termination": Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"}}).Must()
+		s.clerk().Post(entries, Object{"termination": Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"}}).Must()
 		s.refused(s.answer(third, "signed", "submit", Object{"parts": []Object{{"day": third.Form()["until"], "price": 900_000_00}}}), "purchase.renewal")
 		s.answer(second, "termination", "submit", Object{}).Must()
 		require.Contains(t, third.Case.Result, "已经提前解除，不再续签")
@@ -283,17 +269,15 @@ func TestRenewalYearByYear(t *testing.T) {
 }
 
 func TestWithdrawalRecallsDeposits(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		for deposit, copies := range map[int64]int{9_600_00: 2, 0: 0} {
 			s.announce(Object{"deposit": deposit, "title": fmt.Sprint("助餐服务", deposit)})
 			s.withdraw(s.c).Must()
-			s.w.Observe()
 			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool { return !strings.Contains(c.Why, "保证金请在") })
 			require.Len(t, told, copies)
 
 			var days caseapi.CaseDays
-			s.clerk().Get("/cases/" + s.c.Number + "/days").Must().Into(&days)
+			s.clerk().Get("/cases/" + s.c.Number + "/days").Into(&days)
 			end := days.Line[len(days.Line)-1]
 			require.Equal(t, []any{s.w.Today(), s.c.Case.Result, deposit > 0}, []any{end.Day, end.Title, strings.Contains(end.Risk, "保证金")})
 			require.False(t, slices.ContainsFunc(days.Line, func(m cases.DayMark) bool { return m.Stage == "signed" }))

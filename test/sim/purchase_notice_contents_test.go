@@ -2,7 +2,6 @@ package sim
 
 import (
 	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -13,7 +12,6 @@ import (
 )
 
 func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		places, rows := s.w.CommunitiesOf(s.street), twoLots()
 		rows[0]["communities"] = []string{places[1].Code}
@@ -36,7 +34,7 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.answer(challenge, "answer", "object", nil).Must()
 		s.paper(challenge, "challenge_reply", "", "项目编号 "+project.Number)
 
-		s.awardTo(s.c, 650_000_00, threeJudges)
+		s.awardTo(s.c, 650_000_00)
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		s.task(s.c, "signed")
 		today := s.w.Today().String()
@@ -46,13 +44,9 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		require.Regexp(t, "(?s)履约"+ownPlace+".*服务时间：[^\n]*\n服务"+ownPlace, page)
 		require.NotContains(t, page, "已经解除")
 
-		var awaited []struct{ Terms Object }
-		var book struct{ ID string }
-		s.clerk().Get("/contracts/awaited").Into(&awaited)
-		awaited[0].Terms["pay_within"], awaited[0].Terms["number"] = 30, "HT-1"
-		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		entries := entriesOf(s.registerContract(Object{"number": "HT-1", "pay_within": 30}))
 		s.paper(s.c, "acceptance", "", project.Number)
-		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业"}}).Must()
+		s.clerk().Post(entries, Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业"}}).Must()
 		s.answer(s.c, "termination", "submit", Object{}).Must()
 		s.says(s.public("/cg/"+s.c.Number), "合同解除 · ")
 		s.answer(s.c, "bond_winner", "submit", nil).Must()
@@ -62,23 +56,16 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		require.NotContains(t, page, "示例-甲，650,000.00 元")
 		require.NotContains(t, page, "意见见附件")
 		var linked struct{ Family record.Family }
-		s.clerk().Get("/cases/" + project.Number).Must().Into(&linked)
+		s.clerk().Get("/cases/" + project.Number).Into(&linked)
 		require.NotEmpty(t, linked.Family.Children[0].StateName)
 	})
 }
 
 func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		const ended, refund = "这个项目已经终止", "应当退还的保证金"
 		s.announce(nil)
-		f := scriptedFirms[0]
-		firm := s.w.Stranger(f.code)
-		s.firms = append(s.firms, firm)
-		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {"示例-联系人"}, "phone": {"010-5550100"},
-			"password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
-		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
-		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "900000", "statement": "每日送餐。"}, File{Field: "files", Name: "方案.txt", Content: []byte("方案")}).Must()
+		s.bidOnline(0, "900000")
 		require.NotContains(t, s.says(s.page(0), "开启以后，对方")+s.public("/cg/"+s.c.Number), ended)
 		require.NotContains(t, s.says(s.public("/cg/"+s.c.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
 		s.withdraw(s.c).Must()
@@ -96,22 +83,14 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 }
 
 func TestWinnersDeclarationIsPublic(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.announce(nil)
-		var bidders, offers []Object
-		for i, name := range []string{"示例-甲", "示例-乙", "示例-丙"} {
-			bidders = append(bidders, Object{"name": name, "price": 900_000_00 + i*i*100_00, "passed": true})
-			offers = append(offers, Object{"name": name, "price": 900_000_00 + i*i*100_00, "points": "200"})
-		}
-		bidders[0]["code"], offers[0]["small"], offers[0]["declared"] = scriptedFirms[0].code, true, "小型企业"
-		s.answer(s.c, "open", "submit", Object{"bidders": bidders}).Must()
-		s.answer(s.c, "report", "submit", Object{"offers": offers, "judges": threeJudges}).Must()
+		s.evaluate(s.c, 900_000_00, Object{"small": true, "declared": "小型企业"})
 		s.answer(s.c, "decide", "agree", nil).Must()
 		task := "/tasks/" + s.task(s.c, "result").ID
 		s.says(string(s.clerk().Post(task+"/check", Object{"form": s.c.Form()}).Must().Body), "purchase.declaration_file")
 		var declaration struct{ ID string }
-		s.clerk().Upload("/attachments", nil, File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).Must().Into(&declaration)
+		s.clerk().Upload("/attachments", nil, File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).Into(&declaration)
 		other := s.clerk().Attach()
 		s.clerk().Post(task+"/actions", Object{"action": "answer", "answer": "publish", "files": []string{declaration.ID, other}}).Must()
 		path := "/cg/" + s.c.Number + "/notices/"
@@ -124,11 +103,10 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 }
 
 func TestReplacedResultIsMarked(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		const void, returned = "已作废：质疑或者投诉成立", "登记退还"
 		s.announce(nil)
-		s.awardTo(s.c, 900_000_00, threeJudges)
+		s.awardTo(s.c, 900_000_00)
 		task := func(stage string) string { return string(s.clerk().Get("/tasks/" + s.task(s.c, stage).ID).Must().Body) }
 		require.NotContains(t, task("bond_losers"), returned)
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
@@ -137,8 +115,7 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		challenge, r := s.challengeOnPaper(s.c.Number, "outcome")
 		r.Must()
 		s.answer(challenge, "answer", "next", nil).Must()
-		s.answer(s.c, "decide", "agree", nil).Must()
-		s.answer(s.c, "result", "publish", nil).Must()
+		s.award(s.c)
 		page := s.says(s.public("/cg/"+s.c.Number), void, "（已作废）", "\n质疑或者投诉成立，")
 		require.Equal(t, 1, strings.Count(page, void))
 		s.says(s.public(""), "结果公告（已作废）", "结果公告</b>")

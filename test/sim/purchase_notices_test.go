@@ -15,12 +15,11 @@ func (s *scriptedTender) public(path string) string {
 }
 
 func (s *scriptedTender) placements() (list purchaseapi.CasePlacements) {
-	s.clerk().Get("/cases/" + s.c.Number + "/placements").Must().Into(&list)
+	s.clerk().Get("/cases/" + s.c.Number + "/placements").Into(&list)
 	return list
 }
 
 func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.filing = Object{"contact": Object{"name": "示例-周六", "phone": "010-5550123", "address": "梧桐路 1 号"}}
 		seen := map[string]string{}
@@ -78,11 +77,8 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 }
 
 func TestHearingIsListedWhileItRuns(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
-		var r *Response
-		s.c, r = s.w.File(s.clerk(), "purchase", s.belowLimitForm())
-		r.Must()
+		s.c = mustFile(s.clerk(), "purchase", s.belowLimitForm())
 		require.Contains(t, s.public(""), "<h2>需求征求意见</h2>")
 		require.Contains(t, s.public("/cg/"+s.c.Number), "每周一次。")
 		s.clerk().Post("/cases/"+s.c.Number+"/actions", Object{"action": "withdraw", "opinion": "不买了"}).Must()
@@ -92,7 +88,6 @@ func TestHearingIsListedWhileItRuns(t *testing.T) {
 }
 
 func TestContractAndItsChangeArePublished(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		s.answer(s.c, "report", "submit", scriptedReport(func(Object, []Object) {})).Must()
@@ -116,12 +111,9 @@ func TestContractAndItsChangeArePublished(t *testing.T) {
 		}
 		require.Equal(t, 1, public)
 
-		var awaited []struct{ Terms Object }
-		var book struct{ ID string }
-		s.clerk().Get("/contracts/awaited").Into(&awaited)
-		require.Equal(t, "HT-9", awaited[0].Terms["number"])
-		awaited[0].Terms["pay_within"] = 30
-		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		var book contractView
+		s.registerContract(Object{"pay_within": 30}).Into(&book)
+		require.Equal(t, "HT-9", book.Terms.Number)
 		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"supplement": Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加",
 			"milestone": Object{"name": "追加", "due": until, "items": []Object{{"name": "助浴", "fen": 1_000_000}}}}}).Must()
 		s.answer(s.c, "contract_change", "publish", nil).Must()

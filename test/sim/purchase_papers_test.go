@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"io"
-	"maps"
 	"net/http"
 	"strings"
 	"testing"
@@ -36,7 +35,7 @@ func (s *scriptedTender) draft(kind, stage string, form Object, words ...string)
 	s.Helper()
 	s.task(s.c, stage)
 	var made purchaseapi.DraftedDocument
-	s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", Object{"kind": "purchase." + kind, "stage": stage, "form": form}).Must().Into(&made)
+	s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", Object{"kind": "purchase." + kind, "stage": stage, "form": form}).Into(&made)
 	return s.says(documenttest.TextOf(s, made.Word), append(words, "草稿")...)
 }
 
@@ -62,7 +61,6 @@ func (s *scriptedTender) exported(redacted bool) (index, texts string) {
 }
 
 func TestPurchasePapers_FollowTheRecord(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10, "open_at": "09:30"})
 		published := s.paper(s.c, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%", "09:30", "视为串通", "合同草案")
@@ -95,8 +93,7 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		s.firms[1].Get(issued + "award_letter/1-1").Must()
 		require.Equal(t, http.StatusNotFound, s.firms[0].Get(issued+"award_letter/1-1").Status, "its namesake has lost")
 		s.answer(s.c, "signed", "declined", nil).Must()
-		s.answer(s.c, "decide", "agree", nil).Must()
-		s.answer(s.c, "result", "publish", nil).Must()
+		s.award(s.c)
 		s.paper(s.c, "award_letter", "&id=1-1", "已作废：供应商没有签订合同", "2,390,000.00")
 		require.NotContains(t, s.paper(s.c, "award_letter", "&id=1-2", "2,480,000.00"), "作废")
 
@@ -121,11 +118,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		require.Equal(t, opening, s.paper(s.c, "opening", ""))
 		require.Equal(t, published, s.paper(s.c, "solicitation", ""), "the term has moved since")
 
-		var awaited []struct{ Terms Object }
 		var book struct{ ID string }
-		s.clerk().Get("/contracts/awaited").Into(&awaited)
-		maps.Copy(awaited[0].Terms, Object{"number": "HT-7", "pay_within": 30})
-		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
+		s.registerContract(Object{"number": "HT-7", "pay_within": 30}).Into(&book)
 		s.paper(s.c, "acceptance", "", "草稿", "□合格")
 		s.w.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
 		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"acceptance": Object{"milestone": 1, "day": s.w.Today().String(), "asked": 20, "satisfied": 18, "opinion": "送餐常常晚到",
@@ -147,7 +141,6 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 }
 
 func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[0]["void"], o[0]["proof"] = true, "没有盖章" })).Must()

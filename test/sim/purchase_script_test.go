@@ -1,14 +1,12 @@
 package sim
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
-	"slices"
 	"testing"
 	"time"
 
@@ -41,6 +39,7 @@ var scriptedFirms = []struct {
 
 func playTender(t *testing.T, script func(s *scriptedTender)) {
 	t.Helper()
+	t.Parallel()
 	model := Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}}
 	r := playScript(t, scriptSeed, model, func(w *World) { script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code}) })
 	require.NotEmpty(t, r.Cases, "no case was filed")
@@ -53,8 +52,8 @@ func (s *scriptedTender) task(c *Case, stage string) cases.TaskView {
 	s.Helper()
 	for range 60 {
 		s.w.Observe()
-		if at := slices.IndexFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Stage == stage }); at >= 0 {
-			return c.OpenTasks()[at]
+		if c.At(stage) {
+			return openTask(c, stage)
 		}
 		s.w.Advance(s.w.Today().End().Add(9 * time.Hour))
 	}
@@ -62,23 +61,15 @@ func (s *scriptedTender) task(c *Case, stage string) cases.TaskView {
 	return cases.TaskView{}
 }
 
-// answer sends an answer; with fields, it sends the whole form too.
-func (s *scriptedTender) answer(c *Case, stage, answer string, fields Object) *Response {
+// answer waits for a stage and answers it; with fields, it sends the whole form too.
+func (s *scriptedTender) answer(c *Case, stage string, answer procedure.Answer, fields Object) *Response {
 	s.Helper()
-	t := s.task(c, stage)
-	by := s.w.Actor(t.Holder.Unit, t.Holder.Role)
+	s.task(c, stage)
+	r := reply{opinion: "意见见附件。", form: wholeForm(c, fields), attach: true}
 	if s.answers != nil {
-		by = cmp.Or(s.answers(stage), by)
+		r.by = s.answers(stage)
 	}
-	body := Object{"action": "answer", "answer": answer, "opinion": "意见见附件。", "files": []string{by.Attach()}}
-	if fields != nil {
-		form := c.Form()
-		maps.Copy(form, fields)
-		body["form"] = form
-	}
-	r := by.Post("/tasks/"+t.ID+"/actions", body)
-	s.w.Observe()
-	return r
+	return sendAnswer(c, stage, answer, r)
 }
 
 func (s *scriptedTender) refused(r *Response, code string) {
@@ -96,38 +87,77 @@ func (s *scriptedTender) belowLimitForm() Object {
 	return s.purchaseForm(Object{"title": "助浴服务", "item": "助浴", "need": "每周一次。", "budget": 5_000_000, "channel": "below_limit"})
 }
 
+// fillPurchasePosts appoints whoever a purchase needs beside the clerk.
+func fillPurchasePosts(w *World, street string) {
+	for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview} {
+		w.Actor(street, role)
+	}
+	w.Actor(departmentsWith(procedure.PurchaseOffice)[0], procedure.PurchaseOffice)
+}
+
+// prepare files a purchase, and plays it until its notice is due. An urgent one announces no intention.
+func (s *scriptedTender) prepare(form Object) {
+	s.c = mustFile(s.clerk(), "purchase", form)
+	s.answer(s.c, "need", "submit", Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
+	s.answer(s.c, "funding", "accept", nil).Must()
+	s.answer(s.c, "counsel", "agree", nil).Must()
+	if form["urgent"] != true {
+		s.answer(s.c, "intent", "publish", nil).Must()
+	}
+	s.answer(s.c, "general", "agree", nil).Must()
+	s.answer(s.c, "focused", "agree", nil).Must()
+	s.task(s.c, "start")
+}
+
+// bidOnline has one of scriptedFirms register and hand in an offer.
+func (s *scriptedTender) bidOnline(i int, price string) {
+	f := scriptedFirms[i]
+	firm, contact := s.w.Stranger(f.code), "示例-联系人"+f.code[:2]
+	if s.oneContact {
+		contact = "示例-岑联"
+	}
+	firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {contact}, "phone": {"010-555" + f.price},
+		"password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
+	firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
+	firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": price, "statement": "每日送餐。"}, s.offerFiles(firm, f.code)...).Must()
+	s.firms = append(s.firms, firm)
+}
+
+// award confirms the first in the ranking, and publishes the result.
+func (s *scriptedTender) award(c *Case) {
+	s.answer(c, "decide", "agree", nil).Must()
+	s.answer(c, "result", "publish", nil).Must()
+}
+
+// registerContract registers the contract that is awaited, with some of its terms replaced.
+func (s *scriptedTender) registerContract(terms Object) *Response {
+	var awaited []struct{ Terms Object }
+	s.clerk().Get("/contracts/awaited").Into(&awaited)
+	return s.clerk().Post("/contracts", sampleform.Override(awaited[0].Terms, terms))
+}
+
+// entriesOf returns the path of the entries of a contract that has been registered.
+func entriesOf(registered *Response) string {
+	var book struct{ ID string }
+	registered.Into(&book)
+	return "/contracts/" + book.ID + "/entries"
+}
+
 // open goes from the filing to the opening: two namesakes bid online, and a third supplier on paper.
 func (s *scriptedTender) open(scoring Object) {
 	w, today := s.w, s.w.Today()
-	for unit, roles := range map[string][]procedure.Role{s.street: {procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview}, departmentsWith(procedure.PurchaseOffice)[0]: {procedure.PurchaseOffice}} {
-		for _, role := range roles {
-			w.Actor(unit, role)
-		}
-	}
+	fillPurchasePosts(s.w, s.street)
 	form := s.purchaseForm(Object{"from": today.AddDays(-200).String(), "until": today.AddDays(100).String(), "budget": 260_000_000,
 		"channel": "tender", "need": "送餐、助浴。"})
 	maps.Copy(form, s.filing)
 	_, r := w.File(s.clerk(), "purchase", form)
 	s.refused(r, "purchase.term_early")
 	form["from"], form["until"] = today.AddDays(50).String(), today.AddDays(350).String()
-	s.c, r = w.File(s.clerk(), "purchase", form)
-	r.Must()
-	s.answer(s.c, "need", "submit", Object{"survey": today.String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
-	for _, step := range [][2]string{{"funding", "accept"}, {"counsel", "agree"}, {"intent", "publish"}, {"general", "agree"}, {"focused", "agree"}} {
-		s.answer(s.c, step[0], step[1], nil).Must()
-	}
-	s.task(s.c, "start")
+	s.prepare(form)
 	scoring["open"] = w.Today().AddDays(30).String()
 	s.answer(s.c, "start", "publish", scoring).Must()
-	for _, f := range scriptedFirms {
-		firm, contact := w.Stranger(f.code), "示例-联系人"+f.code[:2]
-		if s.oneContact {
-			contact = "示例-岑联"
-		}
-		firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {contact}, "phone": {"010-555" + f.price}, "password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
-		firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
-		firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": f.price, "statement": "每日送餐。"}, s.offerFiles(firm, f.code)...).Must()
-		s.firms = append(s.firms, firm)
+	for i, f := range scriptedFirms {
+		s.bidOnline(i, f.price)
 	}
 	paper := Object{"name": "示例-邻里家政", "price": 256_000_000, "passed": true}
 	s.refused(s.answer(s.c, "open", "submit", Object{"bidders": []Object{{"name": "示例-安康养老", "passed": true}, paper}}), "purchase.ambiguous")
@@ -190,7 +220,6 @@ func (s *scriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *
 }
 
 func TestTenderFromTheNoticeToTheContract(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		require.Contains(t, s.page(0), "价格 15 分")
@@ -243,18 +272,14 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 			require.Contains(t, s.page(1), words)
 		}
 
-		var awaited []struct{ Terms Object }
-		var book struct{ ID string }
-		s.clerk().Get("/contracts/awaited").Into(&awaited)
 		var papers any
-		s.clerk().Get("/cases/" + s.c.Number + "/documents").Must().Into(&papers)
+		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
 		require.Contains(t, fmt.Sprint(papers), "登记合同以后")
-		maps.Copy(awaited[0].Terms, Object{"number": "HT-1", "pay_within": 30})
-		s.clerk().Post("/contracts", awaited[0].Terms).Must().Into(&book)
-		s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"termination": Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"}}).Must()
+		entries := entriesOf(s.registerContract(Object{"number": "HT-1", "pay_within": 30}))
+		s.clerk().Post(entries, Object{"termination": Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"}}).Must()
 		s.w.Observe()
 		require.True(t, s.c.At("termination"), "the entry in the book opens it")
-		s.clerk().Get("/cases/" + s.c.Number + "/documents").Must().Into(&papers)
+		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
 		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
 		s.refused(s.answer(s.c, "termination", "submit", Object{"terminated_on": s.w.Today().String()}), "purchase.terminated_on")
 		s.answer(s.c, "termination", "submit", Object{}).Must()
@@ -268,7 +293,6 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 
 // A client of an earlier release sends the scoring rules with the report.
 func TestTenderWithScoringSentLate(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{})
 		require.NotContains(t, s.settledAt("report"), "weight")
@@ -282,7 +306,6 @@ func TestTenderWithScoringSentLate(t *testing.T) {
 }
 
 func TestTenderWithTwoValidOffersFails(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[2]["void"], o[2]["proof"] = true, "没有盖章" })).Must()

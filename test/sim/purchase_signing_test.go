@@ -1,36 +1,26 @@
 package sim
 
 import (
-	"maps"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/sampleform"
 )
 
 func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		sign := func(fields Object) *Response {
 			s.task(s.c, "signed")
 			signing := Object{"signed_on": s.w.Today().String(), "parts": []Object{{"day": s.c.Form()["until"], "price": 500_000_00}}}
-			maps.Copy(signing, fields)
-			return s.answer(s.c, "signed", "submit", signing)
-		}
-		register := func(fields Object) *Response {
-			var awaited []struct{ Terms Object }
-			s.clerk().Get("/contracts/awaited").Into(&awaited)
-			maps.Copy(awaited[0].Terms, fields)
-			return s.clerk().Post("/contracts", awaited[0].Terms)
+			return s.answer(s.c, "signed", "submit", sampleform.Override(signing, fields))
 		}
 		payAdvance := func(registered *Response) *Response {
-			var book struct{ ID string }
-			registered.Must().Into(&book)
-			return s.clerk().Post("/contracts/"+book.ID+"/entries", Object{"payment": Object{"milestone": 1, "fen": 1_00, "day": s.w.Today().String(), "voucher": book.ID}})
+			return s.clerk().Post(entriesOf(registered), Object{"payment": Object{"milestone": 1, "fen": 1_00, "day": s.w.Today().String(), "voucher": s.c.Number}})
 		}
 		s.announce(Object{"deposit": 0})
-		s.awardTo(s.c, 500_000_00, threeJudges)
+		s.awardTo(s.c, 500_000_00)
 		s.refused(sign(Object{"advance": 500_000_00}), "purchase.advance")
 		s.refused(sign(Object{"advance": 0, "pay_within": 61}), "purchase.pay_within")
 		require.False(t, sign(Object{"performance_bond": 50_000_01}).OK())
@@ -41,17 +31,14 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 
 		bond := []Object{{"kind": "performance", "fen": 20_000_00, "due": s.c.Form()["until"]}}
 		for _, differs := range []Object{{"bonds": bond, "pay_within": 30}, {"bonds": bond, "number": "HT-2"}, {"bonds": []Object{}}} {
-			r := register(differs)
-			s.refused(r, "contract.purchase")
+			s.refused(s.registerContract(differs), "contract.purchase")
 		}
-		r := register(Object{"bonds": bond})
+		r := s.registerContract(Object{"bonds": bond})
 		payAdvance(r).Must()
 		require.Equal(t, signed, s.paper(s.c, "contract", ""))
 
-		var book struct{ ID string }
-		r.Into(&book)
 		s.w.Advance(from.AddDays(11).Start())
-		entries, today := "/contracts/"+book.ID+"/entries", s.w.Today().String()
+		entries, today := entriesOf(r), s.w.Today().String()
 		s.clerk().Post(entries, Object{"acceptance": Object{"milestone": 2, "day": today, "asked": 20, "satisfied": 18, "opinion": "满意", "items": []Object{{"item": 1, "verdict": "passed"}}}}).Must()
 		end := func(earned int64) *Response {
 			return s.clerk().Post(entries, Object{"termination": Object{"ground": "refusal", "day": today, "why": "来函停业", "earned": earned}})
@@ -60,10 +47,10 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		require.Contains(t, string(end(60_000_00).Must().Body), "结算 100,000.00 元")
 
 		s.announce(Object{"deposit": 0, "title": "助浴服务", "item": "助浴"})
-		s.awardTo(s.c, 500_000_00, threeJudges)
+		s.awardTo(s.c, 500_000_00)
 		sign(Object{"contract_no": "HT-2"}).Must()
 		item := func(fen int64) []Object { return []Object{{"name": "助浴", "fen": fen}} }
-		r = register(Object{"pay_within": 30, "milestones": []Object{
+		r = s.registerContract(Object{"pay_within": 30, "milestones": []Object{
 			{"name": "预付款", "due": s.c.Form()["from"], "advance": true, "items": item(300_000_00)}, {"name": "全年", "due": s.c.Form()["until"], "items": item(200_000_00)}}})
 		s.refused(payAdvance(r), "contract.second")
 	})

@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/server/definitions"
 )
 
 func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
@@ -41,14 +40,10 @@ func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 
 func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
 	story(t, func(w *World) {
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", Object{"template": "report"}).Into(&v)
-		require.True(t, w.publish(v))
+		v := w.publishTemplate("report")
 		community, desk := w.Communities[0].Code, w.unitsFor(procedure.Hotline)[0]
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, desk, procedure.Hotline)
-		w.fileAsResident(v.Kind, Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community, "place": "3 号楼", "phone": "13800000000"}).Must()
-		w.Observe()
-		c := w.Cases[0]
+		c := fileOnline(w, v.Kind, Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community, "place": "3 号楼", "phone": "13800000000"})
 		say(worker, c.OpenTasks()[0].ID, "solved").Must()
 		task := c.OpenTasks()[0]
 		require.Equal(t, "callback", task.Stage)
@@ -67,9 +62,7 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 	story(t, func(w *World) {
 		by := w.Actor(social, procedure.AdmissionOffice)
 		revise := func(changes ...Object) *Case {
-			c, r := w.File(by, "revision", Object{"title": "清单调整", "why": "社区反映", "changes": changes})
-			r.Must()
-			return c
+			return mustFile(by, "revision", Object{"title": "清单调整", "why": "社区反映", "changes": changes})
 		}
 		change := func(op, no, title string) Object {
 			return Object{"op": op, "item": Object{"no": no, "title": title, "kind": "assist"}}

@@ -6,15 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/server/admin"
 )
 
 // adoptRules has the administrator propose the district's next rules, and the auditor confirm them.
 func adoptRules(w *World, choices Object) {
 	var v admin.DistrictRules
-	w.Admin.Get("/rules").Must().Into(&v)
-	w.Admin.Post("/rules/proposal", Object{"base": v.Version, "choices": choices, "reason": "区里发了新文件"}).Must().Into(&v)
+	w.Admin.Get("/rules").Into(&v)
+	w.Admin.Post("/rules/proposal", Object{"base": v.Version, "choices": choices, "reason": "区里发了新文件"}).Into(&v)
 	w.Auditor.Post("/remedies/"+v.Proposal.ID+"/confirm", Object{"reason": "已核对文件"}).Must()
 }
 
@@ -51,14 +50,11 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 				today := w.Today()
 				form := sampleform.Override(sampleform.Purchase(today, scriptedCommunity),
 					Object{"budget": 500_000_00, "channel": c.other, "start": today.AddDays(60).String()})
-				for _, role := range []procedure.Role{procedure.StreetHead, procedure.StreetCounsel, procedure.PurchaseReview} {
-					w.Actor(e.street.Unit, role)
-				}
+				fillPurchasePosts(w, e.street.Unit)
 				_, r := w.File(e.street, "purchase", form)
 				e.refused(r, "rules.channel_not_admitted", c.refusal)
 				form["channel"] = c.channel
-				purchase, r := w.File(e.street, "purchase", form)
-				r.Must()
+				purchase := mustFile(e.street, "purchase", form)
 
 				if c.local {
 					adoptRules(w, Object{"settings": []Object{}})

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -89,5 +91,58 @@ func stepUntil(c *Case, reached func() bool) {
 // stepTo plays one case until a stage is open.
 func stepTo(c *Case, stage string) *Case {
 	stepUntil(c, func() bool { return c.At(stage) })
+	return c
+}
+
+// openTask returns the first open task of a stage.
+func openTask(c *Case, stage string) cases.TaskView {
+	for _, task := range c.OpenTasks() {
+		if task.Stage == stage {
+			return task
+		}
+	}
+	c.W.Fatalf("script.stage", c.Number, "no task of %s is open: %s", stage, c.Sentence.Text)
+	return cases.TaskView{}
+}
+
+// reply is who gives an answer, and with what. Empty members are not sent.
+type reply struct {
+	by      *Actor // nil: a holder of the task's post
+	opinion string
+	form    Object
+	attach  bool // a new file
+}
+
+// sendAnswer answers the first open task of a stage.
+func sendAnswer(c *Case, stage string, answer procedure.Answer, r reply) *Response {
+	task := openTask(c, stage)
+	if r.by == nil {
+		r.by = c.W.Actor(task.Holder.Unit, task.Holder.Role)
+	}
+	body := Object{"action": procedure.ActAnswer, "answer": answer}
+	if r.opinion != "" {
+		body["opinion"] = r.opinion
+	}
+	if r.form != nil {
+		body["form"] = r.form
+	}
+	if r.attach {
+		body["files"] = []string{r.by.Attach()}
+	}
+	return act(r.by, task.ID, body)
+}
+
+// wholeForm returns the form in force with some fields replaced, as released clients send it. Without fields it is nil.
+func wholeForm(c *Case, fields Object) Object {
+	if fields == nil {
+		return nil
+	}
+	return sampleform.Override(c.Form(), fields)
+}
+
+// mustFile files an application that must be accepted.
+func mustFile(by *Actor, kind procedure.Kind, form any) *Case {
+	c, r := by.w.File(by, kind, form)
+	r.Must()
 	return c
 }

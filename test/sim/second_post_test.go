@@ -60,8 +60,7 @@ func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
 	story(t, func(w *World) {
 		community := w.Communities[0]
 		filer := w.Appoint(community.Code, procedure.PartySecretary)
-		c, r := w.File(filer, "party", Object{"term": 5, "day": w.Today().AddDays(50), "seats": 5})
-		r.Must()
+		c := mustFile(filer, "party", Object{"term": 5, "day": w.Today().AddDays(50), "seats": 5})
 		clerk, secretary := only(w, community.Parent, procedure.StreetOffice), only(w, community.Code, procedure.PartySecretary)
 		fill := (&partyRun{Case: c}).answer // without rare events
 		c.driver.Answer = func(t *Turn) {

@@ -69,14 +69,11 @@ func TestSmallPurchase_KeepsTheNoteOfAnAbandonedAcceptance(t *testing.T) {
 
 // register begins the book of a signed purchase, with other milestones if any are given.
 func (s scriptedSmall) register(l *ledger, milestones []Object) {
-	var awaited []struct{ Terms Object }
-	s.clerk().Get("/contracts/awaited").Into(&awaited)
-	terms := awaited[0].Terms
-	terms["number"], terms["pay_within"], terms["provider"] = "HT-1", 30, Object{"name": l.provider.name, "code": l.provider.code}
+	terms := Object{"number": "HT-1", "pay_within": 30, "provider": Object{"name": l.provider.name, "code": l.provider.code}}
 	if milestones != nil {
 		terms["milestones"] = milestones
 	}
-	s.clerk().Post("/contracts", terms).Must().Into(&l.view)
+	s.registerContract(terms).Into(&l.view)
 }
 
 func TestSmallPurchase_AdvanceIsReviewed(t *testing.T) {
@@ -96,8 +93,8 @@ func TestSmallPurchase_AdvanceIsReviewed(t *testing.T) {
 }
 
 func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
-	for _, end := range []string{"paid", "ended"} {
-		t.Run(end, func(t *testing.T) {
+	for _, end := range []procedure.Answer{"paid", "ended"} {
+		t.Run(string(end), func(t *testing.T) {
 			playSmall(t, func(s scriptedSmall) {
 				c := s.displayed("演出")
 				s.task(c, "signing")

@@ -17,7 +17,6 @@ type scriptedSmall struct{ *scriptedTender }
 
 func playSmall(t *testing.T, script func(s scriptedSmall)) {
 	t.Helper()
-	t.Parallel()
 	playTender(t, func(s *scriptedTender) {
 		s.w.Actor(s.street, procedure.StreetHead)
 		script(scriptedSmall{s})
@@ -30,20 +29,13 @@ func (s scriptedSmall) form(yuan int64, fields Object) Object {
 	return form
 }
 
-func (s scriptedSmall) try(yuan int64, fields Object) (*Case, *Response) {
-	return s.w.File(s.clerk(), "small-purchase", s.form(yuan, fields))
-}
-
 func (s scriptedSmall) file(yuan int64, fields Object) *Case {
-	s.Helper()
-	c, r := s.try(yuan, fields)
-	require.True(s, r.OK(), "%s", r)
-	return c
+	return mustFile(s.clerk(), "small-purchase", s.form(yuan, fields))
 }
 
 func (s scriptedSmall) refuses(code string, yuan int64, fields Object) {
 	s.Helper()
-	_, r := s.try(yuan, fields)
+	_, r := s.w.File(s.clerk(), "small-purchase", s.form(yuan, fields))
 	s.refused(r, code)
 }
 
@@ -172,8 +164,7 @@ func TestSmallPurchase_NobodyApprovesHisOwn(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		s.w.adoptColleagueReview()
 		applicant, colleague := s.w.Appoint(s.street, procedure.StreetOffice), s.w.Appoint(s.street, procedure.StreetOffice)
-		c, r := s.w.File(applicant, "small-purchase", s.form(3000, nil))
-		r.Must()
+		c := mustFile(applicant, "small-purchase", s.form(3000, nil))
 		require.Contains(t, c.Form()["assessment"], "社区办的另一位同志审核（本地依据：临河区小额采购办法")
 		s.refused(say(applicant, s.task(c, "review").ID, procedure.Agree), "task.recused")
 		say(colleague, s.task(c, "review").ID, procedure.Agree).Must()

@@ -18,9 +18,8 @@ func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
 		street := w.StreetOf(community)
 		secretary, office := only(w, community, procedure.PartySecretary), only(w, street, procedure.StreetOffice)
 		inStreet := secondPost(w, secretary, street, procedure.StreetOffice, w.Today().String())
-		_, r := w.File(office, "election-programme", Object{"term": 7, "day": w.Today().AddDays(75), "chooser": "assembly", "parts": "both",
+		mustFile(office, "election-programme", Object{"term": 7, "day": w.Today().AddDays(75), "chooser": "assembly", "parts": "both",
 			"party_term": 5, "party_day": w.Today().AddDays(40), "party_seats": 3, "communities": []string{community}})
-		r.Must()
 		c := w.Cases[slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Case.Kind == "party" })]
 		act(secretary, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "form": c.Form()}).Must()
 

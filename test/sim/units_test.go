@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"maps"
 	"slices"
 	"testing"
 
@@ -37,10 +36,7 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 	})
 	t.Run("the community is merged", func(t *testing.T) {
 		scriptElection(t, func(e *scriptedElection) {
-			e.untilPoll("一站")
-			votes := maps.Clone(scriptedWinners)
-			votes["委乙"] = 400
-			e.vote(850, votes)
+			e.untilOneSeatIsOpen()
 			e.submit("arrange", Object{"next": "2026-11-28"})
 			e.W.applyUnitChange(unitChange{action: "merge", unit: scriptedCommunity, to: "0102"})
 			e.Act(e.organiser, Object{"action": "amend", "stage": "move_next"}).Must()

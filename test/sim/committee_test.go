@@ -114,9 +114,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 			return string(s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", Object{"kind": "purchase." + kind, "stage": "report", "form": report}).Must().Body)
 		}
 		require.Contains(t, draft("score_sheet"), "本人在网上录入")
-		for _, words := range []string{"90.27", "不构成串通：同名的两个人", "女儿在邻里家政任职"} {
-			require.Contains(t, draft("report"), words)
-		}
+		requireWords(t, draft("report"), "90.27", "不构成串通：同名的两个人", "女儿在邻里家政任职")
 		send().Must()
 		require.False(t, first.page().OK() || first.score("1 1").OK() || change("评一", "replace", "晚了").OK())
 
@@ -131,5 +129,10 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})
 		require.Contains(t, fmt.Sprint(s.c.Form()["replaced"]), "女儿在邻里家政任职")
 		require.NotContains(t, string(s.w.Actor(s.street, procedure.StreetCounsel).Get(path).Must().Body), "评一")
+
+		s.award(s.c)
+		index, texts := s.exported(false)
+		requireWords(t, index, "打分和更换的经过")
+		requireWords(t, texts, "评审人员：评一", "链接")
 	})
 }

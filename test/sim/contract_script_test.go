@@ -52,7 +52,7 @@ func TestReversalCorrectsTheCase(t *testing.T) {
 		require.Contains(t, s.page(0), "减为 2,000,000.00 元")
 		notices := s.placements().Notices
 		corrected := notices[len(notices)-1]
-		s.says(corrected.Copy, "首次公告日期："+s.w.Today().Long(), "原内容：养老服务：合格；服务对象的意见：满意。", "曾更正为：", "18 人满意。服务对象的意见：满意。")
+		requireWords(t, corrected.Copy, "首次公告日期："+s.w.Today().Long(), "原内容：养老服务：合格；服务对象的意见：满意。", "曾更正为：", "18 人满意。服务对象的意见：满意。")
 		require.Contains(t, corrected.Label, "验收结果更正公告（第 2 份，")
 		require.Regexp(t, "服务地点：.*"+s.w.CommunitiesOf(s.street)[0].Name, notices[len(notices)-3].Copy)
 		pay("P-1")

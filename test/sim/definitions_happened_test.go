@@ -30,10 +30,11 @@ order:
       undated: 随时
       basis: {text: 本区设定, tag: D}
       answers: [{answer: paid, label: 已付, pays: true}, {answer: ordinary, label: 不急}]
-  - {name: meeting, ask: {<<: *stage, title: 评议, answers: [{answer: submit, label: 登记}]}}
+  - {name: meeting, ask: {<<: *stage, title: 评议, answers: [{answer: submit, label: 登记}, {answer: object, label: 不评议, skips_form: true, then: letter}]}}
   - {name: few, when: [{of: came, share: {num: 1, den: 2, strict: true, of: all}, not: true}], go: meeting}
   - {name: decide, ask: {<<: *stage, title: 决定, answers: [{answer: agree, label: 同意}, {answer: object, label: 不同意, opinion: true, then: refused}]}}
   - end: {state: completed, text: 已救助}
+  - {name: letter, ask: {<<: *stage, title: 书面告知, answers: [{answer: told, label: 已告知}]}}
   - {name: refused, end: {state: rejected, text: 没有批准}}
 `
 
@@ -66,6 +67,11 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		require.Equal(t, "办理", c.OpenTasks()[0].Does)
 		act(office, c.OpenTasks()[0].ID, Object{"action": "answer", "answer": "object", "opinion": "不符合。"}).Must()
 		require.Equal(t, procedure.Rejected, c.Case.State)
-		file(1, "ordinary")
+		// A refusal is given without the fields of its stage, and no later stage asks for them.
+		c = file(1, "ordinary")
+		require.True(t, say(office, c.OpenTasks()[0].ID, procedure.Submit).Says("form.required"))
+		say(office, c.OpenTasks()[0].ID, procedure.Object).Must()
+		say(office, c.OpenTasks()[0].ID, "told").Must()
+		require.Equal(t, procedure.Rejected, c.Case.State)
 	})
 }

@@ -136,9 +136,7 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 	story(t, func(w *World) {
 		r := newRelief(t, w)
 		c := fileOnline(w, r.kind, r.form(newPaper))
-		for _, words := range []string{"丁一：", c.Number, "86.50 平方米", "1,500.50 元", "1 份", "1. 项目：住院；金额：1,200.50 元"} {
-			require.Contains(t, r.letters(r.office)["受理告知书"], words)
-		}
+		requireWords(t, r.letters(r.office)["受理告知书"], "丁一：", c.Number, "86.50 平方米", "1,500.50 元", "1 份", "1. 项目：住院；金额：1,200.50 元")
 
 		r.answer(r.office, procedure.Supplement, nil).Must()
 		var detail cases.CaseDetail
@@ -147,11 +145,8 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 		form["name"], form["area"] = "丁二", 9000
 		r.answer(r.director, procedure.Submit, form).Must()
 		letters := r.letters(r.office)
-		for title, words := range map[string][]string{"受理告知书（已被替换）": {"丁一：", "86.50", "不再有效"}, "受理告知书": {"丁二：", "90.00", "本文书替换"}} {
-			for _, word := range words {
-				require.Contains(t, letters[title], word)
-			}
-		}
+		requireWords(t, letters["受理告知书（已被替换）"], "丁一：", "86.50", "不再有效")
+		requireWords(t, letters["受理告知书"], "丁二：", "90.00", "本文书替换")
 
 		r.answer(r.office, procedure.Agree, form).Must()
 		require.True(t, act(r.head, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Object}).Says("opinion.required"))

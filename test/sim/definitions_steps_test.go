@@ -206,9 +206,7 @@ func TestAScheduleFilesOneCaseForEachUnitAndPeriod(t *testing.T) {
 			"  - end: {state: completed, text: 已办结}\n")
 		reach(0, 26, 0) // nothing for the time before it was published
 		reach(1, 9, 0)
-		for _, a := range w.Holders(w.Communities[0].Code, procedure.CommunityDirector) { // a unit with a vacant post gets its case too
-			w.Dismiss(a)
-		}
+		dismissAll(w, w.Communities[0].Code, procedure.CommunityDirector) // a unit with a vacant post gets its case too
 		raced := false
 		w.Race("Plan", func() { // a second server begins while the first is at its first unit
 			for _, a := range w.program.Activities {
@@ -231,5 +229,21 @@ func TestAScheduleFilesOneCaseForEachUnitAndPeriod(t *testing.T) {
 		reach(6, 20, 2)
 		w.setRetired(v.Kind, false)
 		reach(6, 21, 2)
+	})
+}
+
+func TestTheSuccessorOfAMergedCommunityFilesItsChildCase(t *testing.T) {
+	story(t, func(w *World) {
+		v := publishFile(t, w, liftByVote)
+		merged, successor := w.Communities[0].Code, w.Communities[1].Code
+		director := only(w, merged, procedure.CommunityDirector)
+		parent, _ := w.File(director, v.Kind, Object{"matter": "3 号楼", "community": merged})
+		say(only(w, w.StreetOf(merged), procedure.StreetOffice), parent.OpenTasks()[0].ID, "done").Must()
+		w.applyUnitChange(unitChange{action: "merge", unit: merged, to: successor})
+
+		body := Object{"action": "answer", "answer": flow.FileChild, "form": Object{"effect": "费用由业主分摊"}}
+		act(w.Actor(successor, procedure.CommunityDirector), parent.OpenTasks()[0].ID, body).Must()
+		require.Len(t, w.Cases, 2)
+		require.Equal(t, successor, w.Cases[1].Case.Unit)
 	})
 }

@@ -25,3 +25,18 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 	require.NotEmpty(t, r.Violations)
 	require.Equal(t, "definition.skipped", r.Violations[0].Rule)
 }
+
+// Each template that needs binding is copied, published and filed, and its case comes to an end. TestLibrary plays all their ways.
+func TestBoundTemplatesArePublishedAndRun(t *testing.T) {
+	t.Parallel()
+	for _, name := range templateNames(true) {
+		t.Run(name, func(t *testing.T) {
+			story(t, func(w *World) {
+				w.fileDefinition(w.publishBound(name))
+				w.Observe()
+				w.PlayOut()
+				require.NotEqual(t, procedure.Running, w.Cases[0].Case.State)
+			})
+		})
+	}
+}

@@ -64,6 +64,7 @@ var fiveWinners = []string{"主甲", "副甲", "委甲", "委乙", "委戊"}
 func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站", "二站", "三站")
+		e.paper("count_sheet", "", "三站")
 		e.refused(e.Act(e.organiser, Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "街道")
 		require.Contains(t, e.told(boxes("三站")), "其他票箱还没有计完票")
 		e.refused(e.decide(e.street, stageVoidBox, boxes("四站")), "election.box", "一站、二站、三站")
@@ -77,6 +78,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		void := Object{"boxes": []string{"三站"}, "box_voters": 300}
 		preview := e.street.Post("/tasks/"+e.open(stageVoidBox).ID+"/notices", Object{"answer": "submit", "opinion": "票箱被人抢走", "form": void}).Must()
 		e.decided(e.street, stageVoidBox, void)
+		require.NotContains(t, e.paper("count_sheet", "", "二站"), "三站")
 		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已经有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
 			require.Contains(t, e.lastNotice("票箱作废公告"), word)
 			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
@@ -87,6 +89,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		e.do(e.witness, "witness", "agree", nil)
 		require.Contains(t, e.lastNotice("选举结果"), "收回 600 张")
 		require.Contains(t, e.lastNotice("选举结果"), "三站票箱已作废")
+		e.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
 		e.refused(e.Act(e.street, Object{"action": "amend", "stage": stageRevokeBox}), "amend.closed", "申诉")
 
 		require.Contains(t, e.lastNotice("选举结果"), "委员当选所需：至少 301 票")
@@ -95,6 +98,9 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		e.submit("arrange", Object{"next": "2026-11-25"})
 		require.Contains(t, e.lastNotice("再次投票"), "这次是另行选举")
 		e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "四站", "place": "学校"}}})
+		e.paper("count_sheet", "", "三站", "四站")
+		e.paper("register", "&id=2-4", "四站", "| 受托人 |")
+		e.paper("voter_cards", "", "2026年11月25日", "四站（学校）")
 		e.to("2026-11-25")
 		for _, station := range []string{"一站", "二站", "四站"} {
 			e.sheet(station, 200, 200, evenVotes(150, "委乙"))
@@ -234,8 +240,12 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 			"people": []Object{{"name": "委甲", "office": "member"}}, "reasons": "账目没有公开。"})
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", Object{})
+		e.paperWaits("recall_ballot", "公布投票的日期")
 		e.do(e.director, "call", "submit", Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 17:00",
 			"stations": []Object{{"name": "一站", "place": "居委会"}}})
+		e.paper("recall_ballot", "", "委甲 | 委员", "同意罢免", "2026年12月6日")
+		require.NotContains(t, e.paper("count_sheet", "", "同意罢免的记赞成"), "另选")
+		e.paperAs(e.director, "register", "").Must() // it names nobody
 		e.decided(e.organiser, stageAddStation, Object{"added": []Object{{"name": "二站", "place": "学校"}}})
 		e.to("2026-12-06")
 		e.sheet("一站", 600, 600, evenVotes(290, "委甲"))
@@ -250,6 +260,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.decided(e.street, stageVoidBox, boxes("二站"))
 		e.confirm()
 		require.Contains(t, e.lastNotice("罢免投票结果"), "都不改变结果")
+		e.paper("report", "", "罢免投票结果报告单", "罢免通过至少须 301 票", "委甲被罢免")
 		require.True(t, e.At("change"))
 	})
 }

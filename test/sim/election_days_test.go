@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -133,11 +134,7 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.file("by-election", Object{"community": scriptedCommunity, "since": "2026-09-20"})
-		var sitting []Object
-		for _, p := range scriptedPeople("主甲", "副甲", "委甲", "委戊") {
-			delete(p, "by")
-			sitting = append(sitting, p)
-		}
+		sitting := sittingMembers("主甲", "副甲", "委甲", "委戊")
 		e.submit("scheme", Object{"mode": "all_voters", "size": 5, "members": 1, "sitting": sitting, "day": "2026-11-22"})
 		e.to("2026-11-02")
 		e.submit("roll", Object{"voters": 1000})
@@ -218,9 +215,16 @@ func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
 	})
 }
 
-func TestElection_NomineesAreRegisteredAsTheyComeIn(t *testing.T) {
+func TestElection_NomineesAreCheckedAndRegisteredAsTheyComeIn(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNomination()
+		men := append(slices.Clone(scriptedNames[:7]), "委丁")
+		require.Contains(t, e.checked(e.organiser, "nomination", Object{"people": scriptedPeople(men...)}), "election.no_woman")
+		people := scriptedPeople(scriptedNames...)
+		people[0]["born"] = "2008-11"
+		require.NotRegexp(t, "election.no_woman|election.born", e.checked(e.organiser, "nomination", Object{"people": people}))
+		people[0]["born"] = "2008-12"
+		require.Contains(t, e.checked(e.organiser, "nomination", Object{"people": people}), "不满 18 周岁")
 		require.False(t, e.try(e.organiser, "nomination", "submit", Object{}).OK(), "an empty list")
 		e.submit("nomination", Object{"people": scriptedPeople("主甲")})
 		e.to("2026-11-02")

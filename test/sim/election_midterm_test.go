@@ -14,17 +14,27 @@ func (e *scriptedElection) untilFiled() {
 	e.do(e.street, "review", "agree", nil)
 }
 
-// vacate has a member of that committee die, and publishes the scheme of the by-election that opens.
-func (e *scriptedElection) vacate(name, seats string, stay ...string) {
+// vacate has a member of that committee die, and returns the scheme of the by-election that opens.
+func (e *scriptedElection) vacate(name, seats string, stay ...string) (scheme Object) {
 	e.file("departure", Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": "2026-11-22", "proof": "死亡证明", "serving": 5})
 	e.do(e.street, "verify", "agree", nil)
 	e.do(e.street, "change", "publish", nil)
+	require.Contains(e.t, e.Case.Case.Result, "已发起补选")
 	e.Case = e.W.Case(EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
-	sitting := scriptedPeople(stay...)
+	return Object{"mode": "all_voters", "size": 5, seats: 1, "sitting": sittingMembers(stay...), "day": "2027-01-17"}
+}
+
+func sittingMembers(names ...string) []Object {
+	sitting := scriptedPeople(names...)
 	for _, p := range sitting {
 		delete(p, "by")
 	}
-	e.submit("scheme", Object{"mode": "all_voters", "size": 5, seats: 1, "sitting": sitting, "day": "2027-01-17"})
+	return sitting
+}
+
+// publishScheme plays a by-election until its roll is published.
+func (e *scriptedElection) publishScheme(scheme Object) {
+	e.submit("scheme", scheme)
 	e.to("2026-12-23")
 	e.submit("roll", Object{"voters": 1000})
 }
@@ -52,7 +62,7 @@ func TestElection_TheElectedAndTheirRelativesDoNotSupervise(t *testing.T) {
 func TestByElection_PromotionOfAMemberOpensTheNext(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		e.vacate("主甲", "chairs", "副甲", "委甲", "委乙", "委戊")
+		e.publishScheme(e.vacate("主甲", "chairs", "副甲", "委甲", "委乙", "委戊"))
 		people := scriptedPeople("主乙", "副甲")
 		people[1]["office"] = "chair"
 		e.submit("nomination", Object{"people": people})
@@ -72,8 +82,13 @@ func TestByElection_PromotionOfAMemberOpensTheNext(t *testing.T) {
 
 func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.untilFiled()
-		e.vacate("委戊", "members", "主甲", "副甲", "委甲", "委乙")
+		e.untilClosed()
+		scheme := e.vacate("委戊", "members", "主甲", "副甲", "委甲", "委乙")
+		man := scheme["sitting"].([]Object)[3]
+		man["sex"] = "female"
+		e.refused(e.try(e.organiser, "scheme", "submit", scheme), "committee.sex", "请照当时的登记填写")
+		man["sex"] = "male"
+		e.publishScheme(scheme)
 		require.Contains(t, e.notices("补选")[0], "妇女名额")
 		people := scriptedPeople("委丙", "委丁")
 		people[0]["sex"] = "female"

@@ -180,6 +180,10 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 				e.sheet("一站", 600, 600, evenVotes(307, fiveWinners...)) // the last has 303: more than half of 603, not of 606
 				e.decided(e.street, stageVoidBox, Object{"boxes": []string{"流动箱"}, "box_voters": voters})
 				require.Contains(t, e.lastNotice("票箱作废公告"), want)
+				e.confirm()
+				filing := e.street.Get("/tasks/" + e.open("review").ID).Must()
+				require.Equal(t, voters == 6, filing.mentions("有票箱作废"))
+				require.Equal(t, voters == 6, filing.mentions("第 1 次投票有票箱作废，作废的选票数足以改变结果"))
 			})
 		})
 	}

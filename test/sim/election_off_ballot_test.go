@@ -45,37 +45,27 @@ func TestOffBallot_AReserveIsTakenBack(t *testing.T) {
 	})
 }
 
-func TestOffBallot_AMistakenDeathDoesNotBarFromTheRepeatedElection(t *testing.T) {
+func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilElected()
 		e.leaves("late_leave", "deceased", "副乙").Must()
 		complaint := e.complain(nil)
 		complaint.do(e.street, "decide", "annul", nil)
 		complaint.do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"副甲"}, "reason": "贿选"})
+		appeal := Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today(), "by": "副甲"}
+		review := e.another(e.government(), "election-complaint", e.about(appeal))
+		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]}, "another person may ask for the review")
+
 		again, people := complaint.repeatOn("2026-12-20"), scriptedPeople("副甲", "副乙")
 		e.refused(again.send(e.organiser, "nomination", "submit", Object{"people": people}), "election.deceased", "登记错了，撤销")
+		require.Contains(t, again.send(e.organiser, "nomination", "submit", Object{"people": people}).String(), "去世")
+		again.send(e.organiser, "nomination", "submit", Object{"people": scriptedPeople("副甲", "副丙")}).Must()
 		e.refused(again.send(e.organiser, "nomination", "submit", Object{"people": people, "reinstated": []string{"副甲"}}), "election.reinstated", "不用撤销")
 		again.send(e.organiser, "nomination", "submit", Object{"people": people, "reinstated": []string{"副乙"}}).Must()
 		again.send(e.organiser, "nomination", "submit", Object{"people": people}).Must()
+		again.to("2026-12-04")
+		require.Contains(t, again.checked(e.street, "vetting", Object{}), "副甲上一次的当选被认定无效")
 	})
-}
-
-func TestElection_TheFilingTaskNamesAVoidBoxThatMatters(t *testing.T) {
-	for voters, want := range map[int]string{300: "第 1 次投票有票箱作废，作废的选票数足以改变结果", 3: ""} {
-		t.Run(want, func(t *testing.T) {
-			scriptElection(t, func(e *scriptedElection) {
-				e.untilPoll("一站", "二站")
-				e.sheet("一站", 600, 600, evenVotes(400, fiveWinners...))
-				e.decided(e.street, stageVoidBox, Object{"boxes": []string{"二站"}, "box_voters": voters})
-				e.confirm()
-				if subject := string(e.street.Get("/tasks/" + e.open("review").ID).Must().Body); want == "" {
-					require.NotContains(t, subject, "有票箱作废")
-				} else {
-					require.Contains(t, subject, want)
-				}
-			})
-		})
-	}
 }
 
 func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {

@@ -23,11 +23,7 @@ func (e *scriptedElection) paper(kind, query string, says ...string) string {
 	e.t.Helper()
 	r := e.paperAs(e.street, kind, query)
 	require.True(e.t, r.OK(), "%s: %s", kind, r)
-	text := documenttest.TextOf(e.t, r.Body)
-	for _, words := range says {
-		require.Contains(e.t, text, words, kind)
-	}
-	return text
+	return requireWords(e.t, documenttest.TextOf(e.t, r.Body), says...)
 }
 
 func (e *scriptedElection) paperWaits(kind, waitsFor string) {
@@ -106,21 +102,6 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 	})
 }
 
-func TestPapers_NoCertificateForAVoidedWinner(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilElected()
-		e.do(e.street, "review", "object", nil)
-		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
-		e.paper("report", "&id=1", "主甲的当选后来公告无效")
-		e.paper("report", "&id=1-2", "不能任职", "缺额：主任 1 人")
-		e.submit("arrange", Object{"next": "2026-11-24"})
-		e.to("2026-11-24")
-		e.vote(600, map[string]int{"主乙": 500})
-		e.do(e.street, "review", "agree", nil)
-		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
-	})
-}
-
 func TestPapers_OfATie(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
@@ -168,7 +149,7 @@ func TestPapers_ThatNameVotersAreGuardedLikeTheRoll(t *testing.T) {
 func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		e.vacate("主甲", "chairs", "副甲", "委甲", "委乙", "委戊")
+		e.publishScheme(e.vacate("主甲", "chairs", "副甲", "委甲", "委乙", "委戊"))
 		e.submit("nomination", Object{"people": scriptedPeople("主丙", "主乙", "主丁")})
 		e.to("2026-12-31")
 		e.submit("decision", nil)
@@ -188,25 +169,6 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		text := e.paper("certificates", "", "主丙：", "任期至本届居民委员会任期届满为止")
 		require.NotContains(t, text, "五年")
 		require.NotContains(t, text, "副甲")
-	})
-}
-
-func TestPapers_OfARecall(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilFiled()
-		e.file("recall", Object{"community": scriptedCommunity, "received": "2026-11-22", "by": "all_voters", "signed": 100, "all": 1000, "serving": 5,
-			"people": []Object{{"name": "委甲", "office": "member"}}, "reasons": "账目没有公开。"})
-		e.do(e.street, "check", "accept", nil)
-		e.do(e.street, "defence", "submit", Object{})
-		e.paperWaits("recall_ballot", "公布投票的日期")
-		e.do(e.director, "call", "submit", Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 18:00",
-			"stations": []Object{{"name": "一站", "place": "服务中心"}}})
-		e.paper("recall_ballot", "", "委甲 | 委员", "同意罢免", "2026年12月6日")
-		require.NotContains(t, e.paper("count_sheet", "", "同意罢免的记赞成"), "另选")
-		e.paperAs(e.director, "register", "").Must() // it names nobody
-		e.to("2026-12-06")
-		e.vote(600, map[string]int{"委甲": 301})
-		e.paper("report", "", "罢免投票结果报告单", "罢免通过至少须 301 票", "委甲被罢免")
 	})
 }
 
@@ -236,8 +198,77 @@ func TestPapers_OfAPartyElection(t *testing.T) {
 			"votes": []partyVote{{"丁明", 34}, {"于明", 30}, {"葛明", 25}, {"潘明", 15}}})
 		require.Contains(t, text("report", ""), "选举＿＿＿＿＿＿为书记", "the report is signed before it is registered")
 		register("session", Object{"secretary": "于明"})
-		for _, says := range []string{"实到 36 人", "潘明 15 票", "当选委员 3 人：丁明、于明、葛明。", "选举于明为书记。"} {
-			require.Contains(t, text("report", ""), says)
-		}
+		requireWords(t, text("report", ""), "实到 36 人", "潘明 15 票", "当选委员 3 人：丁明、于明、葛明。", "选举于明为书记。")
+	})
+}
+
+func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilElected()
+		e.paper("filing", "", "主任 | 主甲")
+		e.refused(e.try(e.street, "review", "recount", nil), "election.no_recount", "选举结果申诉")
+		complaint := e.complain(nil)
+		require.Contains(t, string(e.street.Get("/cases/"+e.Number).Body), "还没有处理决定")
+		e.to("2026-11-23")
+		complaint.do(e.street, "decide", "recount", nil)
+		e.refused(e.try(e.street, "review", "agree", nil), "election.recount_ordered", complaint.Number)
+		e.to("2026-11-24")
+		e.do(e.street, "review", "recount", nil)
+		e.paperWaits("filing", "监票人确认")
+		e.paper("count_sheet", "", "一站")
+		e.paper("report", "", "正在重新清点")
+		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
+		require.Contains(t, e.seated(), "主乙")
+		require.Contains(t, e.lastNotice("选举结果"), "已经重新清点。本公告代替")
+		e.paper("report", "&id=1", "主甲 | 600 | 0 | 0 | 当选", "已由2026年11月24日")
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("certificates", "", "主乙：", e.Number+"-01"), "主甲")
+
+		chair := Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "经查属实"}
+		e.another(e.street, "election-void", e.about(nil)).do(e.street, "annul", "submit", chair)
+		left := e.paper("certificates", "", "副甲：", e.Number+"-05")
+		require.NotContains(t, left, "主乙")
+		require.NotContains(t, left, e.Number+"-01")
+		e.paper("filing", "", "当选 4 人", "主乙的当选已于")
+		e.paper("report", "&id=1-2", "主乙的当选已于")
+	})
+}
+
+func TestPapers_OfAStationThatVotesAgainAfterARecount(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilPoll("一站", "二站")
+		e.sheet("二站", 0, 0, nil)
+		e.vote(850, scriptedWinners)
+		e.complain(nil).do(e.street, "decide", "recount", nil)
+		e.to("2026-11-24")
+		e.do(e.street, "review", "recount", nil)
+		e.decided(e.street, stageRepoll, Object{"boxes": []string{"二站"}, "poll_day": "2026-11-26", "poll_hours": "8:00 至 9:00"})
+		e.paper("ballot", "&id=1", "票样", "2026年11月22日")
+		require.NotContains(t, e.paper("ballot", "&id=1-2", "（二站重新投票）", "2026年11月26日"), "票样")
+		e.paper("register", "&id=1-2", "二站", "2026年11月26日")
+		e.paper("count_sheet", "", "二站　2026年11月26日")
+		e.paperWaits("filing", "监票人确认")
+
+		e.to("2026-11-26")
+		e.sheet("二站", 0, 0, nil)
+		e.vote(850, scriptedWinners)
+		e.paper("ballot", "&id=1-2", "票样")
+		e.do(e.street, "review", "agree", nil)
+		e.paper("filing", "", "二站", "重新投票")
+		e.paper("certificates", "", "您于2026年11月26日当选")
+	})
+}
+
+func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
+	scriptElection(t, func(e *scriptedElection) {
+		e.untilMethod()
+		e.submit("method", Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3})
+		e.to("2026-10-28")
+		e.submit("roll", Object{"voters": 40, "representatives": []string{"代甲", "代乙"}})
+		e.untilFinal(scriptedPeople(scriptedNames...))
+		e.submit("final", Object{})
+		e.submit("place", Object{"hours": "8:00 至 18:00", "stations": []Object{{"name": "会场", "place": "服务中心"}}})
+		require.Equal(t, 38, strings.Count(e.paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
+		require.NotContains(t, e.paper("register", "", "| 代甲 |", "不能委托"), "受托人")
 	})
 }

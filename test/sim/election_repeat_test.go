@@ -144,27 +144,6 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 	})
 }
 
-func TestRepeat_TheDeadAreNotNominatedAndAnotherMayAskForTheReview(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilElected()
-		e.leaves("late_leave", "deceased", "副乙").Must()
-		complaint, government := e.complain(nil), e.government()
-		complaint.do(e.street, "decide", "annul", nil)
-		complaint.do(e.street, "annul", "submit", Object{"scope": "winners", "winners": []string{"副甲"}, "reason": "贿选"})
-		review := e.another(government, "election-complaint", e.about(Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today(), "by": "副甲"}))
-		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]})
-
-		again := complaint.repeatOn("2026-12-20")
-		nominate := func(names ...string) *Response {
-			return again.send(e.organiser, "nomination", "submit", Object{"people": scriptedPeople(names...)})
-		}
-		require.Contains(t, nominate("副甲", "副乙").String(), "去世")
-		nominate("副甲", "副丙").Must()
-		again.to("2026-12-04")
-		require.Contains(t, again.checked(e.street, "vetting", Object{}), "副甲上一次的当选被认定无效")
-	})
-}
-
 func TestRepeat_ASecondPreselectionWithoutVotesReplacesTheFirst(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		with := func(names ...string) Object {

@@ -105,31 +105,6 @@ func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
 	})
 }
 
-func TestByElection_SexOfASittingMemberIsReadFromTheRecord(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		e.vote(850, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
-		e.do(e.street, "review", "agree", nil)
-		e.submit("handover", nil)
-		e.do(e.director, "leaders", "submit", Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
-		e.file("departure", Object{"community": scriptedCommunity, "name": "委戊", "cause": "death", "day": "2026-11-22", "proof": "死亡证明", "serving": 5})
-		e.do(e.street, "verify", "agree", nil)
-		e.do(e.street, "change", "publish", nil)
-		require.Contains(t, e.Case.Case.Result, "已发起补选")
-		e.Case = e.W.Case(EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
-
-		sitting := scriptedPeople("主甲", "副甲", "委甲", "委乙")
-		for _, p := range sitting {
-			delete(p, "by")
-		}
-		scheme := Object{"mode": "all_voters", "size": 5, "members": 1, "sitting": sitting, "day": "2027-01-17"}
-		sitting[3]["sex"] = "female"
-		e.refused(e.try(e.organiser, "scheme", "submit", scheme), "committee.sex", "请照当时的登记填写")
-		sitting[3]["sex"] = "male"
-		e.submit("scheme", scheme)
-	})
-}
-
 func TestElection_NoticesTellANamesakeFromTheCandidate(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNominationOnRoll("主甲", "王芳")

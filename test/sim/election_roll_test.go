@@ -86,9 +86,7 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 		e.agreeOn(Object{"station": "一站", "count": Object{"issued": 12, "returned": 12, "offices": offices}})
 		e.confirm()
 		require.ElementsMatch(t, []string{"主甲", "副甲", "委甲", "委乙", "王芳"}, e.seated())
-		for _, says := range []string{"委甲 7 票", "王芳 7 票", "王芳（00003） 2 票", "李明 3 票"} {
-			require.Contains(t, e.lastNotice("结果"), says)
-		}
+		requireWords(t, e.lastNotice("结果"), "委甲 7 票", "王芳 7 票", "王芳（00003） 2 票", "李明 3 票")
 	})
 }
 

@@ -96,6 +96,7 @@ func (e *scriptedElection) voteAgain(day string, turnout int, votes map[string]i
 func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilClosed()
+		e.paper("certificates", "", "主甲：")
 		require.Equal(t, []any{5, "2031-11-22", true}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
 		e.to("2026-11-24")
 		void := e.another(e.government(), "election-void", e.about(nil))
@@ -104,6 +105,10 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		require.Contains(t, void.lastNotice("选举无效公告"), "没有公开唱票、计票，现认定整个选举无效")
 		require.Contains(t, void.lastNotice("选举无效公告"), "闭门计票")
 		require.Empty(t, e.seated())
+		for _, kind := range []string{"certificates", "filing", "handover"} {
+			require.False(t, e.paperAs(e.street, kind, "").OK(), kind)
+		}
+		e.paper("report", "", "认定无效")
 		require.Contains(t, string(e.W.Stranger("居民").Get("/"+rest.PublicPath+e.Number).Body), "闭门计票")
 		require.Equal(t, []any{0, "", false}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
 		_, r := e.W.File(e.street, "election-void", e.about(nil))
@@ -112,6 +117,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		e.refused(void.try(e.street, "repeat", "submit", Object{"day": "2026-11-26"}), "election.late", "选举日可以定在2026年11月29日")
 		e.refused(void.try(e.street, "repeat", "submit", Object{"day": "2026-12-25"}), "election.new_election", "最迟2026年12月24日")
 		again := void.repeatOn("2026-12-06")
+		again.paperWaits("ballot", "正式候选人")
 		require.Equal(t, []string{"final"}, again.openStages())
 		require.Contains(t, again.lastNotice("选举日公告"), "原来公布的选民名单继续有效")
 		require.Empty(t, slices.DeleteFunc(again.board().Findings, func(f procedure.Finding) bool { return f.Level != procedure.Block }))
@@ -119,6 +125,8 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		e.refused(r, "election.repeated", again.Number)
 		require.False(t, again.try(e.organiser, "final", "submit", Object{"people": scriptedPeople(append([]string{"委新"}, scriptedNames...)...)}).OK(), "nobody has vetted him")
 		again.voteAgain("2026-12-06", 850, scriptedWinners)
+		again.paper("ballot", "", "重新选举")
+		again.paper("certificates", "", "您于2026年12月6日当选", "任期五年")
 		again.handOver()
 		require.Equal(t, []any{5, "2031-12-06", true}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
 	})
@@ -190,24 +198,6 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 		require.Contains(t, string(e.street.Get("/elections/"+again.Number+"/roll").Body), "沿用 "+e.Number)
 		again.voteAgain("2026-12-06", 40, map[string]int{"主乙": 30})
 		require.Equal(t, []any{5, false, true}, []any{e.sitting(), e.sits("主甲"), e.sits("主乙")})
-	})
-}
-
-func TestRuling_AComplaintLeadsToARecountBeforeTheFiling(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilElected()
-		e.refused(e.try(e.street, "review", "recount", nil), "election.no_recount", "选举结果申诉")
-		complaint := e.complain(nil)
-		require.Contains(t, string(e.street.Get("/cases/"+e.Number).Body), "还没有处理决定")
-		e.to("2026-11-23")
-		complaint.do(e.street, "decide", "recount", nil)
-		e.refused(e.try(e.street, "review", "agree", nil), "election.recount_ordered", complaint.Number)
-		e.to("2026-11-24")
-		e.do(e.street, "review", "recount", nil)
-		e.vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
-		require.Contains(t, e.seated(), "主乙")
-		require.Contains(t, e.lastNotice("选举结果"), "已经重新清点。本公告代替")
-		e.do(e.street, "review", "agree", nil)
 	})
 }
 

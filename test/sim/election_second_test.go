@@ -50,16 +50,20 @@ func TestElection_RepeatedBallotTakesAWithdrawal(t *testing.T) {
 	})
 }
 
-func TestElection_WriteInOfSomebodyVoidedBlocksNoSeat(t *testing.T) {
+func TestElection_SomebodyVoidedGetsNoSeatAsAWriteInAndNoCertificate(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilElected()
 		e.do(e.street, "review", "object", nil)
 		e.do(e.street, "bar", "submit", Object{"barred": []string{"主甲"}})
+		e.paper("report", "&id=1", "主甲的当选后来公告无效")
+		e.paper("report", "&id=1-2", "不能任职", "缺额：主任 1 人")
 		e.submit("arrange", Object{"next": "2026-11-22"})
 		offices := []Object{{"office": "chair", "votes": []Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}}}
 		e.agreeOn(Object{"station": "一站", "count": Object{"issued": 600, "returned": 600, "offices": offices}})
 		e.confirm()
 		require.Equal(t, "主乙", e.seated()[0])
+		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
 	})
 }
 

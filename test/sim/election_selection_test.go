@@ -84,10 +84,18 @@ func (e *scriptedElection) writeIn(name string) {
 
 func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
+		exported := func(by *Actor) string {
+			file := by.Post("/cases/"+e.Number+"/archive.zip", Object{}).Must().Body
+			a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
+			require.NoError(t, err)
+			return string(bytes.Join(slices.Collect(maps.Values(a.Texts)), nil))
+		}
+		const omitted = "导出的人不能看「审查的情形和理由」"
 		e.untilVetting(scriptedNames...)
 		vet := func(fields Object) *Response { return e.send(e.street, "vetting", "agree", fields) }
 		require.Contains(t, e.checked(e.street, "vetting", Object{}), `{"name":"主乙","office":"chair"}`)
 		require.Contains(t, string(e.organiser.Get("/cases/"+e.Number).Body), `"form_hash":"`+e.Filing.FormHash, "nothing is hidden yet")
+		require.Contains(t, exported(e.organiser), "末条摘要", "nothing is hidden yet")
 		e.refused(vet(decisions(scriptedNames[1:], "", "", "")), "election.check", "主甲是否合格")
 		e.refused(vet(decisions(append([]string{"外人"}, scriptedNames...), "外人", "gang", "函")), "election.check", "外人不在")
 		e.refused(vet(decisions(scriptedNames, "主乙", "defaulter", "函")), "election.ground", "第十八条")
@@ -102,30 +110,6 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 			require.NotContains(t, seen, unfitReason)
 			require.NotContains(t, seen, `"ground":"convicted"`)
 		}
-		again := Object{"people": scriptedPeople(scriptedNames...)}
-		require.Contains(t, e.checked(e.organiser, "nomination", again), "主乙此前资格审查不合格")
-		e.send(e.organiser, "nomination", "submit", again).Must()
-		e.refused(e.try(e.street, "vetting", "agree", nil), "election.check", "主乙是否合格")
-		e.refused(vet(decisions([]string{"主乙"}, "", "", "")), "election.reason", "此前审查不合格")
-		vet(Object{"checks": []Object{{"name": "主乙", "result": "fit", "reason": "经复查是同名的另一人"}}}).Must()
-		e.do(e.organiser, "nominees", "publish", nil)
-		require.Contains(t, e.lastNotice("被提名人名单"), "主乙")
-	})
-}
-
-func TestSelection_TheCommitteeExportsAnArchiveWithoutTheReasons(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		exported := func(by *Actor) string {
-			file := by.Post("/cases/"+e.Number+"/archive.zip", Object{}).Must().Body
-			a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
-			require.NoError(t, err)
-			return string(bytes.Join(slices.Collect(maps.Values(a.Texts)), nil))
-		}
-		const omitted = "导出的人不能看「审查的情形和理由」"
-		e.untilVetting(scriptedNames...)
-		require.Contains(t, exported(e.organiser), "末条摘要", "nothing is hidden yet")
-		e.send(e.street, "vetting", "agree", decisions(scriptedNames, "主乙", "convicted", unfitReason)).Must()
-
 		whole, part := exported(e.street), exported(e.organiser)
 		for _, private := range []string{unfitReason, "convicted", `"hash":"[0-9a-f]`, `"form_hash": "[0-9a-f]`, "末条摘要"} {
 			require.Regexp(t, private, whole)
@@ -134,6 +118,15 @@ func TestSelection_TheCommitteeExportsAnArchiveWithoutTheReasons(t *testing.T) {
 		require.NotContains(t, whole, omitted)
 		require.Contains(t, part, omitted)
 		require.Contains(t, part, "主甲")
+
+		again := Object{"people": scriptedPeople(scriptedNames...)}
+		require.Contains(t, e.checked(e.organiser, "nomination", again), "主乙此前资格审查不合格")
+		e.send(e.organiser, "nomination", "submit", again).Must()
+		e.refused(e.try(e.street, "vetting", "agree", nil), "election.check", "主乙是否合格")
+		e.refused(vet(decisions([]string{"主乙"}, "", "", "")), "election.reason", "此前审查不合格")
+		vet(Object{"checks": []Object{{"name": "主乙", "result": "fit", "reason": "经复查是同名的另一人"}}}).Must()
+		e.do(e.organiser, "nominees", "publish", nil)
+		require.Contains(t, e.lastNotice("被提名人名单"), "主乙")
 	})
 }
 
@@ -207,19 +200,6 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 	})
 }
 
-func TestSelection_AListWithoutAWomanIsWarnedOf(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilNomination()
-		men := append(slices.Clone(scriptedNames[:7]), "委丁")
-		require.Contains(t, e.checked(e.organiser, "nomination", Object{"people": scriptedPeople(men...)}), "election.no_woman")
-		people := scriptedPeople(scriptedNames...)
-		people[0]["born"] = "2008-11"
-		require.NotRegexp(t, "election.no_woman|election.born", e.checked(e.organiser, "nomination", Object{"people": people}))
-		people[0]["born"] = "2008-12"
-		require.Contains(t, e.checked(e.organiser, "nomination", Object{"people": people}), "不满 18 周岁")
-	})
-}
-
 func TestSelection_TheDayBeforeTooFewAreLeft(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
@@ -267,6 +247,9 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 		e.refused(e.leaves("late_leave", "withdrawn", "路人"), "election.withdrawn", "不是候选人")
 		e.leaves("late_leave", "withdrawn", "委甲").Must()
 		require.Contains(t, e.candidates(), "委甲")
+		e.closePolls()
+		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 8, 8)), "count.doubtful", "领票登记是 1 人")
+		e.postSheet(e.organiser, 1, balancedSheet("一站", 1, 1)).Must()
 		e.vote(10, map[string]int{"主甲": 9, "副甲": 9, "委甲": 9, "委乙": 8, "委戊": 7, "委丙": 6})
 		require.Equal(t, []string{"主甲", "副甲", "委乙", "委戊", "委丙"}, e.seated())
 		require.Len(t, e.notices("选举结果"), 1)
@@ -285,8 +268,12 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		require.NotRegexp(t, "退出|副乙", e.lastNotice("当选人变动"))
 		require.NotContains(t, e.seated(), "主甲")
 		require.NotContains(t, e.lastNotice("选举结果"), "当选无效")
+		e.paper("ballot", "&id=1", "主甲", "副乙")
+		e.paper("report", "&id=1", "主甲后来退出或者去世")
+		require.NotContains(t, e.paper("report", "&id=1-2", "| 已退出或者去世"), "不能任职")
 		e.submit("arrange", Object{"next": "2026-11-28"})
 		require.Contains(t, e.lastNotice("再次投票公告"), "主任（应选 1 人）：主乙\n")
+		require.NotContains(t, e.paper("ballot", "&id=2", "主乙"), "主甲")
 
 		e.leaves("late_leave", "withdrawn", "委甲").Must() // while the second ballot is awaited
 		e.submit("arrange", Object{"next": "2026-11-28"})
@@ -295,6 +282,8 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		e.vote(600, map[string]int{"主乙": 500, "委丙": 500})
 		require.Contains(t, e.lastNotice("选举结果"), "现有成员：主任主乙、副主任副甲、委员委乙、委员委戊、委员委丙")
 		e.do(e.street, "review", "agree", nil)
+		require.NotContains(t, e.paper("filing", "", "主任 | 主乙", "主甲、委甲得票过线，已经退出或者去世"), "副乙")
+		require.NotContains(t, e.paper("certificates", "", "主乙："), "主甲")
 	})
 }
 

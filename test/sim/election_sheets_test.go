@@ -111,6 +111,7 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 		e.submit("count", nil)
 		sendAnswer(e.Case, "witness", "agree", reply{by: e.witness}).Must()
 		require.NotContains(t, e.lastNotice("结果"), "疑点")
+		require.Contains(t, e.lastNotice("选举结果"), "主任得票：主甲 800 票、主乙 0 票", "a candidate who is on no sheet")
 	})
 }
 
@@ -127,30 +128,5 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 		e.confirm()
 		require.EqualValues(t, 600, e.board().Ballots[0].Result.Returned)
 		require.Contains(t, e.lastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，没有计入")
-	})
-}
-
-func TestElection_BallotsIssuedAreComparedWithTheHandouts(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilPlaceOnRoll("李明", "王芳")
-		e.place("一站")
-		e.to("2026-11-22")
-		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", Object{"station": "一站"}).Must()
-		e.closePolls()
-		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 8, 8)), "count.doubtful", "领票登记是 1 人")
-		e.postSheet(e.organiser, 1, balancedSheet("一站", 1, 1)).Must()
-	})
-}
-
-func TestElection_ACandidateOnNoSheetIsListedWithoutVotes(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站")
-		var offices []Object
-		for office, name := range []string{"主甲", "副甲", "委戊"} {
-			offices = append(offices, Object{"office": []string{"chair", "vice_chair", "member"}[office], "votes": []Object{{"name": name, "for": 600}}})
-		}
-		e.agreeOn(Object{"station": "一站", "explanation": sheetExplanation, "count": Object{"issued": 800, "returned": 800, "offices": offices}})
-		e.confirm()
-		require.Contains(t, e.lastNotice("选举结果"), "主任得票：主甲 600 票、主乙 0 票")
 	})
 }

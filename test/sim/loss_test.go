@@ -21,8 +21,7 @@ func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
 				require.Equal(t, want, lot.Waiting("remedy") != nil, lot.Number)
 			}
 		}
-		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
-		r.Must()
+		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "object", nil).Must()
 		complaint := mustFile(s.w.Actor(DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
 			Object{"purchase": s.c.Number, "challenge": challenge.Number, "by": "示例-乙", "received": s.w.Today().String(), "points": "对答复不满意。"})

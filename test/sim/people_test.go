@@ -128,9 +128,8 @@ func TestRecusal_TheTaskGoesOneLevelUp(t *testing.T) {
 func TestRecusal_WithNobodyAboveTheCaseSaysSoAndGoesOnAfterAnAppointment(t *testing.T) {
 	story(t, func(w *World) {
 		clerk := only(w, statistics, procedure.DepartmentClerk)
-		for _, a := range slices.Concat(w.Holders(social, procedure.AdmissionOffice), w.Holders(government, "")) {
-			w.Dismiss(a)
-		}
+		dismissAll(w, social, procedure.AdmissionOffice)
+		dismissAll(w, government, "")
 		secondPost(w, clerk, social, procedure.AdmissionOffice, w.Today().String())
 		c := apply(w, clerk)
 		require.Contains(t, c.Sentence.Text, "应当回避，上级也没有人能接办")
@@ -291,9 +290,7 @@ func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
 
 func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
 	story(t, func(w *World) {
-		for _, a := range w.Holders("", procedure.GovernmentOffice) {
-			w.Dismiss(a)
-		}
+		dismissAll(w, "", procedure.GovernmentOffice)
 		w.Actor(social, procedure.AdmissionOffice)
 		c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))
 		escalate := func() *Response {

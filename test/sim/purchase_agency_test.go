@@ -52,8 +52,8 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		s.answers = func(string) *Actor { return s.clerk() } // the buyer can always step in
 		s.answer(s.c, "result", "publish", nil).Must()
 		published := s.openData(s.c).last(s.c.Number)
-		s.says(published.Tender.String(), `"procuringEntity":{"id":"agency-`+mandate["agency"].(Object)["name"].(string))
-		s.says(published.Parties.String(), `"roles":["procuringEntity"]`, `"roles":["supplier","tenderer"]`)
+		requireWords(t, published.Tender.String(), `"procuringEntity":{"id":"agency-`+mandate["agency"].(Object)["name"].(string))
+		requireWords(t, published.Parties.String(), `"roles":["procuringEntity"]`, `"roles":["supplier","tenderer"]`)
 		require.NotContains(t, published.Parties.String(), mandate["agency"].(Object)["agent"])
 		signing := s.task(s.c, "signed")
 		require.Equal(t, procedure.Holder{Unit: s.street, UnitName: signing.Holder.UnitName, Role: procedure.StreetOffice, RoleName: "街道社区办"}, signing.Holder)

@@ -16,7 +16,7 @@ func TestCorrectionOfTheNeedReachesTheContract(t *testing.T) {
 		s.awardTo(s.c, 900_000_00)
 		s.signYear(s.c, 900_000_00, "HT-1")
 		s.paper(s.c, "contract", "", correction)
-		s.says(s.openData(s.c).last(s.c.Number).Tender.String(), correction)
+		requireWords(t, s.openData(s.c).last(s.c.Number).Tender.String(), correction)
 	})
 }
 

@@ -87,9 +87,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		s.refused(report(second, paper), "purchase.offer_left_out")
 		s.refused(report(first, second, paper, row(2, 900_000_00)), "purchase.final_price")
 		report(first, second, paper).Must()
-		for _, words := range []string{"第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出", "920,000.00 元，经办人在看到网上的最后报价以后录入"} {
-			require.Contains(t, s.c.Form()["final_record"], words)
-		}
+		requireWords(t, s.c.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出", "920,000.00 元，经办人在看到网上的最后报价以后录入")
 
 		s.answer(s.c, "decide", "agree", nil).Must()
 		require.NotContains(t, s.page(1), "贵单位的结果", "nothing is published yet")

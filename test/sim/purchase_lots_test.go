@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,12 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/cases"
 	purchaseapi "gongzhi/internal/features/purchases/api"
-	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
-	"gongzhi/server/caseapi"
 )
 
 func twoLots() []Object {
@@ -73,8 +69,12 @@ func (s *scriptedTender) withdraw(c *Case) *Response {
 	return c.Act(s.clerk(), Object{"action": "withdraw", "opinion": "任务取消。"})
 }
 
-func (s *scriptedTender) challengeOnPaper(number, about string) (*Case, *Response) {
-	return s.w.File(s.clerk(), "purchase-challenge", Object{"purchase": number, "by": "示例-乙", "received": s.w.Today().String(), "about": about, "points": "有误。"})
+func paperChallenge(c *Case, about string) Object {
+	return Object{"purchase": c.Number, "by": "示例-乙", "received": c.W.Today().String(), "about": about, "points": "有误。"}
+}
+
+func (s *scriptedTender) challengeOnPaper(about string) *Case {
+	return mustFile(s.clerk(), "purchase-challenge", paperChallenge(s.c, about))
 }
 
 func TestLotsAndRenewalsAreChecked(t *testing.T) {
@@ -134,9 +134,8 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{baths.Form()["open"], baths.Form()["weight"], baths.Form()["change"]})
 
 		// A challenge of the documents holds the signing of each lot.
-		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
-		r.Must()
-		s.says(s.openData(s.c).last(s.c.Number).Tender.String(), `"amount":940000.00`, "回访每月两次。", "截止和开启时间现为", "第 2 包\\n更正内容：本包的价格分改为 25 分。",
+		challenge := s.challengeOnPaper("documents")
+		requireWords(t, s.openData(s.c).last(s.c.Number).Tender.String(), `"amount":940000.00`, "回访每月两次。", "截止和开启时间现为", "第 2 包\\n更正内容：本包的价格分改为 25 分。",
 			`"awardCriteria":"ratedCriteria"`, "/gys/cg/"+s.c.Number, "/gys/cg/"+baths.Number)
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Tender.String(), "enderers")
 		s.awardTo(meals, 650_000_00)
@@ -144,7 +143,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		require.NotNil(t, meals.Waiting("remedy"))
 		s.answer(challenge, "answer", "object", nil).Must()
 		require.Nil(t, meals.Waiting("remedy"))
-		_, r = s.challengeOnPaper(s.c.Number, "outcome")
+		_, r := s.w.File(s.clerk(), "purchase-challenge", paperChallenge(s.c, "outcome"))
 		s.refused(r, "remedy.lot")
 		require.Contains(t, string(r.Body), meals.Number)
 
@@ -166,10 +165,10 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		data := s.openData(meals)
 		whole, retry := data.last(s.c.Number), data.last(baths.Number+"-r2")
 		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate", strings.Join(data.tags(s.c.Number)[1:], " "))
-		s.says(whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙", `"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
-		s.says(whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
-		s.says(retry.Tender.String(), `"status":"cancelled"`)
-		s.says(retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
+		requireWords(t, whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙", `"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
+		requireWords(t, whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
+		requireWords(t, retry.Tender.String(), `"status":"cancelled"`)
+		requireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
 		rows, _ := s.lots()
 		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner})
@@ -190,8 +189,7 @@ func TestLotsEndWithTheirProject(t *testing.T) {
 		firm := s.w.online(s.w.suppliers()[0])
 		r := firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"outcome"}, "points": {"有误。"}})
 		require.Contains(t, string(r.Body), "请打开那个采购包")
-		challenge, r := s.challengeOnPaper(s.c.Number, "documents")
-		r.Must()
+		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "anew", nil).Must()
 		require.True(t, lots[0].At("again") && lots[1].At("again"), "the ruling reaches every lot")
 		require.False(t, s.c.At("change"))
@@ -209,13 +207,13 @@ func (s *scriptedTender) signYear(c *Case, price int64, number string) (entries 
 	s.answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
 	require.Contains(s, announced.Tag, "contract")
-	s.says(announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice", `"dateSigned":"`+s.w.Today().String())
+	requireWords(s.T, announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice", `"dateSigned":"`+s.w.Today().String())
 	entries = entriesOf(s.registerContract(Object{"number": number, "pay_within": 30}))
 	var before, after []struct{ ID string }
 	continued := s.openData(c).last(c.Number)
 	require.NoError(s, errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
 	require.Equal(s, before, after, "the register continues the contract of the notice")
-	s.says(continued.Contracts.String(), number, `"status":"scheduled"`)
+	requireWords(s.T, continued.Contracts.String(), number, `"status":"scheduled"`)
 	return entries
 }
 
@@ -247,16 +245,14 @@ func TestRenewalYearByYear(t *testing.T) {
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess", "the renewal is not public yet")
 		entries := s.signYear(second, 880_000_00, "HT-2")
 		first, renewed := s.openData(s.c).last(s.c.Number), s.openData(second).last(second.Number)
-		s.says(first.Tender.String(), "最多续签 2 次")
-		s.says(first.Contracts.String(), "renewalProcess", renewed.OCID)
-		s.says(renewed.RelatedProcesses.String(), `"prior"`, first.OCID)
-		s.says(renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式是竞争性磋商")
+		requireWords(t, first.Tender.String(), "最多续签 2 次")
+		requireWords(t, first.Contracts.String(), "renewalProcess", renewed.OCID)
+		requireWords(t, renewed.RelatedProcesses.String(), `"prior"`, first.OCID)
+		requireWords(t, renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式是竞争性磋商")
 		s.paper(second, "contract", "", "项目编号 "+s.c.Number, "第 2 年的续签合同", "合同金额 880,000.00 元")
 		s.refused(s.withdraw(second), "case.sealed")
 		notice := EventsOf[procedure.Posted](second, procedure.NoticePosted)[0]
-		for _, words := range []string{"示例-甲", "880,000.00", s.c.Number + " 成交以后第 2 年"} {
-			require.Contains(t, notice.Value.Text+notice.Note, words)
-		}
+		requireWords(t, notice.Value.Text+notice.Note, "示例-甲", "880,000.00", s.c.Number+" 成交以后第 2 年")
 
 		// The third year is not signed when the second ends early.
 		third := s.renewal(second)
@@ -265,23 +261,5 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.refused(s.answer(third, "signed", "submit", Object{"parts": []Object{{"day": third.Form()["until"], "price": 900_000_00}}}), "purchase.renewal")
 		s.answer(second, "termination", "submit", Object{}).Must()
 		require.Contains(t, third.Case.Result, "已经提前解除，不再续签")
-	})
-}
-
-func TestWithdrawalRecallsDeposits(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		for deposit, copies := range map[int64]int{9_600_00: 2, 0: 0} {
-			s.announce(Object{"deposit": deposit, "title": fmt.Sprint("助餐服务", deposit)})
-			s.withdraw(s.c).Must()
-			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool { return !strings.Contains(c.Why, "保证金请在") })
-			require.Len(t, told, copies)
-
-			var days caseapi.CaseDays
-			s.clerk().Get("/cases/" + s.c.Number + "/days").Into(&days)
-			end := days.Line[len(days.Line)-1]
-			require.Equal(t, []any{s.w.Today(), s.c.Case.Result, deposit > 0}, []any{end.Day, end.Title, strings.Contains(end.Risk, "保证金")})
-			require.False(t, slices.ContainsFunc(days.Line, func(m cases.DayMark) bool { return m.Stage == "signed" }))
-		}
-		require.Contains(t, s.public(""), "终止公告")
 	})
 }

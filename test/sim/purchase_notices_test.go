@@ -64,7 +64,7 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		s.clerk().Post("/cases/"+s.c.Number+"/actions", Object{"action": "withdraw", "opinion": "预算被收回"}).Must()
 		s.w.Observe()
 		require.Contains(t, s.public(""), "终止公告")
-		require.NotContains(t, s.says(s.page(0), "预算被收回。"), "任务取消")
+		require.NotContains(t, requireWords(t, s.page(0), "预算被收回。"), "任务取消")
 		require.Contains(t, s.c.Case.Result, "在公告以后撤销")
 		s.refused(s.clerk().Post(path, entry("https://ccgp.example/1", "", -30)), "placement.why")
 		s.clerk().Post(path, entry("https://ccgp.example/1", "写错了", -30)).Must() // also after the end

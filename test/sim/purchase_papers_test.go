@@ -16,18 +16,10 @@ import (
 	"gongzhi/procedure"
 )
 
-func (s *scriptedTender) says(text string, words ...string) string {
-	s.Helper()
-	for _, w := range words {
-		require.Contains(s, text, w)
-	}
-	return text
-}
-
 // paper returns the text of a document as the clerk reads it. query may add an id.
 func (s *scriptedTender) paper(c *Case, kind, query string, words ...string) string {
 	s.Helper()
-	return s.says(documenttest.TextOf(s, s.clerk().Get("/documents/purchase."+kind+"/docx?case="+c.Number+query).Must().Body), words...)
+	return requireWords(s.T, documenttest.TextOf(s, s.clerk().Get("/documents/purchase."+kind+"/docx?case="+c.Number+query).Must().Body), words...)
 }
 
 // draft returns the text of a document that is filled with unsent fields.
@@ -36,7 +28,7 @@ func (s *scriptedTender) draft(kind, stage string, form Object, words ...string)
 	s.task(s.c, stage)
 	var made purchaseapi.DraftedDocument
 	s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", Object{"kind": "purchase." + kind, "stage": stage, "form": form}).Into(&made)
-	return s.says(documenttest.TextOf(s, made.Word), append(words, "草稿")...)
+	return requireWords(s.T, documenttest.TextOf(s, made.Word), append(words, "草稿")...)
 }
 
 // exported returns the index of the case's archive, and all its text files joined.
@@ -130,8 +122,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 
 		secrets := []string{"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。", "第 1 次采购第 1 份：示例-", "采购预算：2,600,000.00 元", "年度资金："}
 		index, texts := s.exported(false)
-		s.says(index, "合同 HT-7 的台账", "质疑答复函.docx", "评标报告.docx", "招标文件.docx")
-		s.says(texts, secrets...)
+		requireWords(t, index, "合同 HT-7 的台账", "质疑答复函.docx", "评标报告.docx", "招标文件.docx")
+		requireWords(t, texts, secrets...)
 		index, texts = s.exported(true)
 		require.NotContains(t, index, "安康养老的报价")
 		for _, secret := range secrets {
@@ -144,6 +136,8 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.open(Object{"weight": 15, "deduction": 10})
 		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[0]["void"], o[0]["proof"] = true, "没有盖章" })).Must()
+		require.True(t, s.c.At("again"))
+		requireWords(t, s.page(0), "终止公告", "有效的投标不足，有 2 家")
 		failed := s.paper(s.c, "report", "&id=1", "有效的响应有 2 家，数量不足", "响应无效：没有盖章")
 		from := s.w.Today().AddDays(70).String()
 		s.answer(s.c, "again", "submit", Object{"start": s.w.Today().String(), "from": from, "need": "只送餐。"}).Must()

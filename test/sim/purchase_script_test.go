@@ -268,9 +268,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.NotContains(t, s.page(1), "意见见附件。")
 
 		s.answer(s.c, "contract_notice", "publish", nil).Must()
-		for _, words := range []string{"供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元", "合同签订日期：" + answered.Long()} {
-			require.Contains(t, s.page(1), words)
-		}
+		requireWords(t, s.page(1), "供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元", "合同签订日期："+answered.Long())
 
 		var papers any
 		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
@@ -287,7 +285,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		s.answer(s.c, "contract_filing", "submit", nil).Must()
 		s.answer(s.c, "termination_notice", "publish", nil).Must()
 		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除", "the clerk's opinion does not replace the facts")
-		require.NotContains(t, s.says(s.page(1), "与贵单位的合同已经解除"), "贵单位成交")
+		require.NotContains(t, requireWords(t, s.page(1), "与贵单位的合同已经解除"), "贵单位成交")
 	})
 }
 
@@ -302,15 +300,5 @@ func TestTenderWithScoringSentLate(t *testing.T) {
 		})), "purchase.scoring_late")
 		s.answer(s.c, "report", "submit", scriptedReport(func(r Object, _ []Object) { r["weight"], r["deduction"] = 10, 10 })).Must()
 		require.True(t, s.c.At("decide"))
-	})
-}
-
-func TestTenderWithTwoValidOffersFails(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.open(Object{"weight": 15, "deduction": 10})
-		s.answer(s.c, "report", "submit", scriptedReport(func(_ Object, o []Object) { o[2]["void"], o[2]["proof"] = true, "没有盖章" })).Must()
-		require.True(t, s.c.At("again"))
-		require.Contains(t, s.page(0), "终止公告")
-		require.Contains(t, s.page(0), "有效的投标不足，有 2 家")
 	})
 }

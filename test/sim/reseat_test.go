@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -38,13 +39,21 @@ func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 	})
 }
 
-func TestRecusal_WhoHandledAReportDoesNotCallBack(t *testing.T) {
+func TestACallBackNeedsATelephoneAndSomebodyWhoDidNotHandleTheReport(t *testing.T) {
 	story(t, func(w *World) {
 		v := w.publishTemplate("report")
 		community, desk := w.Communities[0].Code, w.unitsFor(procedure.Hotline)[0]
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, desk, procedure.Hotline)
-		c := fileOnline(w, v.Kind, Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community, "place": "3 号楼", "phone": "13800000000"})
-		say(worker, c.OpenTasks()[0].ID, "solved").Must()
+		solve := func(form Object) *Case {
+			c := fileOnline(w, v.Kind, sampleform.Override(Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community}, form))
+			say(worker, c.OpenTasks()[0].ID, "solved").Must()
+			return c
+		}
+		withoutPhone := solve(Object{"place": "5 号楼"}).OpenTasks()[0].ID
+		require.True(t, say(hotline, withoutPhone, "satisfied").Says("answer.no_contact"))
+		say(hotline, withoutPhone, "unreached").Must()
+
+		c := solve(Object{"place": "3 号楼", "phone": "13800000000"})
 		task := c.OpenTasks()[0]
 		require.Equal(t, "callback", task.Stage)
 		require.True(t, hand(hotline, task.ID, procedure.ActTransfer, worker).Says("target.recused"))

@@ -56,11 +56,25 @@ func story(t *testing.T, script func(*World)) {
 	playScript(t, scriptSeed, admissionModel(), script)
 }
 
-// only leaves a post with one new holder.
-func only(w *World, unit string, role procedure.Role) *Actor {
+// requireWords expects a text to contain some words, and returns it.
+func requireWords(t *testing.T, text string, words ...string) string {
+	t.Helper()
+	for _, w := range words {
+		require.Contains(t, text, w)
+	}
+	return text
+}
+
+// dismissAll leaves a post vacant. An empty unit or role matches any.
+func dismissAll(w *World, unit string, role procedure.Role) {
 	for _, a := range w.Holders(unit, role) {
 		w.Dismiss(a)
 	}
+}
+
+// only leaves a post with one new holder.
+func only(w *World, unit string, role procedure.Role) *Actor {
+	dismissAll(w, unit, role)
 	return w.Appoint(unit, role)
 }
 

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,19 +15,20 @@ import (
 // TestOwnRequest gives the invariant records in which a secretary approves her request, beside some that just do not break it.
 func TestOwnRequest(t *testing.T) {
 	t.Parallel()
+	const broken = "self-approval.second-post"
 	secretary := procedure.Actor{User: "u1", Unit: "0101", Role: procedure.PartySecretary}
 	clerk := func(user, of string) procedure.Actor {
 		return procedure.Actor{User: user, For: of, Unit: "LH-01", Role: procedure.StreetOffice}
 	}
 	for name, tc := range map[string]struct {
 		filer, requester, approver procedure.Actor
-		broken                     bool
+		rule                       string
 	}{
-		"the clerk who has deployed it": {clerk("u2", ""), secretary, clerk("u2", ""), false},
-		"she has requested it":          {clerk("u2", ""), secretary, clerk("u1", ""), true},
-		"her deputy":                    {clerk("u2", ""), secretary, clerk("u3", "u1"), true},
-		"she has filed it":              {secretary, procedure.Actor{}, clerk("u1", ""), true},
-		"another has filed it":          {secretary, procedure.Actor{}, clerk("u2", ""), false},
+		"the clerk who has deployed it": {clerk("u2", ""), secretary, clerk("u2", ""), ""},
+		"she has requested it":          {clerk("u2", ""), secretary, clerk("u1", ""), broken},
+		"her deputy":                    {clerk("u2", ""), secretary, clerk("u3", "u1"), broken},
+		"she has filed it":              {secretary, procedure.Actor{}, clerk("u1", ""), broken},
+		"another has filed it":          {secretary, procedure.Actor{}, clerk("u2", ""), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -47,11 +50,7 @@ func TestOwnRequest(t *testing.T) {
 			}
 			answer("reply", tc.approver)
 			c.checkCommon()
-			if tc.broken {
-				require.Equal(t, []string{"self-approval.second-post"}, rulesOf(w.violations))
-			} else {
-				require.Empty(t, w.violations)
-			}
+			require.Equal(t, tc.rule, strings.Join(rulesOf(w.violations), " "))
 		})
 	}
 }
@@ -81,5 +80,65 @@ func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
 		w.Dismiss(clerk)
 		w.housekeep()
 		say(head, task, procedure.Agree).Must()
+	})
+}
+
+func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
+	story(t, func(w *World) {
+		community := w.Communities[0].Code
+		street := w.StreetOf(community)
+		secretary, office := only(w, community, procedure.PartySecretary), only(w, street, procedure.StreetOffice)
+		inStreet := secondPost(w, secretary, street, procedure.StreetOffice, w.Today().String())
+		mustFile(office, "election-programme", Object{"term": 7, "day": w.Today().AddDays(75), "chooser": "assembly", "parts": "both",
+			"party_term": 5, "party_day": w.Today().AddDays(40), "party_seats": 3, "communities": []string{community}})
+		c := w.Cases[slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Case.Kind == "party" })]
+		act(secretary, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "form": c.Form()}).Must()
+
+		task, form := c.OpenTasks()[0], c.Form()
+		require.Equal(t, "reply", task.Stage)
+		form["departments"] = departmentsWith(procedure.AdmissionMember)[:1]
+		approve := Object{"action": procedure.ActAnswer, "answer": procedure.Agree, "form": form}
+		for _, session := range []*Actor{secretary, inStreet} {
+			require.True(t, act(session, task.ID, approve).Says("task.recused"))
+		}
+		require.True(t, hand(office, task.ID, procedure.ActTransfer, inStreet).Says("target.recused"))
+		require.True(t, c.At("reply"))
+
+		act(office, task.ID, approve).Must()
+		require.True(t, c.At("recommend"))
+		events := string(office.Get("/cases/" + c.Number + "/events").Must().Body)
+		require.Contains(t, events, "办理「批复」：同意换届。", "choosing the departments corrects nothing")
+	})
+}
+
+func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
+	story(t, func(w *World) {
+		community := w.Communities[0].Code
+		street := w.StreetOf(community)
+		director, office := only(w, community, procedure.CommunityDirector), only(w, street, procedure.StreetOffice)
+		inStreet := secondPost(w, director, street, procedure.StreetOffice, w.Today().String())
+		clerk, reviewer := only(w, statistics, procedure.DepartmentClerk), only(w, social, procedure.AdmissionOffice)
+		for _, forStreet := range []*Actor{inStreet, office} {
+			c, by := apply(w, clerk), map[string]*Actor{community: director, street: forStreet}
+			say(reviewer, c.OpenTasks()[0].ID, procedure.Accept).Must()
+			heard := c.OpenTasks()
+			require.Len(t, heard, 2)
+			for _, task := range heard {
+				say(by[task.Holder.Unit], task.ID, procedure.Agree).Must()
+			}
+			var page cases.CaseDetail
+			reviewer.Get("/cases/" + c.Number).Into(&page)
+			events := string(reviewer.Get("/cases/" + c.Number + "/events").Must().Body)
+			for i, task := range heard {
+				shown, other := page.Tasks[slices.IndexFunc(page.Tasks, func(v cases.TaskView) bool { return v.ID == task.ID })], heard[1-i].Holder.UnitName
+				if forStreet == office {
+					require.Empty(t, shown.AlsoFor)
+					require.NotContains(t, events, "同一人")
+					continue
+				}
+				require.Equal(t, []string{other}, shown.AlsoFor)
+				require.Contains(t, events, "同一人还代表"+other+"办理。")
+			}
+		}
 	})
 }

@@ -16,7 +16,8 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		community, resident := w.Communities[0].Code, w.Stranger("resident")
 		worker, hotline := only(w, community, procedure.GridWorker), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
 		report := func(topic string) *Case {
-			return fileOnline(w, v.Kind, Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼", "phone": "13900000731", "share": true})
+			return fileOnline(w, v.Kind, Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼",
+				"phone": "13900000731", "share": true})
 		}
 		answer := func(by *Actor, c *Case, body Object) *Response {
 			body["action"], body["opinion"] = "answer", "已经处理"

@@ -26,7 +26,8 @@ func (e *electionRun) publishRoll(t *Turn) {
 		for _, p := range eligible {
 			fmt.Fprintf(&table, "%s,%s,1组,%s,本地户籍\n", p.name, p.id, strings.ReplaceAll(p.home, "-", ","))
 		}
-		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"}, File{Field: "file", Name: "选民名单.csv", Content: []byte(table.String())}).Must()
+		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"},
+			File{Field: "file", Name: "选民名单.csv", Content: []byte(table.String())}).Must()
 		if e.readRoll(); len(e.roll) != len(eligible) {
 			e.Failf("election.roll.size", "%d eligible residents were imported, and the roll has %d", len(eligible), len(e.roll))
 		}

@@ -99,7 +99,8 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		require.NotContains(t, s.page(0), "79.34")
 		require.NotContains(t, s.page(0), "没有食品经营许可")
 
-		s.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"}, File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}).mustPage()
+		s.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
+			File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}).mustPage()
 		w.Observe()
 		var letters []purchaseapi.SupplierLetter
 		s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)

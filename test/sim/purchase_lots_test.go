@@ -165,7 +165,8 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		data := s.openData(meals)
 		whole, retry := data.last(s.c.Number), data.last(baths.Number+"-r2")
 		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate", strings.Join(data.tags(s.c.Number)[1:], " "))
-		requireWords(t, whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙", `"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
+		requireWords(t, whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙",
+			`"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
 		requireWords(t, whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
 		requireWords(t, retry.Tender.String(), `"status":"cancelled"`)
 		requireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
@@ -207,7 +208,8 @@ func (s *scriptedTender) signYear(c *Case, price int64, number string) (entries 
 	s.answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
 	require.Contains(s, announced.Tag, "contract")
-	requireWords(s.T, announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice", `"dateSigned":"`+s.w.Today().String())
+	requireWords(s.T, announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice",
+		`"dateSigned":"`+s.w.Today().String())
 	entries = entriesOf(s.registerContract(Object{"number": number, "pay_within": 30}))
 	var before, after []struct{ ID string }
 	continued := s.openData(c).last(c.Number)

@@ -17,7 +17,8 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 			return s.answer(s.c, "signed", "submit", sampleform.Override(signing, fields))
 		}
 		payAdvance := func(registered *Response) *Response {
-			return s.clerk().Post(entriesOf(registered), Object{"payment": Object{"milestone": 1, "fen": 1_00, "day": s.w.Today().String(), "voucher": s.c.Number}})
+			return s.clerk().Post(entriesOf(registered),
+				Object{"payment": Object{"milestone": 1, "fen": 1_00, "day": s.w.Today().String(), "voucher": s.c.Number}})
 		}
 		s.announce(Object{"deposit": 0})
 		s.awardTo(s.c, 500_000_00)

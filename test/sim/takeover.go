@@ -180,7 +180,8 @@ func (k *takeover) importStaff(unit string, role procedure.Role) (login, secret 
 	var units []record.Unit
 	w.Admin.Get("/units").Into(&units)
 	name := units[slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == unit })].Name
-	file := File{Field: "file", Name: "人员.csv", Content: fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n", name, unit, "示例"+w.PersonName(), login, role.Title())}
+	file := File{Field: "file", Name: "人员.csv",
+		Content: fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n", name, unit, "示例"+w.PersonName(), login, role.Title())}
 	var report admin.StaffReport
 	w.Admin.Upload("/staff/check", nil, file).Into(&report)
 	r := w.Admin.Upload("/staff", map[string]string{"fingerprint": report.Fingerprint}, file)

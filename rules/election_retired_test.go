@@ -54,3 +54,12 @@ func TestRefill_TheNextByVotesStepIn(t *testing.T) {
 	list.Withdrawn = []string{"甲"}
 	require.Equal(t, []string{"乙", "丙"}, second.Refill(list).Contests[0].Candidates)
 }
+
+// A further nomination brings new women and relatives. The relative of a seated chair cannot win, and so is not added.
+func TestRefill_TakesWomenAndRelativesFromTheList(t *testing.T) {
+	t.Parallel()
+	second := Election{Contests: []Contest{{Office: WomanMember, Seats: 1}}, Seated: []Seated{{Name: "甲", Office: Chair}}}
+	list := Election{Contests: []Contest{{Office: Member, Candidates: []string{"乙", "丙", "丁", "戊"}}},
+		Women: []string{"乙", "丙", "丁"}, Relatives: [][2]string{{"甲", "乙"}}}
+	require.Equal(t, []string{"丙", "丁"}, second.Refill(list).Contests[0].Candidates)
+}

@@ -237,6 +237,18 @@ func TestAdmission_TakingBackAReturnAndACorrection(t *testing.T) {
 	require.Equal(t, procedure.Refused, o.State)
 }
 
+// A correction that is taken back returns to whoever sent it, who may have got the task by a transfer.
+func TestAdmission_ACorrectionTakenBackReturnsToItsSender(t *testing.T) {
+	c := trialHarness(t)
+	c.say("2026-09-07 10:00", "formal-review", office, procedure.Supplement, "")
+	c.on("2026-09-07 11:00", "correction", "", handing(procedure.ActTransfer, clerk, named(helper)), "")
+	c.again("2026-09-07 12:00", "correction", "", 0, procedure.Command{Action: procedure.ActAnswer, Actor: helper, Answer: procedure.Submit}, "")
+	c.again("2026-09-07 13:00", "correction", "", 0, procedure.Command{Action: takeBack, Actor: helper}, "")
+	c.say("2026-09-07 14:00", "correction", helper, procedure.Abandon, "")
+
+	require.Equal(t, procedure.Withdrawn, c.run(e6()).State)
+}
+
 // What the applicant corrects is what the case goes by: who is heard, and what the list will say.
 func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c := trialHarness(t)

@@ -181,6 +181,7 @@ func consentScripts() []script {
 				refused(ballot.CodeObjection, says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
 				says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
 				says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // notice until 10-08, vote until 11-09
+				refused("case.sealed", does("2026-09-23 12:00", "", withdrawing(chair))),
 				passes("2026-10-09 01:00"),
 				passes("2026-11-10 01:00"),
 				says("2026-11-10 09:00", "count", procedure.Submit, chair),    //

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/rules"
 )
@@ -211,6 +212,7 @@ func electionScripts() []script {
 		{name: "election-after-party", start: start, filing: partyFirst(election.OrderWaits), state: procedure.Terminated, street: "XW-02", scenes: append(first[:5:5],
 			ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
 			brings("2026-10-30 10:00", "nomination", organiser, many),
+			refused("case.sealed", does("2026-10-30 10:30", "", withdrawing(office))),
 			does("2026-10-30 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}),
 		)},
 		{name: "election-stand-down", start: start, filing: electionFiling(func(*election.Form) {}), state: procedure.Terminated, street: "XW-02", scenes: append(until("")[:14:14],
@@ -292,4 +294,43 @@ func TestElectorate(t *testing.T) {
 		}
 		require.Equal(t, want, perform(t, s).paper.did, s.name)
 	}
+}
+
+// A repeated election begins at the step that its ruling names. It has a new roll only if it begins with the committee.
+func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
+	t.Parallel()
+	for from, want := range map[electing.Step]struct{ first, path, roll string }{
+		electing.FromCommittee:  {"2026-10-13", "committee1 method1 roll1 nomination1 ", "settle"},
+		electing.FromCandidates: {"2026-10-30", "nomination1 ", "copy"},
+		electing.FromVote:       {"2026-11-16", "final1 ", "copy"},
+	} {
+		s := scriptNamed(t, "election-plain")
+		var facts election.Facts
+		require.NoError(t, json.Unmarshal(s.filing.Facts, &facts))
+		facts.Repeat = &election.Repeat{From: from, RollFor: facts.Day}
+		s.filing.Facts = marshalled(facts)
+		s.scenes = slices.DeleteFunc(s.scenes, func(c scene) bool { // objections are answered only for a new roll
+			return c.at < want.first || c.at == "2026-11-03 09:00" && from != electing.FromCommittee
+		})
+		if from == electing.FromCommittee {
+			s.scenes = append(s.scenes, refused("case.sealed", does("2026-11-01 10:00", "", withdrawing(street("XW-02")))))
+		}
+		c := perform(t, s)
+		require.Regexp(t, "^"+want.path, c.path())
+		require.Equal(t, []string{want.roll}, c.paper.did)
+		require.Contains(t, all[procedure.Posted](c, procedure.NoticePosted)[0].Text, "重新选举")
+	}
+}
+
+// A second ballot needs more candidates than seats (art. 18). Further people are nominated and vetted before its day is set.
+func TestElection_NominatesForASecondBallot(t *testing.T) {
+	t.Parallel()
+	s := scriptNamed(t, "election-plain")
+	s.count.judged[0].Next, s.count.judged[0].Short, s.state = rules.NextSecond, true, procedure.Terminated
+	s.scenes = append(slices.DeleteFunc(s.scenes, func(c scene) bool { return c.at > "2026-11-23" }),
+		says("2026-11-23 10:00", "arrange", election.Nominate, organiser),
+		says("2026-11-24 10:00", "renomination", procedure.Submit, organiser),
+		says("2026-11-25 10:00", "revetting", procedure.Agree, street("XW-02")),
+		does("2026-11-25 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: ops}))
+	require.Regexp(t, "witness1 arrange1 renomination1 revetting1 arrange2$", perform(t, s).path())
 }

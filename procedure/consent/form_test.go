@@ -132,3 +132,17 @@ func TestFacts_Areas(t *testing.T) {
 	form.Areas = "rounded"
 	require.Contains(t, Check(form, Context{}), procedure.Finding{Level: procedure.Block, Code: "consent.areas", Field: "areas", Message: "请选择各选项的面积怎样公布。"})
 }
+
+// Only a count by owner has areas. The organiser is warned where their exact totals will be published.
+func TestCheck_AreasAreWarnedAbout(t *testing.T) {
+	t.Parallel()
+	warned := func(areas string, counting rules.Counting, platform string) bool {
+		found := Check(Form{Areas: areas, Counting: counting, Platform: platform}, Context{})
+		return slices.ContainsFunc(found, func(x procedure.Finding) bool { return x.Level == procedure.Warn && x.Code == "consent.areas" })
+	}
+	require.True(t, warned(AreasExact, rules.ByOwner, ""))
+	require.False(t, warned(AreasExact, rules.ByHousehold, ""))
+	require.False(t, warned(AreasThresholds, rules.ByOwner, ""))
+	require.True(t, warned(AreasThresholds, rules.ByOwner, "省平台"))
+	require.False(t, warned(AreasThresholds, rules.ByHousehold, "省平台"))
+}

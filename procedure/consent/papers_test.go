@@ -1,6 +1,8 @@
 package consent
 
 import (
+	"context"
+	"encoding/json"
 	"testing"
 	"time"
 
@@ -55,6 +57,54 @@ func TestNoticePaper(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, p.Text, "此后在省级业主电子表决系统表决")
 	require.NotContains(t, p.Text, "投票口令信")
+}
+
+// A preview names the answer that publishes its notice, and the last day of the display.
+func TestPaper_OfEachStage(t *testing.T) {
+	t.Parallel()
+	facts, err := good().Facts(procedure.Actor{Role: procedure.OwnersCommittee}, 3)
+	require.NoError(t, err)
+	filed := procedure.Filing{Figures: figures(t)}
+	filed.Facts, err = json.Marshal(facts)
+	require.NoError(t, err)
+	on := procedure.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official(), Roll: &procedure.RollHead{}, Tally: "通过"}
+	for stage, want := range map[string][]any{
+		Roll.Name:           {procedure.Publish, PaperRoll, "2026-11-17"},
+		RollObjections.Name: {Renew, PaperRoll, "2026-11-17"},
+		Scheme.Name:         {procedure.Submit, PaperVote, "2026-11-17"},
+		Witnessing.Name:     {procedure.Agree, PaperProvisional, "2026-11-09"},
+		Settle.Name:         {procedure.Submit, PaperResult, "2026-12-02"},
+	} {
+		paper, answer, err := intake{}.Paper(filed, stage, on, "")
+		require.NoError(t, err)
+		require.Equal(t, want, []any{answer, paper.What, paper.Until}, stage)
+	}
+}
+
+// oneHolder gives every seat to one community.
+type oneHolder struct{}
+
+func (oneHolder) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {
+	return []procedure.Holder{{UnitName: "社区"}}, nil
+}
+
+// Owners get 15 days' notice and residents 7; both have 7 days to object to the count. A period never ends on a day off.
+func TestPlan_WhoActsUntilWhen(t *testing.T) {
+	t.Parallel()
+	const display = "在小区公示，接受异议"
+	for kind, want := range map[string][]string{
+		Owners278: {"社区 09-14", display + " 09-29", "在小区公示 10-15", "全体业主 11-16", "社区 11-20", display + " 11-27", "社区 12-01"},
+		Resident:  {"社区 09-14", display + " 09-29", "在小区公示 10-08", "居民（户） 11-09", "社区 11-13", display + " 11-20", "社区 11-24"},
+	} {
+		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
+		steps, err := plan(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start())
+		require.NoError(t, err)
+		var got []string
+		for _, s := range steps {
+			got = append(got, s.Who[0]+" "+s.DueDay[len("2026-"):])
+		}
+		require.Equal(t, want, got, kind)
+	}
 }
 
 // n days after the last day, which is over at 24:00; a day off moves the end to the next working day.

@@ -2,6 +2,7 @@ package election
 
 import (
 	"context"
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -46,5 +47,16 @@ func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 		facts, err = f.Replan(t.Context(), stubRecords{events: record(t, f, figures)}, who, day(t, "2026-09-24").Start(), facts)
 		require.NoError(t, err)
 		require.Equal(t, tc.signed, facts.Paper(PaperNewDay, "").Signed)
+	}
+}
+
+// The scheme of a by-election still chooses the day. At a later stage only an amendment moves it.
+func TestReview_SaysHowToGetAnotherDay(t *testing.T) {
+	t.Parallel()
+	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-09-25"), Partial: true}
+	for stage, want := range map[string]string{SchemeStage: "请另选投票日", Nominees.Name: "变更选举日"} {
+		check, err := f.Review(t.Context(), stubRecords{events: record(t, f, pack(t).Values())}, procedure.Filer{Stage: stage}, day(t, "2026-09-24").Start())
+		require.NoError(t, err)
+		require.Contains(t, fmt.Sprint(check.Findings), want)
 	}
 }

@@ -54,3 +54,13 @@ func TestStandDown(t *testing.T) {
 		})
 	}
 }
+
+// A pre-selection without votes ends the earlier ranking of its own office, and leaves that of the others.
+func TestPreselectionWithoutVotesDropsTheRanking(t *testing.T) {
+	t.Parallel()
+	f, chair := whole(t), PreVotes{Name: "甲", Office: rules.Chair}
+	f.Ranking = []PreVotes{chair, {Name: "戊", Office: rules.Member}}
+	k := checker{form: f, figures: pack(t).Values()}
+	k.preselect(history{standing: candidates("戊", "己", "庚", "辛", "壬", "癸", "子")})
+	require.Equal(t, map[string]any{"ranking": []PreVotes{chair}, "pre_votes": nil, "pre_issued": nil, "pre_returned": nil}, k.derived)
+}

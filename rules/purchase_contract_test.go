@@ -129,6 +129,9 @@ func TestCommittee(t *testing.T) {
 	require.Equal(t, CodeConflict, faults[0].Code)
 	require.Contains(t, faults[0].Text, "春风社工")
 	require.NotContains(t, faults[0].Text, "别处")
+	faults = rule.CheckCommittee(c, []string{"春风社工服务中心", "和顺养老"})
+	require.Len(t, faults, 1, "a tie to the short form of a supplier's name counts")
+	require.Contains(t, faults[0].Text, "如果就是参加本次采购的春风社工服务中心，须回避")
 	c.Members[0] = Assessor{Name: "A", Expert: true, Advised: true}
 	require.Equal(t, CodeConflict, rule.CheckCommittee(c, nil)[0].Code)
 	c.Members[0] = c.Members[1]

@@ -98,6 +98,48 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	require.Equal(t, office.Unit, c.openedAt("c", "")[0].Overdue.By.Unit, "the delay stays with who caused it")
 }
 
+// A task that arrives between the red card and the report to the superior is not reported for a delay that is not its holder's.
+func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
+	for moment, want := range map[string][]string{"2026-09-14 10:00": {office.Unit}, "2026-09-15 07:00": nil} {
+		t.Run("first asked at "+moment, func(t *testing.T) {
+			c := trialHarness(t)
+			stage := stageA
+			stage.Clock = "whole"
+			c.on("2026-09-15 08:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: office, Target: named(third)}, "")
+			c.on("2026-09-15 10:00", "a", "", agreeing(third), "")
+
+			c.trial(func(k Case) (procedure.Outcome, error) {
+				k.Start("whole", "总期限", *fiveDays, procedure.Basis{}) // until the end of the 14th
+				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(at(moment))}, never)
+				return deciding(stage)(k)
+			})
+
+			var reported []string
+			for _, p := range all[procedure.Reminded](c, procedure.TaskReminded) {
+				if p.Rung == procedure.RungEscalate {
+					require.NotNil(t, p.Late, "the new holder is reported")
+					reported = append(reported, p.Late.Unit)
+				}
+			}
+			require.Equal(t, want, reported)
+		})
+	}
+}
+
+func TestLate_PauseStopsTheNewHoldersDeadline(t *testing.T) {
+	c := trialHarness(t)
+	c.on("2026-09-16 10:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: office, Target: named(third)}, "")
+	c.order("2026-09-16 11:00", pausing("review"), "")
+	c.order("2026-09-22 10:00", resuming, "")
+	c.on("2026-09-24 10:00", "a", "", agreeing(third), "")
+
+	c.trial(deciding(stageA))
+
+	const beforeTransfer = 5
+	require.Equal(t, []string{"2026-09-22 10:00 escalate", "2026-09-23 00:00 red", "2026-09-23 09:00 escalate"}, c.rungs("a")[beforeTransfer:],
+		"the stage's delay is reported when the clock resumes, and the new holder has until the end of that day")
+}
+
 func TestUrge_IntervalAndDailyCap(t *testing.T) {
 	c := trialHarness(t)
 	urge := procedure.Command{Action: procedure.ActUrge, Actor: clerk}

@@ -82,6 +82,11 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	for _, what := range []string{PaperNeed, PaperIntent, PaperStart, PaperChange, PaperVoid} {
 		require.NotRegexp(t, "丙|912,000|一、二、三", written(t, f, what), "%s names no bidder and no expert", what)
 	}
+	says(t, written(t, f, PaperStart), "以非现金形式交纳", "未成交的，自成交通知书发出之日起 5 个工作日内退还", "自合同签订之日起 5 个工作日内退还")
+	says(t, written(t, f, PaperVoid), "保证金，自本公告发布之日起 5 个工作日内退还")
+	f.Deposit = 0
+	says(t, written(t, f, PaperStart), "保证金：不收取")
+	require.NotContains(t, written(t, f, PaperStart)+written(t, f, PaperVoid), "退还")
 	f.Channel, f.Weight = rules.Negotiation, 0
 	says(t, written(t, f, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
 }

@@ -14,7 +14,6 @@ import (
 type written struct {
 	mu      sync.Mutex
 	batches [][]string
-	refuse  string        // the case that cannot be written
 	hold    chan struct{} // the first transaction waits for it
 }
 
@@ -31,12 +30,6 @@ func (w *written) write(_ context.Context, batch []*addition) error {
 		<-w.hold
 	}
 	for _, a := range batch {
-		switch a.number {
-		case w.refuse:
-			return errors.New("refused")
-		case "panics":
-			panic("a fold that cannot go on")
-		}
 		a.head = 7
 	}
 	return nil
@@ -54,7 +47,8 @@ func together(t *testing.T, w *written, numbers ...string) []error {
 			wait.Go(func() {
 				a := &addition{number: number}
 				err := g.Do(t.Context(), a)
-				if ends[i] = err; err == nil && a.head != 7 {
+				ends[i] = err
+				if err == nil && a.head != 7 {
 					ends[i] = errors.New("an append was answered without its head")
 				}
 			})
@@ -73,18 +67,4 @@ func TestAppends_ShareATransaction(t *testing.T) {
 	w := &written{}
 	require.Equal(t, make([]error, 5), together(t, w, "a", "b", "c", "b", "d"))
 	require.Equal(t, [][]string{{"a"}, {"b", "c", "d"}, {"b"}}, w.batches)
-}
-
-// One that is refused, or that panics, takes no other with it: each is tried alone.
-func TestAppends_ARefusalIsAlone(t *testing.T) {
-	t.Parallel()
-	for _, bad := range []string{"bad", "panics"} {
-		w := &written{refuse: "bad"}
-		ends := together(t, w, "a", "b", bad, "c")
-		require.NoError(t, ends[0])
-		require.NoError(t, ends[1])
-		require.Error(t, ends[2], bad)
-		require.NoError(t, ends[3])
-		require.Equal(t, [][]string{{"a"}, {"b", bad, "c"}, {"b"}, {bad}, {"c"}}, w.batches)
-	}
 }

@@ -84,16 +84,10 @@ func schemaOf(t *testing.T, url string) string {
 	if b.Postgres() {
 		query = postgresSchema
 	}
-	rows, err := b.Raw(t).QueryContext(t.Context(), query)
-	require.NoError(t, err)
-	defer func() { require.NoError(t, rows.Close()) }()
 	var lines []string
-	for rows.Next() {
-		var line string
-		require.NoError(t, rows.Scan(&line))
+	for _, line := range storetest.QueryRows(t, b.Raw(t), query) {
 		lines = append(lines, blanks.ReplaceAllString(comments.ReplaceAllString(line, ""), " "))
 	}
-	require.NoError(t, rows.Err())
 	require.NotEmpty(t, lines)
 	slices.Sort(lines)
 	return fmt.Sprintln(strings.Join(lines, "\n"))

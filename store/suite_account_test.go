@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -23,9 +22,7 @@ func testAccountWhole(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, err, store.CodeUser)
 	post.Unit = "XW"
 	require.NoError(t, b.CreateAccount(ctx, boss, "hash", post))
-	u, _, err := b.UserByLogin(ctx, "boss")
-	require.NoError(t, err)
-	require.Len(t, u.Posts, 1)
+	require.Len(t, userOf(t, b, "boss").Posts, 1)
 	storetest.Refused(t, b.CreateAccount(ctx, boss, "hash", post), store.CodeUserExists)
 }
 
@@ -33,26 +30,13 @@ func testAccountWhole(t *testing.T, b storetest.Bundle) {
 func testUnitOnce(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)
-	var g errgroup.Group
-	errs := make([]error, 6)
-	for n := range errs {
-		g.Go(func() error {
-			name := "示例局" + strconv.Itoa(n)
-			errs[n] = b.AddUnit(ctx, record.Unit{Code: "XW-SL", Name: name, Level: procedure.Department, Parent: "XW", Path: "/T/XW/XW-SL/"})
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
+	errs := storetest.Race(6, func(n int) error {
+		name := "示例局" + strconv.Itoa(n)
+		return b.AddUnit(ctx, record.Unit{Code: "XW-SL", Name: name, Level: procedure.Department, Parent: "XW", Path: "/T/XW/XW-SL/"})
+	})
 	u, err := b.Unit(ctx, "XW-SL")
 	require.NoError(t, err)
-	made := 0
-	for n, err := range errs {
-		if err == nil {
-			made++
-			require.Equal(t, "示例局"+strconv.Itoa(n), u.Name, "nobody writes over it")
-			continue
-		}
-		storetest.Refused(t, err, store.CodeUnitExists)
-	}
-	require.Equal(t, 1, made)
+	winners := storetest.Winners(t, errs, store.CodeUnitExists)
+	require.Len(t, winners, 1)
+	require.Equal(t, "示例局"+strconv.Itoa(winners[0]), u.Name, "nobody writes over it")
 }

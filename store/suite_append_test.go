@@ -33,8 +33,7 @@ func testAppendRetry(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, s.Events[i].Actor, e.Actor)
 		require.JSONEq(t, string(s.Events[i].Data), string(e.Data))
 	}
-	v, err := b.VerifyCase(t.Context(), s.Number)
-	require.NoError(t, err)
+	v := verifyCase(t, b, s.Number)
 	require.Empty(t, v.Broken)
 	require.EqualValues(t, len(list), v.Events)
 	require.Equal(t, list[len(list)-1].Hash, v.Head)
@@ -112,38 +111,28 @@ func testAppendNothingHalf(t *testing.T, b storetest.Bundle) {
 
 func testAppendConcurrent(t *testing.T, b storetest.Bundle) {
 	s := storetest.Full("XW-ZR-2026-001")
-	var g errgroup.Group
-	for i := range 40 {
-		g.Go(func() error {
-			// Everyone appends the whole record, from the front, cut at another place.
-			cut := 1 + i%len(s.Events)
-			if _, err := b.Append(t.Context(), s.Number, s.Events[:cut]); err != nil {
-				return err
-			}
-			_, err := b.Append(t.Context(), s.Number, s.Events)
+	storetest.RunConcurrently(t, 40, func(i int) error {
+		// Everyone appends the whole record, from the front, cut at another place.
+		cut := 1 + i%len(s.Events)
+		if _, err := b.Append(t.Context(), s.Number, s.Events[:cut]); err != nil {
 			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+		}
+		_, err := b.Append(t.Context(), s.Number, s.Events)
+		return err
+	})
 	list, err := b.Events(t.Context(), s.Number, 0, 0)
 	require.NoError(t, err)
 	require.Len(t, list, len(s.Events))
-	v, err := b.VerifyCase(t.Context(), s.Number)
-	require.NoError(t, err)
-	require.Empty(t, v.Broken)
+	require.Empty(t, verifyCase(t, b, s.Number).Broken)
 	feed, err := b.Changes(t.Context(), 0, 1000)
 	require.NoError(t, err)
 	require.Len(t, feed, len(s.Events), "each event is announced once")
 }
 
 func testAppendTexts(t *testing.T, b storetest.Bundle) {
-	c := record.Command{Request: "r", Opinion: "同意。𠮷野家 👨‍👩‍👧 «‘’» \\ ' \" % _ \t\n\u202e", Fields: json.RawMessage(`{"费用":"1.00","𠮷":[1,2.50,1e3]}`)}
-	c.ID = "cmd-1"
-	c.Case = "XW-ZR-2026-001"
-	c.Action = procedure.ActAnswer
-	c.Actor = storetest.Officer
-	_, _, err := b.SubmitCommand(t.Context(), c)
-	require.NoError(t, err)
+	c := newAnswer("cmd-1", "XW-ZR-2026-001", storetest.Officer, "同意。𠮷野家 👨‍👩‍👧 «‘’» \\ ' \" % _ \t\n\u202e")
+	c.Fields = json.RawMessage(`{"费用":"1.00","𠮷":[1,2.50,1e3]}`)
+	storetest.Submit(t, b, c)
 	s := storetest.NewScript(c.Case)
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskAnswered, storetest.Officer, c.ID, storetest.Answered(task))
@@ -152,9 +141,7 @@ func testAppendTexts(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, c.Opinion, list[0].Note)
 	require.Equal(t, string(c.Fields), string(list[0].Fields))
-	v, err := b.VerifyCase(t.Context(), s.Number)
-	require.NoError(t, err)
-	require.Empty(t, v.Broken)
+	require.Empty(t, verifyCase(t, b, s.Number).Broken)
 
 	for _, bad := range []string{"a\x00b", "a\xffb"} {
 		c.ID, c.Opinion = "cmd-"+fmt.Sprintf("%x", bad), bad
@@ -165,20 +152,15 @@ func testAppendTexts(t *testing.T, b storetest.Bundle) {
 
 // testAppendJoin: what a person wrote goes to the first event that the person caused, once, and no other.
 func testAppendJoin(t *testing.T, b storetest.Bundle) {
-	c := record.Command{Request: "r", Opinion: "同意"}
-	c.ID = "cmd-1"
-	c.Case = "XW-ZR-2026-001"
-	c.Action = procedure.ActAnswer
-	c.Actor = storetest.Officer
-	_, _, err := b.SubmitCommand(t.Context(), c)
-	require.NoError(t, err)
+	c := newAnswer("cmd-1", "XW-ZR-2026-001", storetest.Officer, "同意")
+	storetest.Submit(t, b, c)
 	s := storetest.NewScript(c.Case)
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskBlocked, procedure.SystemEngine, c.ID, procedure.Tasked{Task: task})
 	s.Add(procedure.TaskAnswered, storetest.Officer, c.ID, storetest.Answered(task))
 	s.Add(procedure.TaskUrged, storetest.Officer, c.ID, procedure.Urged{Task: task})
 	s.Add(procedure.TaskUrged, storetest.Officer, "unknown", procedure.Urged{Task: task})
-	_, err = b.Append(t.Context(), s.Number, s.Events[:4])
+	_, err := b.Append(t.Context(), s.Number, s.Events[:4])
 	require.NoError(t, err)
 	done, err := b.Command(t.Context(), c.ID)
 	require.NoError(t, err)
@@ -215,8 +197,7 @@ func testAppendTitle(t *testing.T, b storetest.Bundle) {
 	got, err := b.Case(t.Context(), storetest.Everything, c.Case)
 	require.NoError(t, err)
 	require.Equal(t, "养老服务统计表", got.Title)
-	_, err = b.Rebuild(t.Context())
-	require.NoError(t, err)
+	rebuild(t, b)
 	again, err := b.Case(t.Context(), storetest.Everything, c.Case)
 	require.NoError(t, err)
 	require.Equal(t, got, again)
@@ -241,27 +222,20 @@ func testTampering(t *testing.T, b storetest.Bundle) {
 			s.Events[i].Seq = int64(i + 1)
 		}
 		storetest.AppendAll(t, b, s)
-		v, err := b.VerifyCase(t.Context(), s.Number)
-		require.NoError(t, err)
-		require.True(t, v.Whole(), "an untouched record is whole")
+		require.True(t, verifyCase(t, b, s.Number).Whole(), "an untouched record is whole")
 		result, err := raw.ExecContext(t.Context(), replaceN(how, s.Number))
 		require.NoError(t, err)
 		n, err := result.RowsAffected()
 		require.NoError(t, err)
 		require.NotZero(t, n, how)
-		v, err = b.VerifyCase(t.Context(), s.Number)
-		require.NoError(t, err)
-		require.False(t, v.Whole(), how)
+		require.False(t, verifyCase(t, b, s.Number).Whole(), how)
 	}
 	c, _, err := b.StartCase(t.Context(), storetest.Filing("cmd-1"))
 	require.NoError(t, err)
 	s := storetest.NewScript(c.Case)
 	storetest.AppendAll(t, b, s)
-	_, err = raw.ExecContext(t.Context(), replaceN("UPDATE filings SET form = '{}' WHERE case_number = 'N'", s.Number))
-	require.NoError(t, err)
-	v, err := b.VerifyCase(t.Context(), s.Number)
-	require.NoError(t, err)
-	require.Len(t, v.Broken, 1)
+	storetest.Exec(t, b, replaceN("UPDATE filings SET form = '{}' WHERE case_number = 'N'", s.Number))
+	require.Len(t, verifyCase(t, b, s.Number).Broken, 1)
 	_, err = b.VerifyCase(t.Context(), "XW-ZR-2026-999")
 	storetest.Refused(t, err, store.CodeCase)
 }
@@ -315,4 +289,11 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 
 func replaceN(statement, number string) string {
 	return strings.ReplaceAll(statement, "'N'", "'"+number+"'")
+}
+
+func verifyCase(t *testing.T, b storetest.Bundle, number string) record.Verification {
+	t.Helper()
+	v, err := b.VerifyCase(t.Context(), number)
+	require.NoError(t, err)
+	return v
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
@@ -71,11 +70,7 @@ func testAuditLog(t *testing.T, b storetest.Bundle) {
 	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{From: storetest.Now, Until: storetest.Now.Add(time.Second), Of: "0101"}), 1)
 
 	seen := record.AuditEntry{Kind: record.AuditRoll, What: "查看名单", Thing: "V-1"}
-	var g errgroup.Group
-	for range 5 {
-		g.Go(func() error { return b.WriteDailyAudit(ctx, seen) })
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, 5, func(int) error { return b.WriteDailyAudit(ctx, seen) })
 	require.NoError(t, b.WriteDailyAudit(t.Context(), seen), "the program itself reads too")
 	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 1)
 	require.NoError(t, b.WriteDailyAudit(storetest.Administers(t, storetest.Now.AddDate(0, 0, 1)), seen))
@@ -93,24 +88,19 @@ func testAuditChain(t *testing.T, b storetest.Bundle) {
 		return v.Events
 	}
 	require.Zero(t, whole())
-	var g errgroup.Group
-	for i := range 20 {
+	storetest.RunConcurrently(t, 20, func(i int) error {
 		ctx := storetest.Administers(t, storetest.Now.AddDate(0, 0, i*10))
-		g.Go(func() error { return b.CreateUser(ctx, record.User{ID: fmt.Sprint("u", i), Name: "某"}, "hash") })
-	}
-	require.NoError(t, g.Wait())
+		return b.CreateUser(ctx, record.User{ID: fmt.Sprint("u", i), Name: "某"}, "hash")
+	})
 	require.Equal(t, int64(20), whole())
 
-	raw := b.Raw(t)
 	tamper := func(do, undo string) {
 		t.Helper()
-		_, err := raw.ExecContext(t.Context(), do)
-		require.NoError(t, err)
+		storetest.Exec(t, b, do)
 		v, err := b.VerifyAuditLog(t.Context())
 		require.NoError(t, err)
 		require.NotEmpty(t, v.Broken, do)
-		_, err = raw.ExecContext(t.Context(), undo)
-		require.NoError(t, err)
+		storetest.Exec(t, b, undo)
 		whole()
 	}
 	for _, column := range []string{"by_user", "by_name", "unit", "role", "post", "address", "what", "thing", "name", "area", "changes", "kind"} {
@@ -138,8 +128,7 @@ func testOldAuditEntries(t *testing.T, b storetest.Bundle) {
 	v, err := s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
 	require.True(t, v.Whole(), "%v", v.Broken)
-	_, err = b.Raw(t).ExecContext(t.Context(), "DELETE FROM deeds WHERE seq = 6")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "DELETE FROM deeds WHERE seq = 6")
 	v, err = s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
 	require.False(t, v.Whole(), "one more is missing than was removed")
@@ -176,15 +165,13 @@ func testWatched(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, old, hash())
 	require.NoError(t, decide(confirmed, "sun", ops.Confirmed))
 	require.Equal(t, "$two", hash())
-	u, _, err := b.UserByLogin(ctx, "li")
-	require.NoError(t, err)
-	require.True(t, u.PasswordGiven)
+	require.True(t, userOf(t, b, "li").PasswordGiven)
 	require.NotContains(t, strings.Join(storetest.Dump(t, b, "proposals"), "\n"), "$")
 
 	factor := propose(record.Watched{User: "li", Factor: true})
 	storetest.Refused(t, decide(factor, "sun", ops.Confirmed), store.CodeFactor)
 	require.NoError(t, b.PrepareFactor(ctx, "li", "SECRET"))
-	_, err = b.StartFactor(ctx, "li", "SECRET", 1, []string{"ONE"})
+	_, err := b.StartFactor(ctx, "li", "SECRET", 1, []string{"ONE"})
 	require.NoError(t, err)
 	require.NoError(t, decide(factor, "sun", ops.Confirmed))
 	f, err := b.Factor(ctx, "li")
@@ -202,17 +189,8 @@ func testLastAdmin(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SavePost(t.Context(), record.Post{User: "c", Unit: "LH", Role: procedure.Admin, From: "2026-01-01"}), "of another district")
 	both := func(act func(user string) error) {
 		t.Helper()
-		var g errgroup.Group
-		errs := make([]error, 2)
-		for i, user := range []string{"a", "b"} {
-			g.Go(func() error { errs[i] = act(user); return nil })
-		}
-		require.NoError(t, g.Wait())
-		if errs[0] != nil {
-			errs[0], errs[1] = errs[1], errs[0]
-		}
-		require.NoError(t, errs[0])
-		storetest.Refused(t, errs[1], store.CodeLastAdmin)
+		errs := storetest.Race(2, func(i int) error { return act([]string{"a", "b"}[i]) })
+		require.Len(t, storetest.Winners(t, errs, store.CodeLastAdmin), 1)
 	}
 	both(func(user string) error {
 		return b.ChangeUser(t.Context(), user, record.UserChange{Disabled: new(true)})

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 )
@@ -54,18 +54,14 @@ func testBatches(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "b1", page.Items[0].ID)
 	require.Empty(t, page.Next)
 
+	planned := func(after string) (record.Page[ops.BatchItem], error) {
+		return b.BatchItems(ctx, "b1", ops.ItemPlanned, after, 100)
+	}
 	seen := map[int64]bool{}
-	for after := ""; ; {
-		items, err := b.BatchItems(ctx, "b1", ops.ItemPlanned, after, 100)
-		require.NoError(t, err)
-		for _, it := range items.Items {
-			require.False(t, seen[it.N])
-			seen[it.N] = true
-			require.Equal(t, "p", it.Place)
-		}
-		if after = items.Next; after == "" {
-			break
-		}
+	for _, it := range storetest.AllPages(t, planned) {
+		require.False(t, seen[it.N])
+		seen[it.N] = true
+		require.Equal(t, "p", it.Place)
 	}
 	require.Len(t, seen, 250)
 
@@ -99,25 +95,12 @@ func testBatches(t *testing.T, b storetest.Bundle) {
 func testBatchActs(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	saveBatch(t, b, "b1", "/T/XW/", storetest.Now, 2)
-	var g errgroup.Group
-	errs := make([]error, 6)
-	for n := range errs {
-		g.Go(func() error {
-			by := fmt.Sprint("op", n)
-			_, errs[n] = b.ActOnBatch(ctx, "/T/XW/", "b1", ops.BatchAct{What: ops.BatchRun, Version: 1, By: by, ByName: by, Post: "post-" + by, At: storetest.Now})
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
-	done := 0
-	for _, err := range errs {
-		if err == nil {
-			done++
-			continue
-		}
-		storetest.Refused(t, err, ops.CodeBatchStale)
-	}
-	require.Equal(t, 1, done)
+	errs := storetest.Race(6, func(n int) error {
+		by := fmt.Sprint("op", n)
+		_, err := b.ActOnBatch(ctx, "/T/XW/", "b1", ops.BatchAct{What: ops.BatchRun, Version: 1, By: by, ByName: by, Post: "post-" + by, At: storetest.Now})
+		return err
+	})
+	require.Len(t, storetest.Winners(t, errs, ops.CodeBatchStale), 1)
 	ids, err := b.RunningBatches(ctx)
 	require.NoError(t, err)
 	require.Equal(t, []string{"b1"}, ids)

@@ -29,8 +29,7 @@ func testCalendarUpgrade(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	tables, err := json.Marshal(old.Years())
 	require.NoError(t, err)
-	_, err = b.Raw(t).ExecContext(ctx, fmt.Sprintf("INSERT INTO calendars (n, version, tables, saved) VALUES (1, '%s', '%s', 0)", old.Version(), tables))
-	require.NoError(t, err)
+	storetest.Exec(t, b, fmt.Sprintf("INSERT INTO calendars (n, version, tables, saved) VALUES (1, '%s', '%s', 0)", old.Version(), tables))
 
 	for range 2 { // each start asks for it
 		require.NoError(t, b.AddReleasedYears(ctx))
@@ -68,7 +67,7 @@ func testRunningDeadlines(t *testing.T, b storetest.Bundle) {
 		s.Add(procedure.ClockPaused, procedure.SystemEngine, "", clock("paused", "2026-09-30"))
 		s.Add(procedure.ClockStopped, procedure.SystemEngine, "", clock("stopped", "2026-09-30"))
 	}
-	closed.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+	closed.Ends(procedure.Completed)
 	storetest.AppendAll(t, b, open)
 	storetest.AppendAll(t, b, closed)
 

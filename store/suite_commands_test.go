@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -27,6 +26,12 @@ func Command(id string) record.Command {
 	c.Actor = storetest.Officer
 	c.At = storetest.Now.UTC()
 	return c
+}
+
+// newAnswer returns a command that has an opinion, and neither task nor fields.
+func newAnswer(id, number string, by procedure.Actor, opinion string) record.Command {
+	c := procedure.Command{ID: id, Case: number, Action: procedure.ActAnswer, Actor: by}
+	return record.Command{Command: c, Request: "digest of " + id, Opinion: opinion}
 }
 
 func testCommandIdempotent(t *testing.T, b storetest.Bundle) {
@@ -59,23 +64,13 @@ func testCommandIdempotent(t *testing.T, b storetest.Bundle) {
 }
 
 func testCommandConcurrent(t *testing.T, b storetest.Bundle) {
-	var g errgroup.Group
 	results := make([]bool, 20)
-	for i := range results {
-		g.Go(func() error {
-			_, fresh, err := b.SubmitCommand(t.Context(), Command("c1"))
-			results[i] = fresh
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
-	n := 0
-	for _, fresh := range results {
-		if fresh {
-			n++
-		}
-	}
-	require.Equal(t, 1, n, "exactly one of them is the first")
+	storetest.RunConcurrently(t, len(results), func(i int) error {
+		_, fresh, err := b.SubmitCommand(t.Context(), Command("c1"))
+		results[i] = fresh
+		return err
+	})
+	require.ElementsMatch(t, append(make([]bool, 19), true), results, "exactly one of them is the first")
 }
 
 func testCommandSettle(t *testing.T, b storetest.Bundle) {
@@ -85,8 +80,7 @@ func testCommandSettle(t *testing.T, b storetest.Bundle) {
 	require.Zero(t, waiting)
 	require.True(t, oldest.IsZero())
 	for i := range 3 {
-		_, _, err := b.SubmitCommand(ctx, Command(fmt.Sprint("c", i)))
-		require.NoError(t, err)
+		storetest.Submit(t, b, Command(fmt.Sprint("c", i)))
 	}
 	waiting, oldest, err = b.CommandBacklog(ctx)
 	require.NoError(t, err)
@@ -165,25 +159,21 @@ func testKeepOpinion(t *testing.T, b storetest.Bundle) {
 
 func testStartNumbers(t *testing.T, b storetest.Bundle) {
 	numbers := make([]string, 20)
-	var g errgroup.Group
-	for i := range numbers {
-		g.Go(func() error {
-			if i%4 == 3 { // a filing that fails must give its number back
-				bad := storetest.Filing(fmt.Sprint("bad", i))
-				bad.Files = []string{"missing"}
-				if _, _, err := b.StartCase(t.Context(), bad); err == nil {
-					return fmt.Errorf("a filing with a missing file was taken in")
-				}
+	storetest.RunConcurrently(t, len(numbers), func(i int) error {
+		if i%4 == 3 { // a filing that fails must give its number back
+			bad := storetest.Filing(fmt.Sprint("bad", i))
+			bad.Files = []string{"missing"}
+			if _, _, err := b.StartCase(t.Context(), bad); err == nil {
+				return fmt.Errorf("a filing with a missing file was taken in")
 			}
-			c, fresh, err := b.StartCase(t.Context(), storetest.Filing(fmt.Sprint("c", i)))
-			if err == nil && !fresh {
-				err = fmt.Errorf("not fresh")
-			}
-			numbers[i] = c.Case
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+		}
+		c, fresh, err := b.StartCase(t.Context(), storetest.Filing(fmt.Sprint("c", i)))
+		if err == nil && !fresh {
+			err = fmt.Errorf("not fresh")
+		}
+		numbers[i] = c.Case
+		return err
+	})
 	slices.Sort(numbers)
 	for i, number := range numbers {
 		require.Equal(t, fmt.Sprintf("XW-ZR-2026-%03d", i+1), number)
@@ -192,17 +182,13 @@ func testStartNumbers(t *testing.T, b storetest.Bundle) {
 
 func testStartIdempotent(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	var g errgroup.Group
-	for range 10 {
-		g.Go(func() error {
-			c, _, err := b.StartCase(ctx, storetest.Filing("c1"))
-			if err == nil && c.Case != "XW-ZR-2026-001" {
-				err = fmt.Errorf("number %s", c.Case)
-			}
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, 10, func(int) error {
+		c, _, err := b.StartCase(ctx, storetest.Filing("c1"))
+		if err == nil && c.Case != "XW-ZR-2026-001" {
+			err = fmt.Errorf("number %s", c.Case)
+		}
+		return err
+	})
 	c, fresh, err := b.StartCase(ctx, storetest.Filing("c1"))
 	require.NoError(t, err)
 	require.False(t, fresh)
@@ -250,17 +236,12 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 	}
 	for number, most := range map[string]int64{"XW-ZR-2026-001": 1, "XW-ZR-2026-002": 2, "XW-ZR-2026-003": 0} {
-		errs := make([]error, 10)
-		var g errgroup.Group
-		for i := range errs {
-			g.Go(func() error {
-				in := again(fmt.Sprint(number, i), number, most)
-				in.Command.At = in.Command.At.AddDate(i%2, 0, 0) // of two years: the counter of numbers does not line them up
-				_, _, errs[i] = b.StartCase(ctx, in)
-				return nil
-			})
-		}
-		require.NoError(t, g.Wait())
+		errs := storetest.Race(10, func(i int) error {
+			in := again(fmt.Sprint(number, i), number, most)
+			in.Command.At = in.Command.At.AddDate(i%2, 0, 0) // of two years: the counter of numbers does not line them up
+			_, _, err := b.StartCase(ctx, in)
+			return err
+		})
 		taken := int64(0)
 		for i, err := range errs {
 			id := fmt.Sprint(number, i)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -50,25 +49,13 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	before, err := b.LastChange(ctx)
 	require.NoError(t, err)
 
-	var g errgroup.Group
-	errs := make([]error, 10)
-	for i := range errs {
-		g.Go(func() error {
-			_, _, errs[i] = b.ReadCopy(ctx, read("c"+string(rune('0'+i))))
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
-	first := ""
-	for i, err := range errs {
-		if err == nil {
-			require.Empty(t, first, "one of them is the first")
-			first = "c" + string(rune('0'+i))
-			continue
-		}
-		storetest.Refused(t, err, store.CodeCopyRead)
-	}
-	require.NotEmpty(t, first)
+	errs := storetest.Race(10, func(i int) error {
+		_, _, err := b.ReadCopy(ctx, read("c"+string(rune('0'+i))))
+		return err
+	})
+	winners := storetest.Winners(t, errs, store.CodeCopyRead)
+	require.Len(t, winners, 1, "one of them is the first")
+	first := "c" + string(rune('0'+winners[0]))
 	stored, fresh, err := b.ReadCopy(ctx, read(first))
 	require.NoError(t, err)
 	require.False(t, fresh)
@@ -89,17 +76,14 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	}
 	look()
 	storetest.SameDump(t, record0, storetest.Dump(t, b, "chains", "events"))
-	found, err := b.VerifyCase(ctx, number)
-	require.NoError(t, err)
-	require.True(t, found.Whole())
+	require.True(t, verifyCase(t, b, number).Whole())
 	news, err := b.Changes(ctx, before, 10)
 	require.NoError(t, err)
 	require.Len(t, news, 1, "pages that show the copy hear of it")
 	require.Equal(t, procedure.TaskRead, news[0].Type)
 
 	kept := storetest.Dump(t, b, everyTable...)
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
+	rebuild(t, b)
 	look()
 	storetest.SameDump(t, kept, storetest.Dump(t, b, everyTable...))
 

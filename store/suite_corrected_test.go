@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/storetest"
 )
@@ -19,13 +18,9 @@ func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 	filed, _, err := b.StartCase(ctx, storetest.Filing("start"))
 	require.NoError(t, err)
 	say := func(id, opinion, fields string) {
-		c := record.Command{Request: id, Opinion: opinion, Fields: json.RawMessage(fields)}
-		c.ID = id
-		c.Case = filed.Case
-		c.Action = procedure.ActAnswer
-		c.Actor = storetest.Initiator
-		_, _, err := b.SubmitCommand(ctx, c)
-		require.NoError(t, err)
+		c := newAnswer(id, filed.Case, storetest.Initiator, opinion)
+		c.Fields = json.RawMessage(fields)
+		storetest.Submit(t, b, c)
 	}
 	say("back", "依据不全", `{"disputed":["a"]}`)
 	say("again", "已补依据", `{"b":3,"a":"普查表"}`)
@@ -72,12 +67,10 @@ func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 		copies, err := b.CaseCopies(ctx, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, desk.Case.Title, copies[0].CaseTitle)
-		found, err := b.VerifyCase(ctx, filed.Case)
-		require.NoError(t, err)
+		found := verifyCase(t, b, filed.Case)
 		require.True(t, found.Whole(), found.Broken)
 	}
 	look()
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
+	rebuild(t, b)
 	look()
 }

@@ -2,7 +2,6 @@ package store_test
 
 import (
 	"errors"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,12 +23,9 @@ func testDefinitions(t *testing.T, b storetest.Bundle) {
 
 	// Of two who publish what they have both seen, one does.
 	d.Revision, d.Version, d.Draft = 1, 1, nil
-	var both sync.WaitGroup
-	errs := make([]error, 2)
-	for i := range errs {
-		both.Go(func() { errs[i] = save(&record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()}) })
-	}
-	both.Wait()
+	errs := storetest.Race(2, func(int) error {
+		return save(&record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()})
+	})
 	require.ElementsMatch(t, []error{nil, record.StaleDefinition()}, errs)
 
 	first := procedure.Filing{Kind: d.Kind, Version: 1, Definition: flow.Digest(text.Text())}

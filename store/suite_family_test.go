@@ -66,7 +66,6 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, []string{"XW-2"}, ending)
 	}
 	look()
-	_, err := b.Rebuild(ctx)
-	require.NoError(t, err)
+	rebuild(t, b)
 	look()
 }

@@ -91,13 +91,8 @@ func testRebuild(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.ImportList(t.Context(), record.ListVersion{
 		District: "XW", Version: "2026.1", Published: storetest.Now, Items: []procedure.ListItem{{No: "A-1", Title: "一"}},
 	}))
-	c := record.Command{Request: "r", Opinion: "同意"}
-	c.ID = "cmd-1"
-	c.Case = "XW-ZR-2026-002"
-	c.Action = procedure.ActAnswer
-	c.Actor = storetest.Officer
-	_, _, err := b.SubmitCommand(t.Context(), c)
-	require.NoError(t, err)
+	c := newAnswer("cmd-1", "XW-ZR-2026-002", storetest.Officer, "同意")
+	storetest.Submit(t, b, c)
 	second := storetest.NewScript(c.Case)
 	second.Add(procedure.TaskAnswered, storetest.Officer, c.ID, storetest.Answered(second.Task(storetest.Office, 2)))
 	storetest.AppendAll(t, b, storetest.Full("XW-ZR-2026-001"))
@@ -115,21 +110,16 @@ func testRebuildRepairs(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.AppendAll(t, b, storetest.Full("XW-ZR-2026-001"))
 	before := storetest.Dump(t, b, everyTable...)
-	raw := b.Raw(t)
 	for _, table := range projections {
 		if table == "list_items" {
 			continue // has no published rows
 		}
-		_, err := raw.ExecContext(t.Context(), "DELETE FROM "+table)
-		require.NoError(t, err)
+		storetest.Exec(t, b, "DELETE FROM "+table)
 	}
 	require.NotEqual(t, before, storetest.Dump(t, b, everyTable...))
-	_, err := b.Rebuild(t.Context())
-	require.NoError(t, err)
-	_, err = raw.ExecContext(t.Context(), "UPDATE tasks SET card = 'red', body = '{}'")
-	require.NoError(t, err)
-	_, err = b.Rebuild(t.Context())
-	require.NoError(t, err)
+	rebuild(t, b)
+	storetest.Exec(t, b, "UPDATE tasks SET card = 'red', body = '{}'")
+	rebuild(t, b)
 	storetest.SameDump(t, before, storetest.Dump(t, b, everyTable...))
 }
 
@@ -140,10 +130,7 @@ func testFoldOneByOne(t *testing.T, b storetest.Bundle) {
 		_, err := b.Append(t.Context(), s.Number, []procedure.Event{e})
 		require.NoError(t, err)
 	}
-	bit := storetest.Dump(t, b, everyTable...)
-	_, err := b.Rebuild(t.Context())
-	require.NoError(t, err)
-	storetest.SameDump(t, bit, storetest.Dump(t, b, everyTable...))
+	requireRebuildKeeps(t, b, everyTable...)
 }
 
 func testFoldDelegate(t *testing.T, b storetest.Bundle) {
@@ -239,4 +226,18 @@ func testFoldCards(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, c.Card)
 	require.False(t, c.Unmanned)
 	require.Nil(t, c.NextDue)
+}
+
+func rebuild(t *testing.T, b storetest.Bundle) {
+	t.Helper()
+	_, err := b.Rebuild(t.Context())
+	require.NoError(t, err)
+}
+
+// requireRebuildKeeps requires that a rebuild changes no row of some tables.
+func requireRebuildKeeps(t *testing.T, b storetest.Bundle, tables ...string) {
+	t.Helper()
+	before := storetest.Dump(t, b, tables...)
+	rebuild(t, b)
+	storetest.SameDump(t, before, storetest.Dump(t, b, tables...))
 }

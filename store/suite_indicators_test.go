@@ -2,12 +2,10 @@ package store_test
 
 import (
 	"fmt"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/indicators"
@@ -28,18 +26,15 @@ func inMonth(unit string, month time.Month) indicators.Question {
 func behind(t *testing.T, b storetest.Bundle, s record.Scope, src indicators.Source, q indicators.Question) []string {
 	t.Helper()
 	list := func(counts *bool) (lines []string) {
-		for l := (indicators.Listing{Counts: counts, Limit: 2}); ; {
-			page, err := b.IndicatorItems(t.Context(), s, src, q, l)
-			require.NoError(t, err)
-			for _, i := range page.Items {
-				require.NotEmpty(t, i.Title)
-				require.True(t, counts == nil || *counts == i.Counts)
-				lines = append(lines, fmt.Sprint(i.Day[5:], " ", i.Unit, " ", i.Note, " ", i.Counts))
-			}
-			if l.After = page.Next; l.After == "" {
-				return lines
-			}
+		items := storetest.AllPages(t, func(after string) (record.Page[indicators.Item], error) {
+			return b.IndicatorItems(t.Context(), s, src, q, indicators.Listing{Counts: counts, Limit: 2, After: after})
+		})
+		for _, i := range items {
+			require.NotEmpty(t, i.Title)
+			require.True(t, counts == nil || *counts == i.Counts)
+			lines = append(lines, fmt.Sprint(i.Day[5:], " ", i.Unit, " ", i.Note, " ", i.Counts))
 		}
+		return lines
 	}
 	whole, part := list(nil), list(new(true))
 	require.Len(t, list(new(false)), len(whole)-len(part))
@@ -229,29 +224,20 @@ func testIndicatorSheet(t *testing.T, b storetest.Bundle) {
 	ctx := record.WithAuditActor(t.Context(), record.AuditActor{By: storetest.Officer, At: storetest.Now})
 	district := record.Unit{Code: "XW", Name: "示例区", Path: "/T/XW/"}
 	for version := range int64(2) {
-		var g errgroup.Group
-		var saved atomic.Int64
-		errs := make([]error, 4)
-		for i := range errs {
-			g.Go(func() error {
-				sheet, err := b.IndicatorSheet(ctx, "XW")
-				sheet.Version, sheet.Systems[0].Indicators[0].Weight = version, 50+i
-				if errs[i] = b.SaveIndicatorSheet(ctx, district, sheet, nil); errs[i] == nil {
-					saved.Add(int64(50 + i))
-				}
-				return err
-			})
-		}
-		require.NoError(t, g.Wait())
-		for _, err := range errs {
+		errs := storetest.Race(4, func(i int) error {
+			sheet, err := b.IndicatorSheet(ctx, "XW")
 			if err != nil {
-				storetest.Refused(t, err, indicators.CodeMoved)
+				return err
 			}
-		}
+			sheet.Version, sheet.Systems[0].Indicators[0].Weight = version, 50+i
+			return b.SaveIndicatorSheet(ctx, district, sheet, nil)
+		})
+		winners := storetest.Winners(t, errs, indicators.CodeMoved)
+		require.Len(t, winners, 1)
 		sheet, err := b.IndicatorSheet(ctx, "XW")
 		require.NoError(t, err)
 		require.Equal(t, version+1, sheet.Version)
-		require.EqualValues(t, saved.Load(), sheet.Systems[0].Indicators[0].Weight)
+		require.EqualValues(t, 50+winners[0], sheet.Systems[0].Indicators[0].Weight)
 	}
 	require.Len(t, storetest.Dump(t, b, "deeds"), 2)
 	other, err := b.IndicatorSheet(ctx, "LH")

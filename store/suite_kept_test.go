@@ -13,7 +13,6 @@ import (
 
 	"github.com/alexedwards/scs/v2"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -71,15 +70,13 @@ func testAttachments(t *testing.T, b storetest.Bundle) {
 	}
 	c := Command("c1")
 	c.Files = []string{"f1"}
-	_, _, err := b.SubmitCommand(ctx, c)
-	require.NoError(t, err)
+	storetest.Submit(t, b, c)
 	f, err := b.Attachment(ctx, "f1")
 	require.NoError(t, err)
 	require.Equal(t, c.Case, f.Case)
 	again := Command("c2") // the same case may show it again
 	again.Files = []string{"f1"}
-	_, _, err = b.SubmitCommand(ctx, again)
-	require.NoError(t, err)
+	storetest.Submit(t, b, again)
 	theft := Command("c3")
 	theft.Case, theft.Files = "LH-ZR-2026-001", []string{"f2", "f1"}
 	_, _, err = b.SubmitCommand(ctx, theft)
@@ -173,15 +170,11 @@ func testLockout(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	defer func() { require.NoError(t, other.Close()) }()
 	numbers := make([]int, 50)
-	var g errgroup.Group
-	for i := range numbers {
-		g.Go(func() (err error) {
-			process := []*store.Store{b.Store, other}[i%2]
-			numbers[i], _, err = process.LoginAttempt(ctx, "key", storetest.Now, within, limit)
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, len(numbers), func(i int) (err error) {
+		process := []*store.Store{b.Store, other}[i%2]
+		numbers[i], _, err = process.LoginAttempt(ctx, "key", storetest.Now, within, limit)
+		return err
+	})
 	slices.Sort(numbers)
 	require.Equal(t, append(make([]int, 45), 1, 2, 3, 4, 5), numbers)
 
@@ -217,23 +210,19 @@ func testLockout(t *testing.T, b storetest.Bundle) {
 func testOnces(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	results := make([]string, 20)
-	var g errgroup.Group
-	for i := range results {
-		g.Go(func() error {
-			_, fresh, err := b.ReserveKey(ctx, "sun", "k1", "digest")
-			var refused *procedure.Error
-			switch {
-			case err == nil && fresh:
-				results[i] = "fresh"
-			case errors.As(err, &refused) && !fresh:
-				results[i] = refused.Code
-			default:
-				return fmt.Errorf("fresh=%v err=%w", fresh, err)
-			}
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, len(results), func(i int) error {
+		_, fresh, err := b.ReserveKey(ctx, "sun", "k1", "digest")
+		var refused *procedure.Error
+		switch {
+		case err == nil && fresh:
+			results[i] = "fresh"
+		case errors.As(err, &refused) && !fresh:
+			results[i] = refused.Code
+		default:
+			return fmt.Errorf("fresh=%v err=%w", fresh, err)
+		}
+		return nil
+	})
 	slices.Sort(results)
 	require.Equal(t, "fresh", results[0])
 	require.Equal(t, store.CodeRunning, results[1], "only one does the work")
@@ -324,7 +313,6 @@ func testNextDue(t *testing.T, b storetest.Bundle) {
 func testMigrateRefusals(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	require.NoError(t, store.Migrate(ctx, b.URL), "migrating twice is harmless")
-	raw := b.Raw(t)
 	open := func(want string) {
 		t.Helper()
 		s, err := store.Open(ctx, store.Options{URL: b.URL})
@@ -336,18 +324,15 @@ func testMigrateRefusals(t *testing.T, b storetest.Bundle) {
 		storetest.Refused(t, err, want)
 	}
 	open("")
-	_, err := raw.ExecContext(ctx, "INSERT INTO gongzhi_schema (version_id, is_applied) VALUES (9999, true)")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "INSERT INTO gongzhi_schema (version_id, is_applied) VALUES (9999, true)")
 	if b.Postgres() {
 		open("") // it has only grown
 		require.NoError(t, b.SaveSetting(ctx, "schema.oldest", "9998"))
 	}
 	open(db.CodeNewer)
-	_, err = raw.ExecContext(ctx, "DELETE FROM gongzhi_schema WHERE version_id > 0")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "DELETE FROM gongzhi_schema WHERE version_id > 0")
 	open(db.CodeUnmigrated)
-	_, err = raw.ExecContext(ctx, "DROP TABLE gongzhi_schema")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "DROP TABLE gongzhi_schema")
 	open(db.CodeUnmigrated)
 	for _, url := range []string{"", "sqlite:", "mysql://x", "/tmp/x.db"} {
 		_, err := store.Open(ctx, store.Options{URL: url})

@@ -57,8 +57,7 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	decide := Command("decide")
 	decide.Case, decide.Opinion = c.Case, "只在工作日入户"
-	_, _, err = b.SubmitCommand(ctx, decide)
-	require.NoError(t, err)
+	storetest.Submit(t, b, decide)
 	s := storetest.NewScript(c.Case)
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskAnswered, storetest.Officer, "decide", procedure.Answered{Task: task, Stage: admission.Decision.Name, Round: 1, Answer: procedure.AgreeIf})
@@ -77,13 +76,8 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	for _, part := range []string{"清单 2026.1 版施行。", "引导调查员入户", "只在工作日入户", "槐荫社区", "2026年12月20日"} {
 		require.True(t, strings.Contains(notice.Text, part), notice.Text)
 	}
-	before := storetest.Dump(t, b, projections...)
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
-	storetest.SameDump(t, before, storetest.Dump(t, b, projections...))
-	v, err := b.VerifyCase(ctx, c.Case)
-	require.NoError(t, err)
-	require.Empty(t, v.Broken)
+	requireRebuildKeeps(t, b, projections...)
+	require.Empty(t, verifyCase(t, b, c.Case).Broken)
 
 	running, err := b.Running(ctx, "XW", storetest.Kind)
 	require.NoError(t, err)

@@ -38,7 +38,8 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 		for range 1 + r.IntN(2) {
 			holder := oneOf(r, storetest.Office, storetest.Office, storetest.Office, storetest.StreetA, storetest.StreetA, storetest.StreetB, storetest.Helper)
 			answer := storetest.Answered(s.Task(holder, r.IntN(4)))
-			if answer.Holder = holder; closes || r.IntN(2) == 0 {
+			answer.Holder = holder
+			if closes || r.IntN(2) == 0 {
 				s.Add(procedure.TaskAnswered, oneOf(r, storetest.Officer, storetest.Delegate), "", answer)
 			}
 			storetest.AppendAll(t, b, s)
@@ -47,12 +48,13 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 			}
 		}
 		s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{Copy: number + "/c", To: oneOf(r, storetest.Office, storetest.StreetA, storetest.Helper)})
-		if storetest.AppendAll(t, b, s); r.IntN(3) == 0 {
+		storetest.AppendAll(t, b, s)
+		if r.IntN(3) == 0 {
 			s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: number + "/c"})
 		}
 		if closes {
 			state := oneOf(r, procedure.Completed, procedure.Completed, procedure.Completed, procedure.Withdrawn)
-			s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: state}})
+			s.Ends(state)
 		}
 		storetest.AppendAll(t, b, s)
 	}
@@ -70,18 +72,6 @@ func randomScopes() []record.Scope {
 	return []record.Scope{storetest.Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Users: []string{"tao"}}}, {many}}
 }
 
-// allPages returns the items of all pages of a list.
-func allPages[T any](t *testing.T, page func(after string) (record.Page[T], error)) (all []T) {
-	t.Helper()
-	for after := ""; ; {
-		p, err := page(after)
-		require.NoError(t, err)
-		if all, after = append(all, p.Items...), p.Next; after == "" {
-			return all
-		}
-	}
-}
-
 // part returns a random piece of a text.
 func part(r *rand.Rand, text string) string {
 	letters := []rune(text)
@@ -93,7 +83,7 @@ func part(r *rand.Rand, text string) string {
 func testRandomLists(t *testing.T, b storetest.Bundle) {
 	ctx, r := t.Context(), rand.New(rand.NewPCG(41, 1))
 	saveRandomCases(t, b, r, 70)
-	all := allPages(t, func(after string) (record.Page[record.Case], error) {
+	all := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) {
 		return b.Cases(ctx, storetest.Everything, record.CaseFilter{After: after, Limit: 200})
 	})
 	require.Len(t, all, 70)
@@ -123,7 +113,7 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 				return cmp.Or(y.ChangedAt.Compare(x.ChangedAt), strings.Compare(y.Number, x.Number))
 			})
 		}
-		got := allPages(t, func(after string) (record.Page[record.Case], error) { f.After = after; return b.Cases(ctx, scope, f) })
+		got := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) { f.After = after; return b.Cases(ctx, scope, f) })
 		require.Equal(t, numbersOf(want), numbersOf(got), "%+v in %+v", f, scope)
 		found += len(got)
 	}
@@ -144,15 +134,15 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 	check := func() (done []int) {
 		for _, scope := range randomScopes() {
 			answered := func(f record.TaskFilter) []record.Task {
-				return allPages(t, func(after string) (record.Page[record.Task], error) {
+				return storetest.AllPages(t, func(after string) (record.Page[record.Task], error) {
 					f.Box, f.After, f.Limit = record.BoxDone, after, 20
 					return b.Tasks(ctx, scope, f)
 				})
 			}
 			tasks := answered(record.TaskFilter{})
 			require.True(t, slices.IsSortedFunc(tasks, func(x, y record.Task) int { return y.ClosedAt.Compare(*x.ClosedAt) }))
-			copies := allPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, true, after, 7) })
-			all := allPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, false, after, 20) })
+			copies := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, true, after, 7) })
+			all := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, false, after, 20) })
 			require.Equal(t, copies, append([]record.Copy(nil), slices.DeleteFunc(all, func(c record.Copy) bool { return c.ReadAt != nil })...))
 			counts, err := b.Counts(ctx, scope, "2026-09-01")
 			require.NoError(t, err)
@@ -170,8 +160,7 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 	require.Positive(t, done[3])
 	require.NoError(t, b.Refold(ctx, "XW-ZR-2026-001"))
 	require.Equal(t, done, check())
-	_, err := b.Rebuild(ctx)
-	require.NoError(t, err)
+	rebuild(t, b)
 	require.Equal(t, done, check())
 }
 
@@ -184,14 +173,11 @@ func testFullTextIndex(t *testing.T, b storetest.Bundle) {
 	}
 	for i := range 30 { // the first two lie beyond the first window
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
-		s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+		s.Ends(procedure.Completed)
 		storetest.AppendAll(t, b, s)
 	}
-	raw := b.Raw(t)
-	_, err := raw.ExecContext(ctx, "INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
-	require.NoError(t, err)
-	_, err = raw.ExecContext(ctx, "DELETE FROM fts_cases")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
+	storetest.Exec(t, b, "DELETE FROM fts_cases")
 	f := record.CaseFilter{Text: "防汛", Sort: "started", Limit: 2}
 	require.Empty(t, listed(t, b, storetest.Everything, f), "the search goes through the index")
 	require.NoError(t, b.IndexForms(ctx))
@@ -204,29 +190,26 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	require.NoError(t, b.CreateUser(ctx, record.User{ID: "li", Name: "示例-李四"}, "hash"))
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "li", User: "li", Unit: storetest.Office.Unit, Role: storetest.Office.Role, From: "2026-01-01"}))
-	fanOut := func() {
-		_, err := b.FanOut(ctx, notify.Tick{Engine: storetest.Now, Case: storetest.Now})
-		require.NoError(t, err)
-	}
+	now := notify.Tick{Engine: storetest.Now, Case: storetest.Now}
 	for i, fannedEarly := range []bool{true, false, true} {
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 		task := s.Task(storetest.Office, 3)
-		if storetest.AppendAll(t, b, s); fannedEarly {
-			fanOut()
+		storetest.AppendAll(t, b, s)
+		if fannedEarly {
+			fanOut(t, b, now)
 		}
 		s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
 		if i == 2 { // it stays open, and the answer is taken back
 			storetest.AppendAll(t, b, s)
 			s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: task})
 		} else {
-			s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+			s.Ends(procedure.Completed)
 		}
-		if storetest.AppendAll(t, b, s); !fannedEarly {
-			fanOut()
+		storetest.AppendAll(t, b, s)
+		if !fannedEarly {
+			fanOut(t, b, now)
 		}
 		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), min(i+1, 2))
 	}
-	unread, err := b.UnreadMessages(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, 1, unread)
+	require.Equal(t, 1, countUnread(t, b, "li"))
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -90,10 +89,7 @@ func testLists(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, lists, 6)
 	require.Equal(t, "2026.10", lists[0].Version)
-	before := storetest.Dump(t, b, projections...)
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
-	storetest.SameDump(t, before, storetest.Dump(t, b, projections...))
+	requireRebuildKeeps(t, b, projections...)
 	for _, version := range []string{"2026.6", "nonsense"} {
 		_, err = b.List(ctx, "XW", version)
 		storetest.Refused(t, err, store.CodeList)
@@ -104,14 +100,10 @@ func testLists(t *testing.T, b storetest.Bundle) {
 
 func testListsConcurrent(t *testing.T, b storetest.Bundle) {
 	versions := make([]string, 20)
-	var g errgroup.Group
-	for i := range versions {
-		g.Go(func() (err error) { // two at a time ask with the same key
-			versions[i], _, err = b.AllocateListVersion(t.Context(), "XW", 2026, fmt.Sprint("key", i/2))
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, len(versions), func(i int) (err error) { // two at a time ask with the same key
+		versions[i], _, err = b.AllocateListVersion(t.Context(), "XW", 2026, fmt.Sprint("key", i/2))
+		return err
+	})
 	seen := map[string]bool{}
 	for i, v := range versions {
 		require.Equal(t, versions[i/2*2], v)

@@ -85,7 +85,8 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		for _, n := range page.Items {
 			walked = append(walked, n.ID)
 		}
-		if f.After = page.Next; f.After == "" {
+		f.After = page.Next
+		if f.After == "" {
 			break
 		}
 		_, err = b.Cases(ctx, storetest.Everything, record.CaseFilter{After: page.Next})
@@ -120,9 +121,6 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, []string{own, shown}, []string{mine[0].ID, mine[1].ID})
 	require.Len(t, mine, 2)
-	before := storetest.Dump(t, b, projections...)
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
-	storetest.SameDump(t, before, storetest.Dump(t, b, projections...))
+	requireRebuildKeeps(t, b, projections...)
 	require.Equal(t, walked, ids(record.NoticeFilter{}))
 }

@@ -21,18 +21,14 @@ func testTemplates(t *testing.T, b storetest.Bundle) {
 	bad := mine
 	bad.Text = "{{.Password}}"
 	storetest.Refused(t, b.SaveNotifyTemplate(ctx, bad, "admin", storetest.Now), notify.CodeTemplate)
-	s := storetest.NewScript("XW-ZR-2026-001")
-	s.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, s)
-	_, err = b.FanOut(ctx, tick())
-	require.NoError(t, err)
+	appendOpenCase(t, b, "XW-ZR-2026-001")
+	fanOut(t, b, tick())
 	page, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, "示例-li：XW-ZR-2026-001 <形式审查>", page.Items[0].Text)
 
 	// A template that a program cannot use any more gives way to the program's own.
-	_, err = b.Raw(t).ExecContext(ctx, "UPDATE notify_templates SET text = '{{.Gone}}'")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "UPDATE notify_templates SET text = '{{.Gone}}'")
 	words, err := b.NotifyWords(ctx, notify.Opened)
 	require.NoError(t, err)
 	l, err := words.Write(notify.Samples(notify.Opened)[0])
@@ -54,21 +50,22 @@ func testTemplates(t *testing.T, b storetest.Bundle) {
 func testChoices(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "li")
 	ctx := t.Context()
-	c, err := b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, notify.Unchosen(), c)
+	require.Equal(t, notify.Unchosen(), choiceOf(t, b, "li"))
 	mine := mailing()
 	mine.Digest, mine.Quiet, mine.Secret = true, false, "密"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))
-	c, err = b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, mine, c)
+	require.Equal(t, mine, choiceOf(t, b, "li"))
 	mine.Address = "nobody"
 	storetest.Refused(t, b.SaveNotifyChoice(ctx, "li", mine), notify.CodeChoice)
 	mine.Address = "li@example.org"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))
-	c, err = b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, "li@example.org", c.Address)
+	require.Equal(t, "li@example.org", choiceOf(t, b, "li").Address)
 	require.Error(t, b.SaveNotifyChoice(ctx, "nobody", mine), "no such account")
+}
+
+func choiceOf(t *testing.T, b storetest.Bundle, user string) notify.Choice {
+	t.Helper()
+	c, err := b.NotifyChoice(t.Context(), user)
+	require.NoError(t, err)
+	return c
 }

@@ -20,8 +20,7 @@ import (
 func claimedAt(t *testing.T, b storetest.Bundle, at time.Time, ready ...notify.Channel) []notify.Delivery {
 	t.Helper()
 	tick := notify.Tick{Engine: at, Case: at, Channels: ready}
-	f, err := b.FanOut(t.Context(), tick)
-	require.NoError(t, err)
+	f := fanOut(t, b, tick)
 	require.Zero(t, f.Nobody)
 	list, err := b.ClaimDeliveries(t.Context(), tick, at.AddDate(1, 0, 0), 100)
 	require.NoError(t, err)
@@ -94,9 +93,7 @@ func testDeparted(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx, night := t.Context(), calendar.DateOf(storetest.Now).Start().Add(23*time.Hour)
 	require.NoError(t, b.Staff(ctx, record.Staffing{Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}}}))
-	s := storetest.NewScript("XW-ZR-2026-001")
-	s.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, s)
+	appendOpenCase(t, b, "XW-ZR-2026-001")
 	require.Empty(t, claimedAt(t, b, night, notify.Workplace))
 	posts, err := b.PostsOf(ctx, "li", calendar.DateOf(storetest.Now).String())
 	require.NoError(t, err)
@@ -168,8 +165,7 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	s.Ends(procedure.Completed)
 	storetest.AppendAll(t, b, s)
 	later := notify.Tick{Engine: storetest.Now.AddDate(0, 0, 2), Case: storetest.Now.AddDate(0, 0, 2), Channels: []notify.Channel{notify.SMS}}
-	_, err := b.FanOut(ctx, later)
-	require.NoError(t, err)
+	fanOut(t, b, later)
 	last := claimedAt(t, b, later.Case, notify.SMS)
 	require.Len(t, last, 1)
 	require.Contains(t, last[0].Text, "已办结")

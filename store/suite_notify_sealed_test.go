@@ -29,8 +29,7 @@ func choiceColumn(t *testing.T, b storetest.Bundle, user string) string {
 // tamper writes the column of a choice behind the store's back.
 func tamper(t *testing.T, b storetest.Bundle, user, body string) {
 	t.Helper()
-	_, err := b.Raw(t).ExecContext(t.Context(), "UPDATE notify_choices SET body = '"+body+"' WHERE user_id = '"+user+"'")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "UPDATE notify_choices SET body = '"+body+"' WHERE user_id = '"+user+"'")
 }
 
 func testSealed(t *testing.T, b storetest.Bundle) {
@@ -42,18 +41,13 @@ func testSealed(t *testing.T, b storetest.Bundle) {
 	for _, secret := range []string{"SIGNINGKEY", "ROBOTKEY", "robot.example"} {
 		require.NotContains(t, column, secret)
 	}
-	kept, err := b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, robot(), kept)
+	require.Equal(t, robot(), choiceOf(t, b, "li"))
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", robot()))
 	require.NotEqual(t, column, choiceColumn(t, b, "li"), "sealed anew, nobody can tell that it is the same")
 
 	// Whoever sends gets it back.
-	s := storetest.NewScript("XW-ZR-2026-001")
-	s.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, s)
-	_, err = b.FanOut(ctx, tick())
-	require.NoError(t, err)
+	appendOpenCase(t, b, "XW-ZR-2026-001")
+	fanOut(t, b, tick())
 	claimed, err := b.ClaimDeliveries(ctx, tick(), storetest.Now.Add(1), 10)
 	require.NoError(t, err)
 	require.Len(t, claimed, 1)
@@ -61,15 +55,12 @@ func testSealed(t *testing.T, b storetest.Bundle) {
 
 	// With another key it is lost, and is said to be; the rest of the choice stands, and a new one can be made.
 	require.NoError(t, b.SealWith(ctx, [32]byte{9}))
-	kept, err = b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
+	kept := choiceOf(t, b, "li")
 	require.True(t, kept.Lost)
 	require.Empty(t, kept.URL+kept.Secret)
 	require.Equal(t, []notify.Channel{notify.Webhook}, kept.Channels)
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", robot()))
-	kept, err = b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, robot(), kept)
+	require.Equal(t, robot(), choiceOf(t, b, "li"))
 }
 
 // testSealedLater: rows from before there was a key are read, and sealed when the program starts.
@@ -84,16 +75,12 @@ func testSealedLater(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	tamper(t, b, "li", string(plain))
 	require.Contains(t, choiceColumn(t, b, "li"), "SIGNINGKEY", "the control: the column is what is looked at")
-	kept, err := b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, robot(), kept, "a row in plain text is read")
+	require.Equal(t, robot(), choiceOf(t, b, "li"), "a row in plain text is read")
 	for range 2 {
 		require.NoError(t, b.SealWith(ctx, storetest.SealKey))
 		require.NotContains(t, choiceColumn(t, b, "li"), "SIGNINGKEY")
 		require.NotContains(t, choiceColumn(t, b, "li"), "ROBOTKEY")
-		kept, err = b.NotifyChoice(ctx, "li")
-		require.NoError(t, err)
-		require.Equal(t, robot(), kept)
+		require.Equal(t, robot(), choiceOf(t, b, "li"))
 	}
 	require.Equal(t, untouched, choiceColumn(t, b, "wang"))
 }
@@ -106,10 +93,6 @@ func testSealedMoved(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, b.SaveNotifyChoice(ctx, user, robot()))
 	}
 	tamper(t, b, "wang", choiceColumn(t, b, "li"))
-	kept, err := b.NotifyChoice(ctx, "wang")
-	require.NoError(t, err)
-	require.True(t, kept.Lost)
-	kept, err = b.NotifyChoice(ctx, "li")
-	require.NoError(t, err)
-	require.False(t, kept.Lost, "the control: where it was, it opens")
+	require.True(t, choiceOf(t, b, "wang").Lost)
+	require.False(t, choiceOf(t, b, "li").Lost, "the control: where it was, it opens")
 }

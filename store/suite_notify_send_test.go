@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
@@ -20,28 +19,29 @@ func queued(t *testing.T, b storetest.Bundle, n int) {
 	staff(t, b)
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
 	for i := range n {
-		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
-		s.Task(storetest.Office, 3)
-		storetest.AppendAll(t, b, s)
+		appendOpenCase(t, b, fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 	}
-	f, err := b.FanOut(t.Context(), tick())
-	require.NoError(t, err)
+	f := fanOut(t, b, tick())
 	require.Equal(t, 3*n, f.Deliveries)
+}
+
+// claim claims up to ten deliveries for a minute.
+func claim(t *testing.T, b storetest.Bundle, at notify.Tick) []notify.Delivery {
+	t.Helper()
+	list, err := b.ClaimDeliveries(t.Context(), at, at.Engine.Add(time.Minute), 10)
+	require.NoError(t, err)
+	return list
 }
 
 func testClaim(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 40)
 	// Many senders: each delivery goes to exactly one.
 	got := make(chan []notify.Delivery, 20)
-	var g errgroup.Group
-	for range 10 {
-		g.Go(func() error {
-			list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 7)
-			got <- list
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, 10, func(int) error {
+		list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 7)
+		got <- list
+		return err
+	})
 	close(got)
 	seen := map[string]bool{}
 	for list := range got {
@@ -76,17 +76,13 @@ func testClaim(t *testing.T, b storetest.Bundle) {
 // testClaimLost: what a sender has not settled in time goes to another, and the first one changes nothing any more.
 func testClaimLost(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 1)
-	first, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	first := claim(t, b, tick())
 	require.Len(t, first, 1)
 	later := tick()
 	later.Engine = storetest.Now.Add(59 * time.Second)
-	none, err := b.ClaimDeliveries(t.Context(), later, later.Engine.Add(time.Minute), 10)
-	require.NoError(t, err)
-	require.Empty(t, none)
+	require.Empty(t, claim(t, b, later))
 	later.Engine = storetest.Now.Add(time.Minute)
-	second, err := b.ClaimDeliveries(t.Context(), later, later.Engine.Add(time.Minute), 10)
-	require.NoError(t, err)
+	second := claim(t, b, later)
 	require.Len(t, second, 1)
 	require.Equal(t, first[0].ID, second[0].ID, "the same Message-ID")
 	require.Equal(t, 2, second[0].Attempts)
@@ -124,8 +120,7 @@ func testClaimDropped(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 3)))
 	storetest.AppendAll(t, b, s)
-	list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	list := claim(t, b, tick())
 	require.Len(t, list, 1)
 	require.Equal(t, "XW-ZR-2026-002", list[0].Case)
 	d := stateOf(t, b, notify.ID("XW-ZR-2026-001.2", "li", notify.Mail))
@@ -148,10 +143,8 @@ func testClaimOvertaken(t *testing.T, b storetest.Bundle) {
 		}
 		storetest.AppendAll(t, b, s)
 	}
-	_, err := b.FanOut(t.Context(), tick())
-	require.NoError(t, err)
-	list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	fanOut(t, b, tick())
+	list := claim(t, b, tick())
 	var sent []string
 	for _, d := range list {
 		sent = append(sent, d.Case[11:]+" "+string(d.Kind))
@@ -161,8 +154,7 @@ func testClaimOvertaken(t *testing.T, b storetest.Bundle) {
 
 func testSettle(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 1)
-	list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	list := claim(t, b, tick())
 	d := list[0]
 	at := storetest.Now.Add(time.Second)
 	require.NoError(t, b.SettleDeliveries(t.Context(), d.Claim, []notify.Result{{
@@ -175,15 +167,12 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	require.Nil(t, got.SentAt)
 	later := tick()
 	later.Engine = storetest.Now.Add(9 * time.Second)
-	list, err = b.ClaimDeliveries(t.Context(), later, later.Engine.Add(time.Minute), 10)
-	require.NoError(t, err)
-	require.Empty(t, list, "not before its time")
+	require.Empty(t, claim(t, b, later), "not before its time")
 	later.Engine = storetest.Now.Add(10 * time.Second)
 	backlog, err := b.NotifyBacklog(t.Context(), later)
 	require.NoError(t, err)
 	require.Equal(t, 1, backlog.Retrying)
-	list, err = b.ClaimDeliveries(t.Context(), later, later.Engine.Add(time.Minute), 10)
-	require.NoError(t, err)
+	list = claim(t, b, later)
 	require.Len(t, list, 1)
 	require.NoError(t, b.SettleDeliveries(t.Context(), list[0].Claim, []notify.Result{{
 		ID: d.ID, State: notify.Sent, Attempts: 2, Next: at, Held: storetest.Now, At: at,
@@ -193,16 +182,13 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, at.UTC(), *got.SentAt)
 	require.Empty(t, got.Reason)
 	later.Engine = storetest.Now.Add(48 * time.Hour)
-	list, err = b.ClaimDeliveries(t.Context(), later, later.Engine.Add(time.Minute), 10)
-	require.NoError(t, err)
-	require.Empty(t, list, "nothing is sent twice")
+	require.Empty(t, claim(t, b, later), "nothing is sent twice")
 }
 
 func testUndelivered(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 3)
 	ctx := t.Context()
-	list, err := b.ClaimDeliveries(ctx, tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	list := claim(t, b, tick())
 	var results []notify.Result
 	for _, d := range list {
 		results = append(results, notify.Result{ID: d.ID, State: notify.Failed, Attempts: 1, Next: storetest.Now, Held: storetest.Now, Reason: "邮件服务器拒收（550）", At: storetest.Now})
@@ -231,8 +217,7 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, cases())
 	require.Equal(t, notify.Queued, deliveryOf(t, b, "XW-ZR-2026-003", id).State)
 	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now), store.CodeDelivery)
-	again, err := b.ClaimDeliveries(ctx, tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	again := claim(t, b, tick())
 	require.Len(t, again, 1)
 	require.Equal(t, 1, again[0].Attempts, "it begins anew")
 }
@@ -245,14 +230,10 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 	both.Channels, both.Phone = append(both.Channels, notify.SMS), "13800000000"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", both))
 	for i := range 2 {
-		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
-		s.Task(storetest.Office, 3)
-		storetest.AppendAll(t, b, s)
+		appendOpenCase(t, b, fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 	}
-	_, err := b.FanOut(ctx, tick())
-	require.NoError(t, err)
-	list, err := b.ClaimDeliveries(ctx, tick(), storetest.Now.Add(time.Minute), 10)
-	require.NoError(t, err)
+	fanOut(t, b, tick())
+	list := claim(t, b, tick())
 	require.Len(t, list, 4)
 	var results []notify.Result
 	for _, d := range list {
@@ -274,7 +255,7 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"XW-ZR-2026-002 mail", "XW-ZR-2026-002 sms"}, lost())
 	over := storetest.NewScript("XW-ZR-2026-002")
 	over.Task(storetest.Office, 3)
-	over.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+	over.Ends(procedure.Completed)
 	storetest.AppendAll(t, b, over)
 	require.Empty(t, lost())
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -19,6 +18,28 @@ import (
 // tick is the moment of a fan-out, by day, with every channel set up.
 func tick() notify.Tick {
 	return notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.Outside()}
+}
+
+func fanOut(t *testing.T, b storetest.Bundle, at notify.Tick) notify.Fanned {
+	t.Helper()
+	fanned, err := b.FanOut(t.Context(), at)
+	require.NoError(t, err)
+	return fanned
+}
+
+// appendOpenCase records a case with a task at the office.
+func appendOpenCase(t *testing.T, b storetest.Bundle, number string) {
+	t.Helper()
+	s := storetest.NewScript(number)
+	s.Task(storetest.Office, 3)
+	storetest.AppendAll(t, b, s)
+}
+
+func countUnread(t *testing.T, b storetest.Bundle, user string) int {
+	t.Helper()
+	n, err := b.UnreadMessages(t.Context(), user)
+	require.NoError(t, err)
+	return n
 }
 
 // staff gives the office li and wang, the street A zhou, and the bureau nobody; sun has filed the cases and holds a post.
@@ -77,14 +98,10 @@ func testOutbox(t *testing.T, b storetest.Bundle) {
 // testOutboxRebuild: what was sent stays sent. A rebuild writes no message, not even one that is missing.
 func testOutboxRebuild(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, storetest.Full("XW-ZR-2026-001"))
-	_, err := b.Raw(t).ExecContext(t.Context(), "DELETE FROM outbox")
-	require.NoError(t, err)
-	_, err = b.Rebuild(t.Context())
-	require.NoError(t, err)
+	storetest.Exec(t, b, "DELETE FROM outbox")
+	rebuild(t, b)
 	require.Empty(t, storetest.OutboxOf(t, b))
-	next := storetest.NewScript("XW-ZR-2026-002")
-	next.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, next)
+	appendOpenCase(t, b, "XW-ZR-2026-002")
 	require.Len(t, storetest.OutboxOf(t, b), 1, "the control: an append does")
 }
 
@@ -109,8 +126,7 @@ func testFanOut(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: storetest.Helper})
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActAnswer, Holder: procedure.Holder{Unit: "XW-BG", Role: "admission.office", User: "off"}})
 	storetest.AppendAll(t, b, s)
-	f, err := b.FanOut(t.Context(), tick())
-	require.NoError(t, err)
+	f := fanOut(t, b, tick())
 	require.Equal(t, notify.Fanned{Messages: 4, Deliveries: 3, Nobody: 2}, f)
 	require.Equal(t, []string{"opened"}, messagesOf(t, b, "li"))
 	require.Equal(t, []string{"opened"}, messagesOf(t, b, "wang"))
@@ -126,8 +142,7 @@ func testFanOut(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, notify.ID("XW-ZR-2026-001.2", "li", notify.InApp), d.ID)
 	require.Equal(t, storetest.Now.UTC(), *d.SentAt)
 
-	f, err = b.FanOut(t.Context(), tick())
-	require.NoError(t, err)
+	f = fanOut(t, b, tick())
 	require.Equal(t, notify.Fanned{}, f, "once")
 	backlog, err := b.NotifyBacklog(t.Context(), tick())
 	require.NoError(t, err)
@@ -150,22 +165,16 @@ func testFanOutTogether(t *testing.T, b storetest.Bundle) {
 	}
 	last, err := b.LastMessage(t.Context())
 	require.NoError(t, err)
-	var g errgroup.Group
-	for range 6 {
-		g.Go(func() error {
-			for {
-				f, err := b.FanOut(t.Context(), tick())
-				if err != nil || f.Messages == 0 {
-					return err
-				}
+	storetest.RunConcurrently(t, 6, func(int) error {
+		for {
+			f, err := b.FanOut(t.Context(), tick())
+			if err != nil || f.Messages == 0 {
+				return err
 			}
-		})
-	}
-	require.NoError(t, g.Wait())
+		}
+	})
 	for _, user := range []string{"li", "wang"} {
-		n, err := b.UnreadMessages(t.Context(), user)
-		require.NoError(t, err)
-		require.Equal(t, 600, n)
+		require.Equal(t, 600, countUnread(t, b, user))
 	}
 	users, newest, err := b.MessagesAfter(t.Context(), last)
 	require.NoError(t, err)
@@ -191,11 +200,8 @@ func testFanOutDeputies(t *testing.T, b storetest.Bundle) {
 		d.ID = fmt.Sprint("d", i)
 		require.NoError(t, b.SaveDelegation(t.Context(), d))
 	}
-	s := storetest.NewScript("XW-ZR-2026-001")
-	s.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, s)
-	f, err := b.FanOut(t.Context(), tick())
-	require.NoError(t, err)
+	appendOpenCase(t, b, "XW-ZR-2026-001")
+	f := fanOut(t, b, tick())
 	require.Equal(t, 3, f.Deliveries)
 	page, err := b.Messages(t.Context(), "sun", false, "", 0)
 	require.NoError(t, err)
@@ -227,8 +233,7 @@ func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	storetest.AppendAll(t, b, s)
 	night := notify.Tick{Engine: storetest.Now, Case: time.Date(2026, 9, 1, 23, 0, 0, 0, storetest.Now.Location()), Channels: []notify.Channel{notify.Mail}}
-	f, err := b.FanOut(t.Context(), night)
-	require.NoError(t, err)
+	f := fanOut(t, b, night)
 	require.Equal(t, 8, f.Deliveries)
 	require.True(t, f.Due, "the red card does not wait")
 	all, err := b.CaseDeliveries(t.Context(), s.Number, "", 0)
@@ -283,15 +288,9 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)
 	require.Equal(t, at.UTC(), *all.Items[0].ReadAt, "when it was first read")
-	n, err := b.UnreadMessages(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, 4, n)
+	require.Equal(t, 4, countUnread(t, b, "li"))
 	storetest.Refused(t, b.ReadMessages(ctx, "wang", second.Items[0].ID, at), store.CodeMessage)
 	require.NoError(t, b.ReadMessages(ctx, "li", second.Items[0].ID, at))
-	n, err = b.UnreadMessages(ctx, "li")
-	require.NoError(t, err)
-	require.Equal(t, 1, n, "what came in after the one that was seen stays unread")
-	n, err = b.UnreadMessages(ctx, "wang")
-	require.NoError(t, err)
-	require.Equal(t, 5, n, "another's stay as they are")
+	require.Equal(t, 1, countUnread(t, b, "li"), "what came in after the one that was seen stays unread")
+	require.Equal(t, 5, countUnread(t, b, "wang"), "another's stay as they are")
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -48,24 +47,11 @@ func testOpsActs(t *testing.T, b storetest.Bundle) {
 	require.Len(t, storetest.Incidents(t, b, ops.Filter{State: ops.Assigned}), 1)
 
 	// Of two who act at once, one is told who was first.
-	var g errgroup.Group
-	refused := make([]error, 8)
-	for n := range refused {
-		g.Go(func() error {
-			_, refused[n] = act(ops.Ended, assigned.Version, "bai")
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
-	done := 0
-	for _, err := range refused {
-		if err == nil {
-			done++
-			continue
-		}
-		storetest.Refused(t, err, ops.CodeStale)
-	}
-	require.Equal(t, 1, done)
+	refused := storetest.Race(8, func(int) error {
+		_, err := act(ops.Ended, assigned.Version, "bai")
+		return err
+	})
+	require.Len(t, storetest.Winners(t, refused, ops.CodeStale), 1)
 	require.Empty(t, storetest.Live(t, b))
 	history, err := b.IncidentHistory(ctx, i.ID)
 	require.NoError(t, err)

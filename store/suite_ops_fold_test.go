@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
@@ -119,17 +119,13 @@ func testOpsFold(t *testing.T, b storetest.Bundle) {
 // Two sweeps at once make one incident of a cause.
 func testOpsConcurrent(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	var g errgroup.Group
-	for n := range 8 {
-		g.Go(func() error {
-			var found []ops.Finding
-			for c := range 150 {
-				found = append(found, finding(fmt.Sprint(c), "XW-01", storetest.Now))
-			}
-			return storetest.RunDetectors(t, b, storetest.Now.Add(time.Duration(n)*time.Second), fixed{kind: ops.Unmanned, found: found})
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, 8, func(n int) error {
+		var found []ops.Finding
+		for c := range 150 {
+			found = append(found, finding(fmt.Sprint(c), "XW-01", storetest.Now))
+		}
+		return storetest.RunDetectors(t, b, storetest.Now.Add(time.Duration(n)*time.Second), fixed{kind: ops.Unmanned, found: found})
+	})
 	counts, err := b.IncidentCounts(t.Context(), district, calendar.DateOf(storetest.Now))
 	require.NoError(t, err)
 	require.Equal(t, 150, counts.Total)
@@ -200,16 +196,10 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"old", "young"}, causes(storetest.Incidents(t, b, ops.Filter{Kind: ops.Overdue})))
 	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, b, ops.Filter{Text: "OLD"})))
 	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Text: "%"}), "a wildcard is a character")
-	var walked []string
-	for f := (ops.Filter{Limit: 1}); ; {
-		page, err := b.Incidents(ctx, district, f)
-		require.NoError(t, err)
-		walked = append(walked, causes(page.Items)...)
-		if f.After = page.Next; f.After == "" {
-			break
-		}
-	}
-	require.Equal(t, []string{"machine", "old", "young"}, walked)
+	walked := storetest.AllPages(t, func(after string) (record.Page[ops.Incident], error) {
+		return b.Incidents(ctx, district, ops.Filter{Limit: 1, After: after})
+	})
+	require.Equal(t, []string{"machine", "old", "young"}, causes(walked))
 	_, err := b.Incidents(ctx, district, ops.Filter{State: "guessed"})
 	storetest.Refused(t, err, store.CodeFilter)
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -83,24 +82,11 @@ func testProposals(t *testing.T, b storetest.Bundle) {
 	_, err = b.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
 	storetest.Refused(t, err, store.CodeProposal)
 
-	var g errgroup.Group
-	errs := make([]error, 6)
-	for n := range errs {
-		g.Go(func() error {
-			_, errs[n] = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "", storetest.Now)
-			return nil
-		})
-	}
-	require.NoError(t, g.Wait())
-	done := 0
-	for _, err := range errs {
-		if err == nil {
-			done++
-			continue
-		}
-		storetest.Refused(t, err, store.CodeDecided)
-	}
-	require.Equal(t, 1, done)
+	errs := storetest.Race(6, func(n int) error {
+		_, err := b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "", storetest.Now)
+		return err
+	})
+	require.Len(t, storetest.Winners(t, errs, store.CodeDecided), 1)
 	list, err = b.Proposals(ctx, district, ops.Confirmed, "", 200)
 	require.NoError(t, err)
 	require.Len(t, list, 1)
@@ -161,8 +147,7 @@ func testRefold(t *testing.T, b storetest.Bundle) {
 		"UPDATE tasks SET state = 'done' WHERE case_number = '" + number + "'",
 		"DELETE FROM deadlines WHERE case_number = '" + number + "'",
 	} {
-		_, err := b.Raw(t).ExecContext(ctx, text)
-		require.NoError(t, err)
+		storetest.Exec(t, b, text)
 	}
 	require.NotEqual(t, before, storetest.Dump(t, b, projections...), "the control: what was broken shows")
 	state, err := b.Standing(ctx, number)

@@ -132,6 +132,6 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 
 	post("result", "结果公示", 1, fifteen)
 	require.Len(t, look(), 1)
-	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+	s.Ends(procedure.Completed)
 	require.Empty(t, look(), "a case that has ended")
 }

@@ -225,7 +225,7 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 		require.Len(t, look(), 1)
 	}
-	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+	s.Ends(procedure.Withdrawn)
 	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "a closed case goes nowhere")
 
@@ -244,7 +244,6 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	require.Equal(t, "在「形式审查」与「审定」之间退回 3 次。", look()[0].Sentence.Text)
 	rows := storetest.Dump(t, b, "cases")
-	_, err := b.Rebuild(t.Context())
-	require.NoError(t, err)
+	rebuild(t, b)
 	require.Equal(t, rows, storetest.Dump(t, b, "cases"), "the count follows from the record")
 }

@@ -35,7 +35,10 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 	}
 	until := now.AddDate(0, 0, 4)
-	file("late", func(s *storetest.Script) { s.Task(storetest.StreetA, 1); s.Task(storetest.StreetA, 2) }) // it has no card
+	file("late", func(s *storetest.Script) { // it has no card
+		s.Task(storetest.StreetA, 1)
+		s.Task(storetest.StreetA, 2)
+	})
 	file("soon", func(s *storetest.Script) { s.Task(storetest.StreetB, 5) })
 	file("wait", func(s *storetest.Script) {
 		s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "w", For: "公示期满", Until: &until})

@@ -143,9 +143,7 @@ func testAccounts(t *testing.T, b storetest.Bundle) {
 	require.True(t, u.Disabled)
 	require.Equal(t, "改名", u.Name)
 	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("再改名")}), "by another administrator, who has not seen that it is shut")
-	u, _, err = b.UserByLogin(ctx, "sun")
-	require.NoError(t, err)
-	require.True(t, u.Disabled)
+	require.True(t, userOf(t, b, "sun").Disabled)
 	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Disabled: new(true)}))
 	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Name: new("新名社区")}))
 	renamed, err := b.Unit(ctx, "0101")
@@ -219,7 +217,8 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
 	find := func(f record.PeopleFilter) (logins []string, more int) {
 		t.Helper()
-		if f.Day = "2026-09-21"; f.Limit == 0 {
+		f.Day = "2026-09-21"
+		if f.Limit == 0 {
 			f.Limit = 20
 		}
 		found, more, err := b.FindPeople(ctx, f)
@@ -304,4 +303,11 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 	d.To, d.End = "wang", ""
 	err = b.SaveDelegation(ctx, d)
 	storetest.Refused(t, err, store.CodeTerm)
+}
+
+func userOf(t *testing.T, b storetest.Bundle, login string) record.User {
+	t.Helper()
+	u, _, err := b.UserByLogin(t.Context(), login)
+	require.NoError(t, err)
+	return u
 }

@@ -36,8 +36,7 @@ func testRegisterReaders(t *testing.T, b storetest.Bundle) {
 	}
 	look()
 	before := storetest.Dump(t, b, "register_entries")
-	_, err := b.Raw(t).ExecContext(t.Context(), "UPDATE register_entries SET readers = ''")
-	require.NoError(t, err)
+	storetest.Exec(t, b, "UPDATE register_entries SET readers = ''")
 	require.NoError(t, b.UpgradeRegisters(t.Context()))
 	storetest.SameDump(t, before, storetest.Dump(t, b, "register_entries"))
 }

@@ -39,7 +39,8 @@ func rowsOf(t *testing.T, b storetest.Bundle, f record.RegisterFilter) []string 
 			}
 			lines = append(lines, line)
 		}
-		if f.After = page.Next; f.After == "" {
+		f.After = page.Next
+		if f.After == "" {
 			require.Len(t, whole, len(lines))
 			return lines
 		}
@@ -73,10 +74,8 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 	_, err := b.RegisterRows(ctx, storetest.Everything, record.RegisterFilter{Text: "\x00"})
 	storetest.Refused(t, err, db.CodeText)
 	before := storetest.Dump(t, b, "register_entries")
-	_, err = b.Raw(t).ExecContext(ctx, "UPDATE register_entries SET seq = seq + 100")
-	require.NoError(t, err)
-	_, err = b.Rebuild(ctx)
-	require.NoError(t, err)
+	storetest.Exec(t, b, "UPDATE register_entries SET seq = seq + 100")
+	rebuild(t, b)
 	require.NoError(t, b.Refold(ctx, first.Number))
 	storetest.SameDump(t, before, storetest.Dump(t, b, "register_entries"))
 	look()
@@ -114,8 +113,7 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"示例医院","contact":"示例-王","secret":"不记入"}`).Enters("结对中")
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"name":"示例医院","contact":"示例-李","secret":"不记入"}`)}
 	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, storetest.Initiator
-	_, _, err := b.SubmitCommand(ctx, c)
-	require.NoError(t, err)
+	storetest.Submit(t, b, c)
 	corrected := storetest.Answered(s.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "结对共建"}
 	s.Add(procedure.TaskAnswered, storetest.Initiator, c.ID, corrected).Enters("")
@@ -130,9 +128,7 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	require.JSONEq(t, `{"name":"示例医院","contact":"示例-李"}`, string(list[4].Fields))
 	text, _ := list[1].Text()
 	require.Equal(t, "记入台账「驻区单位」：示例医院（结对中）。", text)
-	found, err := b.VerifyCase(ctx, s.Number)
-	require.NoError(t, err)
-	require.Empty(t, found.Broken)
+	require.Empty(t, verifyCase(t, b, s.Number).Broken)
 
 	// Without a name there is no row, and the case goes on.
 	nameless := enter(t, b, "XW", "0101", 2, "结对中", `{"name":"　","contact":"示例-赵"}`)

@@ -86,8 +86,7 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	s.SetDay(time.September, 8, 9).AnswerTask(back, review, storetest.Office, false)
 	storetest.AppendAll(t, b, s)
 	require.Contains(t, days(t, b, storetest.Everything, sept(8, 8)), task(review, "XW-BG", 5, 1, 0))
-	_, err := b.Rebuild(t.Context())
-	require.NoError(t, err)
+	rebuild(t, b)
 	require.Len(t, days(t, b, storetest.Everything, sept(1, 30)), len(want)+1)
 
 	// The period is of ends, both days inclusive.

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/store/storetest"
 )
@@ -36,15 +35,11 @@ func testRobots(t *testing.T, b storetest.Bundle) {
 
 	// Several programs send to one robot at the same time.
 	var all atomic.Int64
-	var g errgroup.Group
-	for range 6 {
-		g.Go(func() error {
-			n, _, err := b.ReserveRobot(ctx, "https://other.example", 5, most, storetest.Now)
-			all.Add(int64(n))
-			return err
-		})
-	}
-	require.NoError(t, g.Wait())
+	storetest.RunConcurrently(t, 6, func(int) error {
+		n, _, err := b.ReserveRobot(ctx, "https://other.example", 5, most, storetest.Now)
+		all.Add(int64(n))
+		return err
+	})
 	require.EqualValues(t, most, all.Load())
 
 	says := func(want string) {

@@ -23,11 +23,7 @@ func testScopeCases(t *testing.T, b storetest.Bundle) {
 	for name, c := range storetest.Scopes() {
 		page, err := b.Cases(t.Context(), c.Scope, record.CaseFilter{})
 		require.NoError(t, err, name)
-		var got []string
-		for _, item := range page.Items {
-			got = append(got, item.Number)
-		}
-		require.ElementsMatch(t, c.Want, got, name)
+		require.ElementsMatch(t, c.Want, numbersOf(page.Items), name)
 		for _, number := range all {
 			audience, err := b.Audience(t.Context(), []string{number})
 			require.NoError(t, err)
@@ -168,15 +164,12 @@ func testScopeMove(t *testing.T, b storetest.Bundle) {
 	sees("/T/LH/XW-01/", true)
 	sees("/T/XW/XW-01/", false)
 	sees("/T/XW/", true) // through its other holders
-	places := storetest.Dump(t, b, "case_areas")
-	_, err := b.Rebuild(t.Context())
-	require.NoError(t, err)
-	storetest.SameDump(t, places, storetest.Dump(t, b, "case_areas"))
+	requireRebuildKeeps(t, b, "case_areas")
 	late := storetest.NewScript("XW-ZR-2026-003") // a unit that is entered after its first case
 	late.Task(procedure.Holder{Unit: "NEW", UnitName: "新设单位", Role: "street.office"}, 1)
 	storetest.AppendAll(t, b, late)
 	require.NoError(t, b.SaveUnit(t.Context(), record.Unit{Code: "NEW", Name: "新设单位", Path: "/T/NEW/"}))
-	_, err = b.Case(t.Context(), record.Scope{{Paths: []string{"/T/NEW/"}}}, late.Number)
+	_, err := b.Case(t.Context(), record.Scope{{Paths: []string{"/T/NEW/"}}}, late.Number)
 	require.NoError(t, err)
 	for _, path := range []string{"", "/", "//", "/T//X/", "T/", "/T"} {
 		storetest.Refused(t, b.SaveUnit(t.Context(), record.Unit{Code: "BAD", Path: path}), store.CodeUnit)
@@ -213,7 +206,8 @@ func testPageWalk(t *testing.T, b storetest.Bundle) {
 					}
 					got, last = append(got, c.Number), c
 				}
-				if f.After = page.Next; f.After == "" {
+				f.After = page.Next
+				if f.After == "" {
 					break
 				}
 			}
@@ -230,7 +224,8 @@ func testPageWalk(t *testing.T, b storetest.Bundle) {
 			require.False(t, seen[item.ID])
 			seen[item.ID] = true
 		}
-		if f.After = page.Next; f.After == "" {
+		f.After = page.Next
+		if f.After == "" {
 			break
 		}
 	}

@@ -27,16 +27,10 @@ func saveHotline(t *testing.T, b storetest.Bundle) record.ServiceAccount {
 	return a
 }
 
-func refusedAs(t *testing.T, err error, code string) {
-	t.Helper()
-	require.NotNil(t, procedure.AsError(err), "%v", err)
-	require.Equal(t, code, procedure.AsError(err).Code)
-}
-
 func testServiceAccounts(t *testing.T, b storetest.Bundle) {
 	a, ctx := saveHotline(t, b), storetest.Administers(t, storetest.Now)
 	require.Equal(t, []string{"XW", "/T/XW/XW-CZ/", "admin"}, []string{a.District, a.Path, a.Granted.User})
-	refusedAs(t, b.CreateServiceAccount(ctx, a), "service.exists")
+	storetest.Refused(t, b.CreateServiceAccount(ctx, a), "service.exists")
 	for area, want := range map[string]int{"": 1, "/T/XW/": 1, "/T/LH/": 0} {
 		found, err := b.ServiceAccounts(ctx, area)
 		require.NoError(t, err)
@@ -44,21 +38,16 @@ func testServiceAccounts(t *testing.T, b storetest.Bundle) {
 	}
 	a.Disabled = true
 	require.NoError(t, b.ChangeServiceAccount(ctx, a))
-	refusedAs(t, b.ChangeServiceAccount(ctx, a), "service.stale")
+	storetest.Refused(t, b.ChangeServiceAccount(ctx, a), "service.stale")
 
 	add := func(id string, at time.Time) error {
 		return b.AddServiceToken(ctx, record.ServiceToken{ID: id, Account: a.Code, Digest: "d" + id, Issued: at, Expires: at.Add(time.Hour)})
 	}
-	var issuers sync.WaitGroup
-	refusals := make([]error, 5)
-	for i := range refusals {
-		issuers.Go(func() { refusals[i] = add(fmt.Sprint(i), storetest.Now) })
-	}
-	issuers.Wait()
+	refusals := storetest.Race(5, func(i int) error { return add(fmt.Sprint(i), storetest.Now) })
 	require.Equal(t, len(refusals)-record.MaxTokens, strings.Count(fmt.Sprint(refusals), "同时至多"), refusals)
 	tokens, err := b.ServiceTokens(ctx, a.Code)
 	require.NoError(t, err)
-	refusedAs(t, b.RevokeServiceToken(ctx, a.Code, "none", storetest.Now), "token.not_found")
+	storetest.Refused(t, b.RevokeServiceToken(ctx, a.Code, "none", storetest.Now), "token.not_found")
 	for range 2 {
 		require.NoError(t, b.RevokeServiceToken(ctx, a.Code, tokens[0].ID, storetest.Now))
 	}
@@ -87,16 +76,11 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.QueuePushes(ctx, sub, 2, []record.Push{push("a", 1), push("b", 2)}, storetest.Now))
 	require.NoError(t, b.QueuePushes(ctx, sub, 3, []record.Push{push("late", 3)}, storetest.Now), "another server has moved it first")
 	log := func() (all string) {
-		for after := ""; ; {
-			page, err := b.Pushes(ctx, sub.ID, "", after, 1)
-			require.NoError(t, err)
-			for _, p := range page.Items {
-				all += fmt.Sprintf("%s %s %d;", p.ID, p.State, len(p.Attempts))
-			}
-			if after = page.Next; after == "" {
-				return all
-			}
+		read := func(after string) (record.Page[record.Push], error) { return b.Pushes(ctx, sub.ID, "", after, 1) }
+		for _, p := range storetest.AllPages(t, read) {
+			all += fmt.Sprintf("%s %s %d;", p.ID, p.State, len(p.Attempts))
 		}
+		return all
 	}
 	require.Equal(t, "b pending 0;a pending 0;", log())
 

@@ -55,10 +55,7 @@ func reorganise(t *testing.T, b storetest.Bundle, r record.Reorganisation) strin
 	require.NoError(t, err)
 	require.Equal(t, preview, done)
 
-	projections := storetest.Dump(t, b, "case_areas", "register_entries")
-	_, err = b.Rebuild(t.Context())
-	require.NoError(t, err)
-	storetest.SameDump(t, projections, storetest.Dump(t, b, "case_areas", "register_entries"))
+	requireRebuildKeeps(t, b, "case_areas", "register_entries")
 	return strings.Join(done.Changes, "\n")
 }
 
@@ -81,7 +78,7 @@ func holderUnits(t *testing.T, b storetest.Bundle, district string, role procedu
 
 func closeCase(t *testing.T, b storetest.Bundle, s *storetest.Script) {
 	t.Helper()
-	storetest.AppendAll(t, b, s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}}))
+	storetest.AppendAll(t, b, s.Ends(procedure.Completed))
 }
 
 // testUnitNames: namesakes are qualified while they are ambiguous, and a closed case keeps the name of its time.
@@ -106,8 +103,7 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.ChangeUnit(adminOn(t, 5), "0101", record.UnitChange{Name: new("金桂社区")}))
 	require.NoError(t, b.ChangeUnit(adminOn(t, 6), "0101", record.UnitChange{Name: new("丹桂社区")}))
 	require.Equal(t, "桂花社区", unitOf(t, b, "0202").Name)
-	_, err = b.Rebuild(t.Context())
-	require.NoError(t, err)
+	rebuild(t, b)
 	list, err := b.Cases(t.Context(), storetest.Everything, record.CaseFilter{Text: "桂花社区"})
 	require.NoError(t, err)
 	require.Len(t, list.Items, 2, "found by the former name")
@@ -126,9 +122,7 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	title := func(login, name, unit string) func() string {
 		require.NoError(t, b.CreateAccount(t.Context(), record.User{ID: login, Name: name}, "", record.Post{User: login, Unit: unit, From: "2026-01-01"}))
 		return func() string {
-			u, _, err := b.UserByLogin(t.Context(), login)
-			require.NoError(t, err)
-			return u.Title()
+			return userOf(t, b, login).Title()
 		}
 	}
 	first := title("zw1", "张伟", "0101")

@@ -18,10 +18,7 @@ func listed(t *testing.T, b storetest.Bundle, s record.Scope, f record.CaseFilte
 	t.Helper()
 	page, err := b.Cases(t.Context(), s, f)
 	require.NoError(t, err)
-	for _, c := range page.Items {
-		numbers = append(numbers, c.Number)
-	}
-	return numbers
+	return numbersOf(page.Items)
 }
 
 // The private fields of a district's own procedure are those of the version under which the case was filed, whoever published it.
@@ -34,7 +31,8 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveDefinition(t.Context(), d, &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()}, record.AuditEntry{}))
 	form := map[string]string{}
 	for _, f := range text.Form {
-		if form[f.Name] = "路灯不亮"; len(f.Only) > 0 {
+		form[f.Name] = "路灯不亮"
+		if len(f.Only) > 0 {
 			form[f.Name] = "13900001111"
 		}
 	}

@@ -37,6 +37,13 @@ func Filing(id string) record.StartCase {
 	}
 }
 
+// Submit stores a command.
+func Submit(t *testing.T, b Bundle, c record.Command) {
+	t.Helper()
+	_, _, err := b.SubmitCommand(t.Context(), c)
+	require.NoError(t, err)
+}
+
 // SaveUsers creates accounts without posts.
 func SaveUsers(t *testing.T, b Bundle, ids ...string) {
 	t.Helper()

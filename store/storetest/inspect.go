@@ -3,6 +3,7 @@ package storetest
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -47,19 +48,11 @@ func Dump(t *testing.T, b Bundle, tables ...string) []string {
 	raw := b.Raw(t)
 	var all []string
 	for _, table := range tables {
-		rows, err := raw.QueryContext(t.Context(), "SELECT * FROM "+table)
-		require.NoError(t, err)
-		names, err := rows.Columns()
-		require.NoError(t, err)
-		for rows.Next() {
-			values := make([]any, len(names))
-			for i := range values {
-				values[i] = new(any)
-			}
-			require.NoError(t, rows.Scan(values...))
+		names, rows := ScanRows(t, raw, "SELECT * FROM "+table)
+		for _, values := range rows {
 			row := table
 			for i, name := range names {
-				value := *values[i].(*any)
+				value := values[i]
 				if yes, ok := value.(bool); ok { // SQLite has no type for it
 					value = map[bool]int{true: 1}[yes]
 				}
@@ -67,8 +60,6 @@ func Dump(t *testing.T, b Bundle, tables ...string) []string {
 			}
 			all = append(all, row)
 		}
-		require.NoError(t, rows.Err())
-		require.NoError(t, rows.Close())
 	}
 	slices.Sort(all)
 	return all
@@ -145,22 +136,17 @@ func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []str
 	tables = map[string][2]int{}
 	for _, row := range QueryRows(t, raw, names) {
 		for _, text := range QueryRows(t, raw, fmt.Sprintf(`SELECT * FROM "%s"`, row)) {
-			says := func(words []string) bool {
-				for _, w := range words {
-					if strings.Contains(text, w) {
-						return true
-					}
-				}
-				return false
-			}
-			who, what, n := says(voters), says(choices), tables[row]
+			inRow := func(word string) bool { return strings.Contains(text, word) }
+			who, what := slices.ContainsFunc(voters, inRow), slices.ContainsFunc(choices, inRow)
+			n := tables[row]
 			if who {
 				n[0]++
 			}
 			if what {
 				n[1]++
 			}
-			if tables[row] = n; who && what {
+			tables[row] = n
+			if who && what {
 				found = append(found, row+": "+text)
 			}
 		}
@@ -168,27 +154,60 @@ func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []str
 	return found, tables
 }
 
-// QueryRows returns the rows of a query, each as one text.
-func QueryRows(t *testing.T, raw *sql.DB, query string) (all []string) {
+// QueryRows returns the rows of a query, each as one text. NULL is empty.
+func QueryRows(t *testing.T, raw *sql.DB, query string, args ...any) (all []string) {
 	t.Helper()
-	rows, err := raw.QueryContext(t.Context(), query)
+	_, rows := ScanRows(t, raw, query, args...)
+	for _, values := range rows {
+		cells := make([]string, len(values))
+		for i, value := range values {
+			var cell sql.NullString
+			require.NoError(t, cell.Scan(value))
+			cells[i] = cell.String
+		}
+		all = append(all, strings.Join(cells, "\t"))
+	}
+	return all
+}
+
+// ScanRows returns the names of a query's columns, and its rows with the values as the driver gives them.
+func ScanRows(t *testing.T, raw *sql.DB, query string, args ...any) (names []string, all [][]any) {
+	t.Helper()
+	rows, err := raw.QueryContext(t.Context(), query, args...)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, rows.Close()) }()
-	columns, err := rows.Columns()
+	names, err = rows.Columns()
 	require.NoError(t, err)
-	cells := make([]sql.NullString, len(columns))
-	into := make([]any, len(columns))
-	for i := range cells {
-		into[i] = &cells[i]
-	}
 	for rows.Next() {
-		require.NoError(t, rows.Scan(into...))
-		var line []string
-		for _, c := range cells {
-			line = append(line, c.String)
+		values, targets := make([]any, len(names)), make([]any, len(names))
+		for i := range values {
+			targets[i] = &values[i]
 		}
-		all = append(all, strings.Join(line, "\t"))
+		require.NoError(t, rows.Scan(targets...))
+		all = append(all, values)
 	}
 	require.NoError(t, rows.Err())
-	return all
+	return names, all
+}
+
+// Exec runs a statement on a store's database, without the store.
+func Exec(t *testing.T, b Bundle, statement string) {
+	t.Helper()
+	raw := b.Raw(t)
+	_, err := raw.ExecContext(t.Context(), statement)
+	require.NoError(t, errors.Join(err, raw.Close()), statement)
+}
+
+// AllPages returns the items of all pages of a list.
+func AllPages[T any](t *testing.T, read func(after string) (record.Page[T], error)) (all []T) {
+	t.Helper()
+	for after := ""; ; {
+		page, err := read(after)
+		require.NoError(t, err)
+		all = append(all, page.Items...)
+		if page.Next == "" {
+			return all
+		}
+		after = page.Next
+	}
 }

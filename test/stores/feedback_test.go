@@ -3,7 +3,6 @@ package stores
 import (
 	"fmt"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -23,28 +22,21 @@ func testFeedback(t *testing.T, b bundle) {
 		f := record.Feedback{ID: id, Kind: "complaint", Desk: desk, Unit: "FB", User: "writer", About: "accused", Text: "保密的内容", At: start.AddDate(0, 0, days)}
 		return b.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
 	}
-	var writers sync.WaitGroup
-	refusals := make([]error, 4)
-	for i := range refusals {
-		writers.Go(func() { refusals[i] = add(fmt.Sprint("a", i), record.DeskAdmin, 0) })
-	}
-	writers.Wait()
+	refusals := storetest.Race(4, func(i int) error { return add(fmt.Sprint("a", i), record.DeskAdmin, 0) })
 	require.Equal(t, 2, strings.Count(fmt.Sprint(refusals), "最多提交 2 条"), refusals)
 	require.NoError(t, add("b", record.DeskAdmin, 1))
 	require.ErrorContains(t, add("c", record.DeskAdmin, 1), "已有 3 条")
 	require.NoError(t, add("c", record.DeskOversight, 1), "the other desk has its own limit")
 
 	ids := func(f record.FeedbackFilter) (all string) {
-		for f.Limit = 1; ; {
-			page, err := b.Feedback(ctx, f)
-			require.NoError(t, err)
-			for _, one := range page.Items {
-				all += one.ID[:1]
-			}
-			if f.After = page.Next; f.After == "" {
-				return all
-			}
+		items := storetest.AllPages(t, func(after string) (record.Page[record.Feedback], error) {
+			f.Limit, f.After = 1, after
+			return b.Feedback(ctx, f)
+		})
+		for _, one := range items {
+			all += one.ID[:1]
 		}
+		return all
 	}
 	received := func(user string, grants ...record.FeedbackGrant) string {
 		return ids(record.FeedbackFilter{User: user, Received: true, State: record.FeedbackWaiting, Grants: grants})

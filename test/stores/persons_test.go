@@ -2,7 +2,6 @@ package stores
 
 import (
 	"fmt"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,20 +36,11 @@ func testPersons(t *testing.T, b bundle) {
 		require.NoError(t, err)
 	}
 
-	var all sync.WaitGroup
-	errs := make([]error, 4)
-	for i := range errs {
-		all.Go(func() { _, errs[i] = file(fmt.Sprint("at once ", i), 0) })
-	}
-	all.Wait()
-	refused := 0
-	for _, err := range errs {
-		if refusal := (*procedure.Error)(nil); err != nil {
-			require.ErrorAs(t, err, &refusal)
-			require.Equal(t, procedure.CodePersonChanged, refusal.Code)
-			refused++
-		}
-	}
+	errs := storetest.Race(4, func(i int) error {
+		_, err := file(fmt.Sprint("at once ", i), 0)
+		return err
+	})
+	refused := len(errs) - len(storetest.Winners(t, errs, procedure.CodePersonChanged))
 	first := counted()
 	require.Equal(t, []int{3, 1}, []int{refused, len(first)})
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b.Bundle, "case_persons", "commands", "filings")), card[:14])

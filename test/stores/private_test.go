@@ -143,12 +143,8 @@ func testPrivateRetained(t *testing.T, b bundle) {
 func testPrivateFormer(t *testing.T, b bundle) {
 	former := unlockedWith(t, b, "")
 	number := correctedCase(t, b, former)
-	exec := func(statement string) {
-		_, err := b.Raw(t).ExecContext(t.Context(), statement)
-		require.NoError(t, err)
-	}
-	exec(`UPDATE drafts SET title = '标题', form = '{"case":"` + number + `","fields":` + amendedForm + `}'`)
-	exec(`UPDATE preparations SET body = '{"case":"` + number + `","content":{"form":` + amendedForm + `}}'`)
+	storetest.Exec(t, b.Bundle, `UPDATE drafts SET title = '标题', form = '{"case":"`+number+`","fields":`+amendedForm+`}'`)
+	storetest.Exec(t, b.Bundle, `UPDATE preparations SET body = '{"case":"`+number+`","content":{"form":`+amendedForm+`}}'`)
 	require.Contains(t, rawRows(t, b), phonePrefix)
 	before := readable(t, former, number)
 	for range 2 {
@@ -164,14 +160,14 @@ func testPrivateFormer(t *testing.T, b bundle) {
 			require.True(t, verifies(t, reader, number))
 			for _, column := range [][2]string{{"events", "fields"}, {"filings", "form"}} {
 				const swap = "UPDATE %s SET %s = replace(%[2]s, '%s', '%s')"
-				exec(fmt.Sprintf(swap, column[0], column[1], "place", "plaza"))
+				storetest.Exec(t, b.Bundle, fmt.Sprintf(swap, column[0], column[1], "place", "plaza"))
 				require.False(t, verifies(t, reader, number), column)
-				exec(fmt.Sprintf(swap, column[0], column[1], "plaza", "place"))
+				storetest.Exec(t, b.Bundle, fmt.Sprintf(swap, column[0], column[1], "plaza", "place"))
 			}
 		}
 	}
 	require.NotContains(t, readable(t, s, number), phonePrefix)
-	exec("UPDATE private_keys SET former = former || ' '")
+	storetest.Exec(t, b.Bundle, "UPDATE private_keys SET former = former || ' '")
 	require.False(t, verifies(t, s, number), "the list of hashes was rewritten")
 }
 
@@ -185,8 +181,7 @@ func testPrivateInterrupted(t *testing.T, b bundle) {
 	second := correctedCase(t, b, former)
 	before := readable(t, former, second)
 	setBody := func(value string) {
-		_, err := b.Raw(t).ExecContext(ctx, "UPDATE commands SET body = "+value+" WHERE id = 'again'")
-		require.NoError(t, err)
+		storetest.Exec(t, b.Bundle, "UPDATE commands SET body = "+value+" WHERE id = 'again'")
 	}
 
 	setBody("'x' || body")

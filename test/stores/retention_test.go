@@ -62,8 +62,7 @@ func testErasure(t *testing.T, b bundle) {
 		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{ID: id, Name: id, SHA256: content, At: storetest.Now}))
 	}
 	for _, statement := range []string{"UPDATE attachments SET case_number = '" + voteOf + "', ballot = (id <> 'plan')", "UPDATE electorates SET settled = TRUE"} {
-		_, err := b.Raw(t).ExecContext(ctx, statement)
-		require.NoError(t, err)
+		storetest.Exec(t, b.Bundle, statement)
 	}
 	counted := func() []any {
 		masked, err1 := b.MaskedVoters(ctx, voteOf, "", 1000)

@@ -191,12 +191,10 @@ func testRollsSealed(t *testing.T, b bundle) {
 	require.Error(t, (&people{}).read(ctx, b))
 	require.NoError(t, storetest.OpenURL(t, b.URL).WipeFormer(ctx))
 	require.Len(t, storetest.Dump(t, b.Bundle, "unsealed_rolls"), 4, "a program without the features leaves their rolls for a later one")
-	_, err := b.Raw(t).ExecContext(ctx, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'") // the program ends here
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'") // the program ends here
 	require.Error(t, b.SealWith(ctx, storetest.SealKey))
 	require.Len(t, clear(), 601+1+1, "the vote is sealed, of the election nothing")
-	_, err = b.Raw(t).ExecContext(ctx, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
 	for range 2 {
 		require.NoError(t, b.SealWith(ctx, storetest.SealKey))
 		require.NoError(t, b.WipeFormer(ctx))
@@ -218,8 +216,7 @@ func testSchemaGrows(t *testing.T, b bundle) {
 	var before, after people
 	require.NoError(t, before.read(t.Context(), b))
 	for _, table := range append([]string{"polls"}, sealedTables...) {
-		_, err := b.Raw(t).ExecContext(t.Context(), "ALTER TABLE "+table+" ADD COLUMN later TEXT")
-		require.NoError(t, err)
+		storetest.Exec(t, b.Bundle, "ALTER TABLE "+table+" ADD COLUMN later TEXT")
 	}
 	require.NoError(t, after.read(t.Context(), b))
 	require.Equal(t, before, after)

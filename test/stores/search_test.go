@@ -47,8 +47,7 @@ func testSearchWords(t *testing.T, all bundle) {
 
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"need":"独居老人探访","judges":[{"name":"评委乙"}]}`)}
 	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, storetest.Initiator
-	_, _, err := b.SubmitCommand(ctx, c)
-	require.NoError(t, err)
+	storetest.Submit(t, b, c)
 	corrected := storetest.Answered(s.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "结对共建"}
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected))
@@ -66,10 +65,12 @@ func testSearchWords(t *testing.T, all bundle) {
 	require.Len(t, before, 2)
 	for name, redo := range map[string]func() error{
 		"start-up": func() error { return b.IndexForms(ctx) },
-		"rebuild":  func() error { _, err := b.Rebuild(ctx); return err },
+		"rebuild": func() error {
+			_, err := b.Rebuild(ctx)
+			return err
+		},
 	} {
-		_, err := b.Raw(t).ExecContext(ctx, "DELETE FROM case_words")
-		require.NoError(t, err)
+		storetest.Exec(t, b, "DELETE FROM case_words")
 		require.NoError(t, redo(), name)
 		storetest.SameDump(t, before, storetest.Dump(t, b, "case_words"))
 	}

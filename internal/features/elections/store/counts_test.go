@@ -2,11 +2,9 @@ package store_test
 
 import (
 	"encoding/json"
-	"gongzhi/store/storetest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
@@ -14,6 +12,7 @@ import (
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/store/db"
+	"gongzhi/store/storetest"
 )
 
 func aBallot(n int) count.Ballot {
@@ -33,11 +32,10 @@ func testCounts(t *testing.T, b bundle) {
 	for range 2 { // told twice
 		require.NoError(t, b.OpenBallot(ctx, number, aBallot(1)))
 	}
-	var both errgroup.Group
-	for _, by := range []string{"li", "wang"} {
-		both.Go(func() error { _, err := b.EnterCount(ctx, number, 1, "一站", reading(by, 40)); return err })
-	}
-	require.NoError(t, both.Wait())
+	storetest.RunConcurrently(t, 2, func(i int) error {
+		_, err := b.EnterCount(ctx, number, 1, "一站", reading([]string{"li", "wang"}[i], 40))
+		return err
+	})
 	sheets, err := b.CountSheets(ctx, number, 1)
 	require.NoError(t, err)
 	require.Len(t, sheets, 1)
@@ -79,8 +77,7 @@ func testCounts(t *testing.T, b bundle) {
 	readings, err := b.CountReadings(ctx, number, 1)
 	require.NoError(t, err)
 	require.Len(t, readings, 3, "those of every round, and none that was refused")
-	_, err = b.Raw(t).ExecContext(ctx, "DELETE FROM count_sheet_versions") // as an earlier release leaves its sheets
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, "DELETE FROM count_sheet_versions") // as an earlier release leaves its sheets
 	former, err := b.CountReadings(ctx, number, 1)
 	require.NoError(t, err)
 	require.Equal(t, readings, former)

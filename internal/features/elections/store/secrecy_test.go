@@ -36,10 +36,8 @@ func testSecretBallot(t *testing.T, b bundle) {
 	require.Equal(t, [2]int{1, 0}, tables["electorate_voters"], "the voter is in the database")
 	require.Positive(t, tables["count_sheets"][1], "the votes are in the database")
 
-	_, err = b.Raw(t).ExecContext(ctx, `CREATE TABLE marks (voter TEXT, choice TEXT)`) // a place such as there must be none
-	require.NoError(t, err)
-	_, err = b.Raw(t).ExecContext(ctx, `INSERT INTO marks VALUES ('00007', '{"name":"甲"}')`)
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, `CREATE TABLE marks (voter TEXT, choice TEXT)`) // a place such as there must be none
+	storetest.Exec(t, b.Bundle, `INSERT INTO marks VALUES ('00007', '{"name":"甲"}')`)
 	found, _ = storetest.RowsWithBoth(t, b.Bundle, who, what)
 	require.Len(t, found, 1)
 }

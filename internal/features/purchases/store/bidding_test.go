@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"gongzhi/store/storetest"
 	"io"
 	"strings"
 	"sync"
@@ -12,10 +11,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
+	"gongzhi/store/storetest"
 )
 
 // ASupplier is a supplier by its number.
@@ -61,26 +60,12 @@ func at(moment time.Time) func(time.Time) time.Time {
 // testSuppliers: a code has one account, also when two register at the same moment.
 func testSuppliers(t *testing.T, b bundle) {
 	ctx := t.Context()
-	var crowd errgroup.Group
-	refused := make([]error, 4)
-	for i := range refused {
-		crowd.Go(func() error {
-			s := ASupplier(0)
-			s.ID += fmt.Sprint(i)
-			refused[i] = b.AddSupplier(ctx, s, "hash")
-			return nil
-		})
-	}
-	require.NoError(t, crowd.Wait())
-	in := 0
-	for _, err := range refused {
-		if err == nil {
-			in++
-			continue
-		}
-		storetest.Refused(t, err, bidding.CodeRegistered)
-	}
-	require.Equal(t, 1, in)
+	refused := storetest.Race(4, func(i int) error {
+		s := ASupplier(0)
+		s.ID += fmt.Sprint(i)
+		return b.AddSupplier(ctx, s, "hash")
+	})
+	require.Len(t, storetest.Winners(t, refused, bidding.CodeRegistered), 1)
 	s, hash, err := b.Supplier(ctx, ASupplier(0).Code)
 	require.NoError(t, err)
 	require.Equal(t, "hash", hash)
@@ -131,8 +116,7 @@ func testSealedOffers(t *testing.T, b bundle) {
 	require.Positive(t, tables["offers"][0], "the offer is in the database")
 	require.Len(t, blobs.all, 1)
 	require.NoError(t, blobs.Put(ctx, "open", []byte("每日送餐三十份"), "")) // places such as there must be none
-	_, err = b.Raw(t).ExecContext(ctx, "INSERT INTO offer_rounds (name) VALUES ('每日送餐三十份')")
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, "INSERT INTO offer_rounds (name) VALUES ('每日送餐三十份')")
 	require.ElementsMatch(t, []string{"offer_rounds", "open"}, found())
 
 	_, err = safe.Open(ctx, r)
@@ -153,8 +137,7 @@ func testSealedOffers(t *testing.T, b bundle) {
 	other.Key = bidding.Key{8}
 	_, err = other.Open(ctx, r)
 	require.NoError(t, err, "with another secret nobody finds the round")
-	_, err = b.Raw(t).ExecContext(ctx, "UPDATE offers SET bidder = 'somebody else'")
-	require.NoError(t, err)
+	storetest.Exec(t, b.Bundle, "UPDATE offers SET bidder = 'somebody else'")
 	_, err = safe.Open(ctx, r)
 	storetest.Refused(t, err, bidding.CodeBroken)
 }
@@ -170,13 +153,10 @@ func testLateOffers(t *testing.T, b bundle) {
 		return bidding.Offer{Supplier: ASupplier(n), Price: 100, Statement: "服务"}
 	}
 	last := safe(until.Add(-time.Microsecond))
-	var crowd errgroup.Group
-	for range 3 { // sent several times at once
-		for n := range 2 {
-			crowd.Go(func() error { _, err := last.Put(ctx, r, offer(n)); return err })
-		}
-	}
-	require.NoError(t, crowd.Wait())
+	storetest.RunConcurrently(t, 6, func(i int) error { // two offers, each sent three times at once
+		_, err := last.Put(ctx, r, offer(i%2))
+		return err
+	})
 	require.NoError(t, last.Drop(ctx, r, ASupplier(1).ID))
 	storetest.Refused(t, last.Drop(ctx, r, ASupplier(1).ID), bidding.CodeNone)
 	for _, late := range []time.Duration{0, time.Second} {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/errgroup"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases/contracts"
@@ -44,25 +43,11 @@ func testContracts(t *testing.T, b bundle) {
 	accepted := contracts.Entry{Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
 		Asked: 20, Satisfied: 19, Opinion: "菜可以再软一些", PayBy: today.AddDays(30)}}
 	require.NoError(t, write("c1", "k3", accepted))
-	var crowd errgroup.Group
-	refused := make([]error, 8)
-	for i := range refused {
-		crowd.Go(func() error {
-			voucher := string(rune('A' + i))
-			refused[i] = write("c1", "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher}})
-			return nil
-		})
-	}
-	require.NoError(t, crowd.Wait())
-	paid := 0
-	for _, err := range refused {
-		if err == nil {
-			paid++
-			continue
-		}
-		storetest.Refused(t, err, contracts.CodeAbove)
-	}
-	require.Equal(t, 2, paid, "two of 4,000 fit into 10,000")
+	refused := storetest.Race(8, func(i int) error {
+		voucher := string(rune('A' + i))
+		return write("c1", "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher}})
+	})
+	require.Len(t, storetest.Winners(t, refused, contracts.CodeAbove), 2, "two of 4,000 fit into 10,000")
 
 	book, err := b.Contract(ctx, "c1")
 	require.NoError(t, err)
@@ -90,21 +75,17 @@ func testContracts(t *testing.T, b bundle) {
 	require.NoError(t, write("c6", "k1", contracts.Entry{Agreed: &later}), "its number may be used again")
 
 	require.NoError(t, write("c6", "k2", accepted))
-	for i, id := range []string{"c1", "c6", "c1", "c6"} { // one voucher, in two books at the same moment
-		crowd.Go(func() error {
-			voucher := []string{"P-1", "p-1", "Ｐ－１", "P-1 "}[i]
-			refused[i] = write(id, "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher}})
-			return nil
-		})
-	}
-	require.NoError(t, crowd.Wait())
-	twice := slices.DeleteFunc(refused[:4], func(err error) bool { return err == nil })
+	refused = storetest.Race(4, func(i int) error { // one voucher, in two books at the same moment
+		id := []string{"c1", "c6"}[i%2]
+		voucher := []string{"P-1", "p-1", "Ｐ－１", "P-1 "}[i]
+		return write(id, "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher}})
+	})
+	twice := slices.DeleteFunc(refused, func(err error) bool { return err == nil })
 	require.Len(t, twice, 3)
 	for _, err := range twice {
 		storetest.Refused(t, err, contracts.CodeTwice)
 	}
 
-	raw := b.Raw(t)
 	for seq, how := range []string{ // the first entry that is wrong, from 1
 		"UPDATE contract_entries SET body = replace(body, 'HT-1', 'HT-9') WHERE contract = 'c1' AND seq = 1",
 		"DELETE FROM contract_entries WHERE contract = 'c1' AND seq = 2",
@@ -113,8 +94,7 @@ func testContracts(t *testing.T, b bundle) {
 	} {
 		keep := func(statements ...string) {
 			for _, text := range statements {
-				_, err := raw.ExecContext(ctx, text)
-				require.NoError(t, err, text)
+				storetest.Exec(t, b.Bundle, text)
 			}
 		}
 		keep("CREATE TABLE spare AS SELECT * FROM contract_entries", how)

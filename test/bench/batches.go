@@ -58,12 +58,7 @@ func (p *place) rehearsed(ctx context.Context, more, all int) (took []sample, er
 	if err := p.stored(ctx, func(s *store.Store) error { return p.loadReviews(ctx, s, more, all-more) }); err != nil {
 		return nil, err
 	}
-	err = p.running(ctx, func(s *shape) error {
-		u, err := signIn(ctx, s.base, "ops.bai")
-		if err != nil {
-			return err
-		}
-		defer u.close()
+	err = p.runningAs(ctx, "ops.bai", func(u *user) error {
 		for _, r := range rehearsals {
 			one, err := u.rehearse(ctx, r.body, all, p.quick)
 			if err != nil {

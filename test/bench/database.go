@@ -77,6 +77,18 @@ func (p *place) running(ctx context.Context, work func(s *shape) error) (err err
 	return work(s)
 }
 
+// runningAs is like running, for work that one user does.
+func (p *place) runningAs(ctx context.Context, login string, work func(u *user) error) error {
+	return p.running(ctx, func(s *shape) error {
+		u, err := signIn(ctx, s.base, login)
+		if err != nil {
+			return err
+		}
+		defer u.close()
+		return work(u)
+	})
+}
+
 // stored does work with the store alone.
 func (p *place) stored(ctx context.Context, work func(s *store.Store) error) (err error) {
 	s, err := store.Open(ctx, store.Options{URL: p.address, Catalog: catalog.All()})
@@ -96,10 +108,15 @@ func analyse(ctx context.Context, address string) error {
 	if !strings.HasPrefix(address, "postgres") {
 		return nil
 	}
+	return execOn(ctx, address, "ANALYZE")
+}
+
+// execOn runs a statement on PostgreSQL, over a connection of its own.
+func execOn(ctx context.Context, address, statement string) error {
 	conn, err := pgx.Connect(ctx, address)
 	if err != nil {
 		return err
 	}
-	_, err = conn.Exec(ctx, "ANALYZE")
+	_, err = conn.Exec(ctx, statement)
 	return errors.Join(err, conn.Close(ctx))
 }

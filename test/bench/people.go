@@ -32,12 +32,7 @@ func people(ctx context.Context, b *bench) error {
 			return err
 		}
 		var found, listed sample
-		err := p.running(ctx, func(s *shape) error {
-			u, err := signIn(ctx, s.base, "jd01.jin")
-			if err != nil {
-				return err
-			}
-			defer u.close()
+		err := p.runningAs(ctx, "jd01.jin", func(u *user) error {
 			for range repeat {
 				for text, least := range map[string]int{"": n, "第7": n / 100, "梧桐里": 1, "梧桐里 街道经办": 1, "没有这个人": 0} {
 					var page struct {

@@ -148,19 +148,10 @@ func (p *postgres) close() error {
 	return p.own.Close()
 }
 
-func (p *postgres) exec(ctx context.Context, statement string) error {
-	conn, err := pgx.Connect(ctx, p.admin)
-	if err != nil {
-		return err
-	}
-	_, err = conn.Exec(ctx, statement)
-	return errors.Join(err, conn.Close(ctx))
-}
-
 // create makes an empty database and returns its address and how to drop it.
 func (p *postgres) create(ctx context.Context) (string, func() error, error) {
 	name := "bench_" + strings.ToLower(rand.Text())
-	if err := p.exec(ctx, "CREATE DATABASE "+name+" TEMPLATE template0"); err != nil {
+	if err := execOn(ctx, p.admin, "CREATE DATABASE "+name+" TEMPLATE template0"); err != nil {
 		return "", nil, err
 	}
 	u, err := url.Parse(p.admin)
@@ -171,7 +162,7 @@ func (p *postgres) create(ctx context.Context) (string, func() error, error) {
 	return u.String(), func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // also after an interrupt
 		defer cancel()
-		return p.exec(ctx, "DROP DATABASE IF EXISTS "+name+" WITH (FORCE)")
+		return execOn(ctx, p.admin, "DROP DATABASE IF EXISTS "+name+" WITH (FORCE)")
 	}, nil
 }
 

@@ -85,7 +85,9 @@ func (s *script) filing() (record.StartCase, error) {
 		community := s.area.community(s.random)
 		to := s.area.departments[s.random.IntN(len(s.area.departments))]
 		by, title, prefix = s.area.actors[community], "拒绝："+what, "JJ"
-		form = refusal.Form{Matter: what, Department: to.Unit, Demanded: calendar.DateOf(s.at).String(), Reason: refusal.OffList}
+		refused := sampleform.Refusal(to.Unit, calendar.DateOf(s.at))
+		refused.Matter = what
+		form = refused
 		facts = refusal.Facts{Title: title, Community: community.Unit, Department: to.Unit, Receipt: community.UnitName + "拒绝" + what}
 	}
 	if s.kind != admission.Kind && s.kind != refusal.Kind {

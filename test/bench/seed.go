@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"gongzhi/internal/demo"
@@ -37,33 +35,10 @@ func (b *bench) seedCases(ctx context.Context, s *store.Store) (seeded, error) {
 	if err != nil {
 		return out, err
 	}
-	err = m.writeAll(ctx, s, plan)
+	const writers = 4 // SQLite has one; the others prepare what it writes next
+	err = crowd(ctx, writers, len(plan), func(ctx context.Context, _, i int) error { return m.write(ctx, s, plan[i]) })
 	out.took = time.Since(began)
 	return out, err
-}
-
-// writeAll writes the cases of a plan.
-func (m *maker) writeAll(ctx context.Context, s *store.Store, plan []invented) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	const writers = 4 // SQLite has one; the others prepare what it writes next
-	var next atomic.Int64
-	var wait sync.WaitGroup
-	for range writers {
-		wait.Go(func() {
-			for ctx.Err() == nil {
-				i := int(next.Add(1)) - 1
-				if i >= len(plan) {
-					return
-				}
-				if err := m.write(ctx, s, plan[i]); err != nil {
-					cancel(err)
-				}
-			}
-		})
-	}
-	wait.Wait()
-	return context.Cause(ctx)
 }
 
 // world makes the districts.

@@ -33,12 +33,7 @@ func voterCards(ctx context.Context, b *bench) error {
 			return err
 		}
 		var rows [][]string
-		err := p.running(ctx, func(s *shape) error {
-			u, err := signIn(ctx, s.base, "jd01.jin")
-			if err != nil {
-				return err
-			}
-			defer u.close()
+		err := p.runningAs(ctx, "jd01.jin", func(u *user) error {
 			for _, format := range []string{"docx", "html"} {
 				began := time.Now()
 				file, err := u.Download(ctx, "/documents/election.voter_cards/"+format+"?case="+number)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/record"
+	"gongzhi/test/filetest"
 )
 
 type fakeSecrets struct {
@@ -46,8 +47,7 @@ func TestBallotSecretInAFolder(t *testing.T) {
 	require.Equal(t, first, again)
 	require.NotContains(t, db.settings[ballotSetting], strings.Repeat("0", 16))
 
-	kept, err := os.ReadFile(name)
-	require.NoError(t, err)
+	kept := filetest.Read(t, name)
 	require.NoError(t, os.Remove(name))
 	_, err = ballotSecret(t.Context(), cfg, db)
 	require.ErrorContains(t, err, "ballot.key_missing")
@@ -141,8 +141,7 @@ func TestAKeyInTheFileIsNotLost(t *testing.T) {
 	}
 	require.Empty(t, db.audited)
 
-	text, err := os.ReadFile(cfg.BallotKeyFile)
-	require.NoError(t, err)
+	text := filetest.Read(t, cfg.BallotKeyFile)
 	cfg.BallotKey += "," + string(text)
 	_, err = ballotSecret(ctx, cfg, db)
 	require.NoError(t, err)

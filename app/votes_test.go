@@ -3,14 +3,9 @@ package app
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
-	"io"
 	"log/slog"
-	"mime/multipart"
 	"net/http"
-	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -28,7 +23,9 @@ import (
 	"gongzhi/procedure/flow"
 	"gongzhi/rules"
 	"gongzhi/server/auth"
+	"gongzhi/server/servertest"
 	"gongzhi/store"
+	"gongzhi/test/filetest"
 )
 
 const votesCase = "XW-BJ-2026-001"
@@ -59,63 +56,6 @@ func (noEngine) Sweep(context.Context, string) error { return context.Canceled }
 
 func (noEngine) StartBatch(context.Context, string) error { return context.Canceled }
 
-// voting is the API over a real store, a real box and a real ledger.
-type voting struct {
-	t      *testing.T
-	h      http.Handler
-	cookie string
-	keys   *int
-
-	database string // its file
-}
-
-func (v voting) do(method, path, media string, body io.Reader, into any) int {
-	v.t.Helper()
-	r := httptest.NewRequestWithContext(v.t.Context(), method, path, body)
-	r.RemoteAddr = "127.0.0.1:1"
-	if body != nil {
-		r.Header.Set("Content-Type", media)
-	}
-	*v.keys++
-	r.Header.Set("Idempotency-Key", fmt.Sprintf("votes-test-%08d", *v.keys))
-	r.Header.Set("Cookie", v.cookie)
-	w := httptest.NewRecorder()
-	v.h.ServeHTTP(w, r)
-	if into != nil {
-		require.Equal(v.t, http.StatusOK, w.Code, w.Body.String())
-		if raw, ok := into.(*[]byte); ok {
-			*raw = w.Body.Bytes()
-		} else {
-			require.NoError(v.t, json.Unmarshal(w.Body.Bytes(), into))
-		}
-	}
-	return w.Code
-}
-
-func (v voting) send(method, path string, body map[string]any, into any) int {
-	v.t.Helper()
-	if body == nil {
-		return v.do(method, path, "", nil, into)
-	}
-	raw, err := json.Marshal(body)
-	require.NoError(v.t, err)
-	return v.do(method, path, "application/json", bytes.NewReader(raw), into)
-}
-
-func (v voting) as(login string) voting {
-	v.t.Helper()
-	raw, err := json.Marshal(map[string]string{"login": login, "password": demo.Password})
-	require.NoError(v.t, err)
-	r := httptest.NewRequestWithContext(v.t.Context(), http.MethodPost, "/api/v1/session", bytes.NewReader(raw))
-	r.RemoteAddr = "127.0.0.1:1"
-	r.Header.Set("Content-Type", "application/json")
-	w := httptest.NewRecorder()
-	v.h.ServeHTTP(w, r)
-	require.Equal(v.t, http.StatusOK, w.Code, w.Body.String())
-	v.cookie = w.Result().Cookies()[0].String()
-	return v
-}
-
 // votes is what a test uses of the module of polls.
 type votes struct {
 	core  *store.Store
@@ -137,7 +77,8 @@ func startVotes(t *testing.T, s *store.Store, cfg Config) (*App, *services, *vot
 	return a, c, &votes{s, pollstore.New(s), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
 }
 
-func newVoting(t *testing.T) (voting, *votes) {
+// newVoting returns the API over a real store, box and ledger, and the file of its database.
+func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	t.Helper()
 	ctx, database := t.Context(), filepath.Join(t.TempDir(), "gongzhi.db")
 	url := "sqlite:" + database
@@ -151,45 +92,36 @@ func newVoting(t *testing.T) (voting, *votes) {
 	api, err := a.api(c)
 	require.NoError(t, err)
 	t.Cleanup(api.Close)
-	return voting{t: t, h: api.Handler(), keys: new(int), database: database}, v
+	return api.Handler(), v, database
 }
 
 // TestAVoteOverHTTP carries a small vote from the roll to the checked receipt, through the real roll reader, store, box and ledger.
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
-	anybody, v := newVoting(t)
+	handler, v, database := newVoting(t)
 	ctx, acts, number := t.Context(), v.acts, votesCase
-	api := "/api/v1/polls/" + number
-	var rule rules.ConsentRule
-	for _, r := range rules.ConsentRules() {
-		if r.ID == "seed75.of_all" {
-			rule = r
-		}
-	}
+	api := "/polls/" + number
+	rule, err := rules.FindConsentRule("seed75.of_all")
+	require.NoError(t, err)
 	require.NoError(t, acts.PreparePoll(ctx, ballot.Terms{Number: number, District: "XW", Unit: "0101", LegalKind: ballot.Resident, Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
 		Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}, Revisable: true}))
 
-	director, street := anybody.as("sq0101.tao"), anybody.as("jd01.jin")
-	var roll []byte
-	director.send(http.MethodGet, "/api/v1/polls/roll-template?counting=household&format=csv", nil, &roll)
+	anybody, director, street := servertest.NewClient(t, handler), servertest.NewClient(t, handler), servertest.NewClient(t, handler)
+	servertest.Expect(t, http.StatusOK, servertest.Login(director, "sq0101.tao", demo.Password))
+	servertest.Expect(t, http.StatusOK, servertest.Login(street, "jd01.jin", demo.Password))
+	download := func(c *servertest.Client, path string) string {
+		return servertest.Expect(t, http.StatusOK, c.Do(http.MethodGet, path, nil)).Body.String()
+	}
+	roll := []byte(download(director, "/polls/roll-template?counting=household&format=csv"))
 	for i := range 12 {
 		roll = fmt.Appendf(roll, "1-1-%d01,1,1,%d,%d01,示例-住户%d,3301**********%04d,1990000%04d\r\n", i+1, i+1, i+1, i+1, i, i)
 	}
-	var form bytes.Buffer
-	m := multipart.NewWriter(&form)
-	file, err := m.CreateFormFile("file", "清册.csv")
-	require.NoError(t, err)
-	_, err = file.Write(roll)
-	require.NoError(t, err)
-	require.NoError(t, m.WriteField("accept", "true"))
-	require.NoError(t, m.Close())
-	var version ballot.RollVersion
-	director.do(http.MethodPost, api+"/roll", m.FormDataContentType(), &form, &version)
+	version := servertest.ReadOK[ballot.RollVersion](t, director.Roll(api+"/roll", "清册.csv", roll, map[string]string{"accept": "true"}))
 	require.Equal(t, 12, version.Voters)
 
-	var said ballot.Objection
-	director.send(http.MethodPost, api+"/objections", map[string]any{"about": "roll", "who": "示例-住户3", "text": "电话应为 19900000003"}, &said)
-	director.send(http.MethodPost, api+"/objections/"+said.ID+"/answer", map[string]any{"answer": "已核对", "upheld": false}, nil)
+	objection := map[string]any{"about": "roll", "who": "示例-住户3", "text": "电话应为 19900000003"}
+	said := servertest.ReadOK[ballot.Objection](t, director.Do(http.MethodPost, api+"/objections", objection))
+	director.Do(http.MethodPost, api+"/objections/"+said.ID+"/answer", map[string]any{"answer": "已核对", "upheld": false})
 
 	frozen, err := acts.FreezeRoll(ctx, number)
 	require.NoError(t, err)
@@ -197,35 +129,29 @@ func TestAVoteOverHTTP(t *testing.T) {
 	closes := time.Now().Add(time.Hour)
 	require.NoError(t, acts.OpenPoll(ctx, ballot.Window{Number: number, Opens: time.Now().Add(-time.Hour), Closes: closes}))
 
-	var letters pollapi.Letters
-	director.send(http.MethodPost, api+"/letters", map[string]any{"limit": 200}, &letters)
+	letters := servertest.ReadOK[pollapi.Letters](t, director.Do(http.MethodPost, api+"/letters", map[string]any{"limit": 200}))
 	require.Len(t, letters.Items, 12)
 	var receipt pollapi.ReceiptView
 	for _, l := range letters.Items[:9] {
-		var opened pollapi.OpenedVote
-		anybody.send(http.MethodPost, "/api/v1/vote/open", map[string]any{"code": l.Code}, &opened)
+		opened := servertest.ReadOK[pollapi.OpenedVote](t, anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": l.Code}))
 		require.Empty(t, opened.Ballots)
-		anybody.send(http.MethodPost, "/api/v1/vote/cast", map[string]any{"code": l.Code, "choice": "yes"}, &receipt)
+		receipt = servertest.ReadOK[pollapi.ReceiptView](t, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{"code": l.Code, "choice": "yes"}))
 	}
-	require.Equal(t, http.StatusNotFound, anybody.send(http.MethodPost, "/api/v1/vote/open", map[string]any{"code": "0000-0000-0000-0000"}, nil))
+	servertest.Expect(t, http.StatusNotFound, anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": "0000-0000-0000-0000"}))
 
-	var sheet pollapi.SheetResult
-	director.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, &sheet)
+	sheet := servertest.ReadOK[pollapi.SheetResult](t, director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
 	require.Nil(t, sheet.Receipt)
-	require.Equal(t, http.StatusConflict, director.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, nil))
-	street.send(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}, &sheet)
+	servertest.Expect(t, http.StatusConflict, director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
+	sheet = servertest.ReadOK[pollapi.SheetResult](t, street.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
 	require.NotNil(t, sheet.Receipt)
 
-	var board pollapi.Board
-	director.send(http.MethodGet, api, nil, &board)
+	board := servertest.ReadOK[pollapi.Board](t, director.Do(http.MethodGet, api, nil))
 	require.Equal(t, int64(9), board.Totals.Yes.Heads)
 	require.Equal(t, rules.WillPass, board.Forecast.Prospect)
 	require.False(t, board.Forecast.Certain)
 
-	var proof ballot.Proof
-	anybody.send(http.MethodGet, "/api/v1/public/polls/"+number+"/receipts/"+receipt.Tracker, nil, &proof)
-	var public pollapi.PublicPoll
-	anybody.send(http.MethodGet, "/api/v1/public/polls/"+number, nil, &public)
+	proof := servertest.ReadOK[ballot.Proof](t, anybody.Do(http.MethodGet, "/public/polls/"+number+"/receipts/"+receipt.Tracker, nil))
+	public := servertest.ReadOK[pollapi.PublicPoll](t, anybody.Do(http.MethodGet, "/public/polls/"+number, nil))
 	require.NoError(t, ballot.VerifyProof(proof, public.Verifier))
 	require.Equal(t, receipt.Leaf, proof.Leaf)
 	require.Equal(t, version.Fingerprint, public.Roll.Fingerprint)
@@ -234,25 +160,23 @@ func TestAVoteOverHTTP(t *testing.T) {
 	later := func(t time.Time) time.Time { return t.Add(2 * time.Hour) }
 	_, err = v.store.ClosePoll(ctx, number, later)
 	require.NoError(t, err)
-	require.Equal(t, http.StatusConflict, anybody.send(http.MethodPost, "/api/v1/vote/cast", map[string]any{"code": letters.Items[11].Code, "choice": "yes"}, nil))
+	servertest.Expect(t, http.StatusConflict, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{"code": letters.Items[11].Code, "choice": "yes"}))
 	require.NoError(t, acts.Checkpoint(ctx, number))
 	tally, err := acts.CountPoll(ctx, number)
 	require.NoError(t, err)
 	require.True(t, tally.Passed)
-	var export, page []byte
-	anybody.send(http.MethodGet, "/api/v1/public/polls/"+number+"/export", nil, &export)
-	require.Contains(t, string(export), ballot.ExportFormat)
-	require.NotContains(t, string(export), letters.Items[0].Names[0])
-	anybody.send(http.MethodGet, "/gs/"+number+"?receipt="+receipt.Tracker, nil, &page)
-	require.Contains(t, string(page), "75.00%（9/12）")
-	require.Contains(t, string(page), "choice yes")
+	export := download(anybody, "/public/polls/"+number+"/export")
+	require.Contains(t, export, ballot.ExportFormat)
+	require.NotContains(t, export, letters.Items[0].Names[0])
+	page := download(anybody, "//gs/"+number+"?receipt="+receipt.Tracker)
+	require.Contains(t, page, "75.00%（9/12）")
+	require.Contains(t, page, "choice yes")
 
 	// Whoever has a copy of the database learns that there was a vote, and of no voter the name or the telephone number.
 	require.Contains(t, letters.Items[2].Names, "示例-住户3")
 	var copied []byte
 	for _, suffix := range []string{"", "-wal"} {
-		file, err := os.ReadFile(anybody.database + suffix)
-		require.NoError(t, err)
+		file := filetest.Read(t, database+suffix)
 		copied = append(copied, file...)
 	}
 	require.Contains(t, string(copied), "楼道照明更新", "the control")

@@ -86,8 +86,7 @@ func TestThePolicyChoosesThePost(t *testing.T) {
 	me := servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil))
 	require.Contains(t, me.Menu, "admin")
 	require.True(t, me.May.KeepList, "a right of the other post")
-	r := c.Do(http.MethodPost, "/units", unit)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, c.Do(http.MethodPost, "/units", unit))
 	require.Contains(t, w.As("auditor").Do(http.MethodGet, "/deeds?thing=0102", nil).Body.String(), "星梧区·"+procedure.Admin.Title())
 	require.Equal(t, http.StatusNotFound, c.Do(http.MethodPut, "/units/HC", `{"name":"改名"}`).Code, "the district of the other post")
 }
@@ -178,7 +177,6 @@ func TestTheSecondPersonIsAnotherPerson(t *testing.T) {
 	servertest.RefusedWith(t, proposer.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes), 403, "auth.forbidden")
 
 	second := w.In("auditor", w.AlsoHolds("auditor", "XW", procedure.Supervision))
-	r := second.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, second.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes))
 	require.NotContains(t, second.Do(http.MethodGet, "/deeds?thing=street2", nil).Body.String(), "·"+procedure.Supervision.Title())
 }

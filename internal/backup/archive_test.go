@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"archive/zip"
 	"bytes"
 	"context"
 	"errors"
@@ -12,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 func twoMembers(w *Writer) error {
@@ -30,24 +31,11 @@ func names(t *testing.T, dir string) (all []string) {
 
 // repacked returns a valid zip file with the members of a backup after change.
 func repacked(t testing.TB, change func(members map[string]string)) []byte {
-	var whole, changed bytes.Buffer
+	var whole bytes.Buffer
 	require.NoError(t, pack(&whole, "", 0, twoMembers))
-	from, err := zip.NewReader(bytes.NewReader(whole.Bytes()), int64(whole.Len()))
-	require.NoError(t, err)
-	members := map[string]string{}
-	for _, f := range from.File {
-		require.NoError(t, use(t.Context(), f, func(r io.Reader) error { b, err := io.ReadAll(r); members[f.Name] = string(b); return err }))
-	}
+	members := filetest.Unzip(t, whole.Bytes())
 	change(members)
-	to := zip.NewWriter(&changed)
-	for name, content := range members {
-		w, err := to.Create(name)
-		require.NoError(t, err)
-		_, err = io.WriteString(w, content)
-		require.NoError(t, err)
-	}
-	require.NoError(t, to.Close())
-	return changed.Bytes()
+	return filetest.Zip(t, members)
 }
 
 func TestMembersAreComparedWithTheManifest(t *testing.T) {

@@ -162,7 +162,7 @@ func TestTooLate(t *testing.T) {
 	c := w.As("colleague")
 	// The colleague was first by so little that only the engine knows.
 	w.OnSend = func(record.Command) error {
-		w.AnswerTask(w.TaskID, "member")
+		w.AgreeTask(w.TaskID, "member")
 		return procedure.AnsweredBefore("member", "示例-李四", "同意", procedure.Actor{User: "colleague"})
 	}
 	body := map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}

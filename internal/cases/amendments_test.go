@@ -142,7 +142,7 @@ func TestAmendment_IsNotForWhoeverWasHandedATask(t *testing.T) {
 		w := amendable(t)
 		w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
 		task := procedure.Opened{Stage: "handover", Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, Seat: seat}
-		w.AnswerTask(w.OpenTask(servertest.SampleNumber, task), "director")
+		w.AgreeTask(w.OpenTask(servertest.SampleNumber, task), "director")
 		return w.As("director").Do(http.MethodPost, amendedCase+"/actions", map[string]any{"action": "amend", "stage": "move"})
 	}
 	require.Equal(t, 200, open(nil).Code, "control: the stage named his community")

@@ -32,7 +32,7 @@ func TestNobodyIsGivenASecondSeat(t *testing.T) {
 		seat.Holder, seat.Round = row.holder, row.round
 		other := w.OpenTask(servertest.SampleNumber, seat)
 		if row.signer != "" {
-			w.AnswerTask(other, row.signer)
+			w.AgreeTask(other, row.signer)
 		}
 		r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", transfer)
 		if row.refused {

@@ -39,7 +39,7 @@ func TestRefusalIsRepeated(t *testing.T) {
 				key, sent := servertest.NewKey(), len(w.Sent)
 				first := servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused")
 				require.Equal(t, kind == procedure.Conflict && body["opinion"] != nil, first.Kept != "", "an opinion that came too late is kept")
-				w.AnswerTask(w.TaskID, "colleague")
+				w.AgreeTask(w.TaskID, "colleague")
 				for range 2 {
 					require.Equal(t, first, servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused"))
 				}
@@ -76,7 +76,7 @@ func TestDoubleClick(t *testing.T) {
 	}
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
-		w.AnswerTask(w.TaskID, "member")
+		w.AgreeTask(w.TaskID, "member")
 	}
 	require.Equal(t, http.StatusOK, click(key))
 	require.Len(t, w.Sent, 1)

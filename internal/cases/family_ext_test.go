@@ -74,8 +74,7 @@ func TestFiler_Refuses(t *testing.T) {
 func TestTheSuccessorOpensTheChildOfAMergedUnit(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("admin").Do("POST", "/units/XW-TJ/reorganisation", `{"action":"merge","to":"XW-CZ"}`)
-	require.Equal(t, 200, r.Code, r.Body.String())
+	servertest.Expect(t, 200, w.As("admin").Do("POST", "/units/XW-TJ/reorganisation", `{"action":"merge","to":"XW-CZ"}`))
 	child, err := w.App.Cases.OpenCase(t.Context(), opening(clerk, `{}`))
 	require.NoError(t, err)
 	require.Empty(t, child.Refused)

@@ -63,8 +63,7 @@ func TestANamesakeIsNotNamedByAnotherPost(t *testing.T) {
 		if twoPosts {
 			w.AlsoHolds("director", "0101", procedure.PartySecretary)
 		}
-		r := w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`)
-		require.Equal(t, http.StatusCreated, r.Code, r.Body.String())
+		servertest.Expect(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
 		require.Equal(t, want, w.Sent[0].Filing.Initiator.Name)
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/stretchr/testify/require"
-
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
 )
@@ -20,6 +18,5 @@ func TestNamedPostDecidesTheLevel(t *testing.T) {
 	}
 	path := w.TaskPath(w.TaskID) + "/actions"
 	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, assign("XW-01")), 422, "target.level")
-	r := w.As("member").Do(http.MethodPost, path, assign("XW-TJ"))
-	require.Equal(t, 200, r.Code, r.Body.String())
+	servertest.Expect(t, 200, w.As("member").Do(http.MethodPost, path, assign("XW-TJ")))
 }

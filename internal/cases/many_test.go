@@ -24,7 +24,7 @@ func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {
 	}
 	waited := add("A", "review")
 	add("XW-SG", "review") // the sender's own, in another post
-	w.AnswerTask(add("B", "review"), "street")
+	w.AgreeTask(add("B", "review"), "street")
 	w.Record(number, procedure.TaskUnmanned, procedure.Tasked{Task: add("C", "review")})
 	w.Record(number, procedure.TaskUrged, procedure.Urged{Task: add("D", "review")})
 	add("E", "handover")

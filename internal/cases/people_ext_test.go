@@ -39,7 +39,7 @@ func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
 		c.happens(w, "director")
 		reader, path := w.As("street"), "/cases/"+servertest.PollNumber
 		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.line+`"`)
-		w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+		w.CloseCase(servertest.PollNumber, procedure.Withdrawn)
 		require.Contains(t, reader.Do(http.MethodGet, path+"/events", nil).Body.String(), `"`+c.recorded+`。"`, "a closed case does not follow the posts")
 
 		pages := servertest.New(t, servertest.HeldBy(c.holder))

@@ -1,8 +1,6 @@
 package document_test
 
 import (
-	"archive/zip"
-	"bytes"
 	"encoding/xml"
 	"errors"
 	"io"
@@ -12,26 +10,21 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/net/html"
+
+	"gongzhi/test/filetest"
 )
 
 // unzip returns the parts of a Word file, and asserts that those in XML are well-formed.
 func unzip(t testing.TB, file []byte) map[string]string {
 	t.Helper()
-	z, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
-	require.NoError(t, err)
-	parts := map[string]string{}
-	for _, f := range z.File {
-		r, err := f.Open()
-		require.NoError(t, err)
-		content, err := io.ReadAll(r)
-		require.NoError(t, err)
-		require.NotContains(t, parts, f.Name)
-		parts[f.Name] = string(content)
-		for d := xml.NewDecoder(bytes.NewReader(content)); !strings.Contains(f.Name, "/media/"); {
-			if _, err = d.Token(); errors.Is(err, io.EOF) {
+	parts := filetest.Unzip(t, file)
+	for name, content := range parts {
+		for d := xml.NewDecoder(strings.NewReader(content)); !strings.Contains(name, "/media/"); {
+			_, err := d.Token()
+			if errors.Is(err, io.EOF) {
 				break
 			}
-			require.NoError(t, err, f.Name)
+			require.NoError(t, err, name)
 		}
 	}
 	return parts

@@ -1,9 +1,6 @@
 package document_test
 
 import (
-	"archive/zip"
-	"bytes"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -14,6 +11,7 @@ import (
 	"gongzhi/internal/document/documenttest"
 	"gongzhi/internal/document/docx"
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 const (
@@ -40,16 +38,7 @@ func upload(t testing.TB, body string, more map[string]string) []byte {
 	parts := map[string]string{"_rels/.rels": rels(rel("1", "officeDocument", "word/document.xml")),
 		"word/document.xml": `<w:document` + namespaces + `><w:body>` + body + `</w:body></w:document>`}
 	maps.Copy(parts, more)
-	var out bytes.Buffer
-	z := zip.NewWriter(&out)
-	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		w, err := z.Create(name)
-		require.NoError(t, err)
-		_, err = io.WriteString(w, parts[name])
-		require.NoError(t, err)
-	}
-	require.NoError(t, z.Close())
-	return out.Bytes()
+	return filetest.Zip(t, parts)
 }
 
 func run(text string) string  { return `<w:r><w:t>` + text + `</w:t></w:r>` }

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 const oldHash = "0ld0ld0ld0ld0ld0"
@@ -74,8 +76,7 @@ func oldFile(t *testing.T, d dataFile) {
 		require.NoError(t, err)
 	}
 	for _, suffix := range []string{"", "-wal"} { // closing would write the log back
-		text, err := os.ReadFile(alive.path() + suffix)
-		require.NoError(t, err)
+		text := filetest.Read(t, alive.path()+suffix)
 		require.NotEmpty(t, text)
 		require.NoError(t, os.WriteFile(d.path()+suffix, text, 0o600))
 	}
@@ -142,9 +143,7 @@ func TestEarlierBackupIsKept(t *testing.T) {
 	first := d.path() + "." + oldHash + ".bak"
 	require.NoError(t, os.WriteFile(first, []byte("an earlier backup"), 0o600))
 	require.NoError(t, d.prepare(context.Background()))
-	text, err := os.ReadFile(first)
-	require.NoError(t, err)
-	require.Equal(t, "an earlier backup", string(text))
+	require.Equal(t, "an earlier backup", string(filetest.Read(t, first)))
 	require.Equal(t, oldHash, query(t, d.path()+"."+oldHash+".2.bak", "SELECT schema_hash FROM gongzhi_stamp"))
 }
 
@@ -154,9 +153,7 @@ func TestCopyFile(t *testing.T) { // for file systems without hard links
 	from, to := filepath.Join(dir, "from"), filepath.Join(dir, "to")
 	require.NoError(t, os.WriteFile(from, []byte("content"), 0o600))
 	require.NoError(t, copyFile(from, to))
-	text, err := os.ReadFile(to)
-	require.NoError(t, err)
-	require.Equal(t, "content", string(text))
+	require.Equal(t, "content", string(filetest.Read(t, to)))
 	require.NoFileExists(t, to+copySuffix)
 }
 
@@ -172,14 +169,11 @@ func TestMigrationRefusesToDropData(t *testing.T) {
 			d := newDataFile(t, t.TempDir())
 			oldFile(t, d)
 			query(t, d.path(), statement, "SELECT 1")
-			before, err := os.ReadFile(d.path())
-			require.NoError(t, err)
-			err = d.prepare(t.Context())
+			before := filetest.Read(t, d.path())
+			err := d.prepare(t.Context())
 			requireCode(t, err, CodeMigration)
 			require.ErrorContains(t, err, "没有 "+lost+"，")
-			after, err := os.ReadFile(d.path())
-			require.NoError(t, err)
-			require.True(t, bytes.Equal(before, after))
+			require.True(t, bytes.Equal(before, filetest.Read(t, d.path())))
 			beside, err := filepath.Glob(d.path() + ".*")
 			require.NoError(t, err)
 			require.Empty(t, beside)

@@ -1,7 +1,6 @@
 package lists
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -9,13 +8,13 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 // district reads a list as an office wrote it: eleven items, none with keywords.
 func district(t *testing.T, answers map[string]string) Report {
 	t.Helper()
-	content, err := os.ReadFile("testdata/district.xlsx")
-	require.NoError(t, err)
+	content := filetest.Read(t, "testdata/district.xlsx")
 	r, err := Read("district.xlsx", content, nil, answers)
 	require.NoError(t, err)
 	return r

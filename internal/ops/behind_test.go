@@ -37,24 +37,20 @@ func TestDiffering_ComparesFewCasesWhileAllAgree(t *testing.T) {
 	t.Parallel()
 	var compared int
 	_, d := restored(func(int) bool { return false }, &compared)
-	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
-	require.NoError(t, err)
-	require.Empty(t, found)
+	require.Empty(t, detect(t, d, morning.Add(time.Minute)))
 	require.Equal(t, leastCompared, compared)
 }
 
 func TestDiffering_AnOlderEngine(t *testing.T) {
 	t.Parallel()
 	_, d := restored(func(n int) bool { return n == 3 || n == 250 }, new(int))
-	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
-	require.NoError(t, err)
+	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, 2, "one that differs has all compared")
 	require.Equal(t, "办件 003：记录显示仍在办理，引擎显示进度比记录旧。", found[0].Sentence.Text)
 
 	w, d := restored(func(n int) bool { return n == 250 }, new(int))
 	w.known = []string{"003", "250"}
-	found, err = d.Detect(t.Context(), morning.Add(time.Minute))
-	require.NoError(t, err)
+	found = detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, 1, "the one that was mended is gone, and the other is followed")
 }
 
@@ -64,8 +60,7 @@ func TestDiffering_StatesTheTrueCount(t *testing.T) {
 	for n := 126; n < 300; n++ {
 		delete(w.engine, fmt.Sprintf("%03d", n))
 	}
-	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
-	require.NoError(t, err)
+	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, 1)
 	require.Contains(t, found[0].Sentence.Text, "共有 274 件")
 	require.Len(t, found[0].Cases, 274)
@@ -83,8 +78,7 @@ func TestDiffering_ListsCasesWithoutARowOneByOne(t *testing.T) {
 		delete(w.record, fmt.Sprintf("%03d", n))
 	}
 	d.Titles = noTitles{}
-	found, err := d.Detect(t.Context(), morning.Add(time.Minute))
-	require.NoError(t, err)
+	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, maxDiffering+1)
 	require.Equal(t, "000", found[0].Facts[FactCase])
 	require.Contains(t, found[maxDiffering].Sentence.Text, "还有 8 件办件只在引擎里")

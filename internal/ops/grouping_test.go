@@ -24,8 +24,7 @@ func TestFailingGroupsByError(t *testing.T) {
 	}
 	fails("other", "nil map")
 	d := Failing{w, w}
-	found, err := d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, d, morning)
 	require.Len(t, found, 2)
 	require.Equal(t, "程序出错，26 件办件已停住。", found[0].Sentence.Text)
 	require.Equal(t, "XW-A-2026-001: index out of range [0]", found[0].Facts["error"])
@@ -35,8 +34,7 @@ func TestFailingGroupsByError(t *testing.T) {
 		fails(fmt.Sprint("z", n), "nil map")
 	}
 	w.asked = 0
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found = detect(t, d, morning)
 	require.Equal(t, maxDescribed, w.asked)
 	require.Equal(t, len(w.problems), len(found[0].Cases)+len(found[1].Cases)+len(found[2].Cases), "none is dropped")
 }
@@ -49,8 +47,7 @@ func TestFailedChildrenOfOneCaseAreOneFinding(t *testing.T) {
 	t.Parallel()
 	street := procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道"}
 	tasks := failedChildren{{ID: "a.1", Case: "a", Holder: street, Subject: "甲社区的表决未能发起"}, {ID: "b.1", Case: "b", Holder: street}, {ID: "a.2", Case: "a", Holder: street}}
-	found, err := ChildDetector{Tasks: tasks}.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, ChildDetector{Tasks: tasks}, morning)
 	require.Len(t, found, 2)
 	require.Len(t, found[0].Cases, 2)
 	require.Contains(t, found[0].Sentence.Text, "2 件子办件没有办成，其中一件：甲社区的表决未能发起。")

@@ -117,24 +117,28 @@ func same(t time.Time) time.Time { return t }
 
 func clockAt(t time.Time) func() time.Time { return func() time.Time { return t } }
 
+func detect(t *testing.T, d Detector, now time.Time) []Finding {
+	t.Helper()
+	found, err := d.Detect(t.Context(), now)
+	require.NoError(t, err)
+	return found
+}
+
 func TestFailing(t *testing.T) {
 	t.Parallel()
 	w := &world{}
 	d := Failing{Inspector: w, Titles: w}
-	found, err := d.Detect(t.Context(), morning)
-	require.NoError(t, err)
-	require.Empty(t, found)
+	require.Empty(t, detect(t, d, morning))
 
 	w.problems = []record.Problem{{Case: "b", Cause: "NonDeterministicError"}, {Case: "a", Cause: "NonDeterministicError"}, {Case: "c", Cause: "Odd"}}
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, d, morning)
 	require.Len(t, found, 2, "one a cause")
 	require.Equal(t, "新版程序与办件的历史不一致，2 件办件已停住。", found[0].Sentence.Text)
 	require.Equal(t, []Affected{{Number: "a", Title: "标题 a"}, {Number: "b", Title: "标题 b"}}, found[0].Cases)
 	require.Equal(t, "程序出错（Odd），办件已停住。", found[1].Sentence.Text)
 
 	w.err = errors.New("the engine does not answer")
-	_, err = d.Detect(t.Context(), morning)
+	_, err := d.Detect(t.Context(), morning)
 	require.Error(t, err, "never a part")
 }
 
@@ -150,8 +154,7 @@ func TestRepeating(t *testing.T) {
 		fault("e", "its worker died", 5, time.Hour), fault("f", "it still fails", 5, time.Hour),
 	}, engine: map[string]record.Inside{"e": {Run: "r"}, "f": {Run: "r", Pending: []record.Unfinished{{ID: "7"}}}}}
 	d := Repeating{Faults: w, Inspector: w, Titles: w, Engine: clockAt(morning), Case: same}
-	found, err := d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, d, morning)
 	require.Len(t, found, 3)
 	require.Equal(t, "「写入记录」第 9 次重试仍失败，2 件办件已停住：dial tcp 10.0.0.7:5432: refused。", found[0].Sentence.Text)
 	require.Len(t, found[0].Cases, 2)
@@ -161,9 +164,7 @@ func TestRepeating(t *testing.T) {
 
 	w.faults, w.engine["g"] = []record.Fault{fault("g", "对方回答 401", 7, 0)}, record.Inside{Run: "r"}
 	w.faults[0].Type = callSystem
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
-	require.Empty(t, found, "a call that was cancelled is forgotten at once")
+	require.Empty(t, detect(t, d, morning), "a call that was cancelled is forgotten at once")
 }
 
 func TestDeserted(t *testing.T) {
@@ -197,29 +198,23 @@ func TestDiffering(t *testing.T) {
 	running := record.Inside{Status: "Running"}
 	w := &world{engine: map[string]record.Inside{"a": running, "b": running}, record: map[string]procedure.CaseState{"a": procedure.Running, "b": procedure.Executing}}
 	d := Differing{Inspector: w, Record: w, Titles: w, Case: same}
-	found, err := d.Detect(t.Context(), morning)
-	require.NoError(t, err)
-	require.Empty(t, found)
+	require.Empty(t, detect(t, d, morning))
 	require.Zero(t, w.asked, "where the lists agree no case is asked about")
 
 	delete(w.record, "b") // its row is lost
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, d, morning)
 	require.Len(t, found, 1)
 	require.Equal(t, "办件 b：记录显示没有这件办件，引擎显示办理中。", found[0].Sentence.Text)
 	require.Equal(t, 1, w.asked)
 
 	w.record["b"] = procedure.Running
 	w.engine["a"] = record.Inside{Status: "Terminated"} // somebody has ended it beside us
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found = detect(t, d, morning)
 	require.Len(t, found, 1)
 	require.Equal(t, "办件 a：记录显示仍在办理，引擎显示已被强行结束。", found[0].Sentence.Text)
 
 	w.record["a"] = procedure.Terminated
-	found, err = d.Detect(t.Context(), morning)
-	require.NoError(t, err)
-	require.Empty(t, found, "mended")
+	require.Empty(t, detect(t, d, morning), "mended")
 }
 
 // TestDiffering_Unborn: the engine has ended a case of which nothing is on record, while its application waits.
@@ -230,8 +225,7 @@ func TestDiffering_Unborn(t *testing.T) {
 	d := Differing{Inspector: w, Record: w, Titles: w, Case: same, Unconfirmed: func(context.Context) ([]record.Opened, error) {
 		return []record.Opened{{Case: "failed", Since: morning}, {Case: "done"}, {Case: "runs"}, {Case: "waits"}}, w.err
 	}}
-	found, err := d.Detect(t.Context(), morning)
-	require.NoError(t, err)
+	found := detect(t, d, morning)
 	require.Len(t, found, 1)
 	require.Equal(t, "办件 failed：申请已收下，引擎显示已因出错结束，记录里没有。排除原因以后「校正」，按原申请重新发起。", found[0].Sentence.Text)
 	require.Equal(t, "failed", found[0].Facts[FactCase])
@@ -269,8 +263,7 @@ func TestDiffering_OfMany(t *testing.T) {
 		if c.lost != "" {
 			w.record[c.lost] = procedure.Running
 		}
-		found, err := Differing{Inspector: w, Record: w, Titles: w, Case: same}.Detect(t.Context(), half.Add(10*time.Minute))
-		require.NoError(t, err)
+		found := detect(t, Differing{Inspector: w, Record: w, Titles: w, Case: same}, half.Add(10*time.Minute))
 		var causes []string
 		for _, f := range found {
 			causes = append(causes, f.Cause)

@@ -88,8 +88,7 @@ func TestUndelivered(t *testing.T) {
 	again, hook := mail, mail
 	again.ID, again.Case, again.At = "d2", "2", nine
 	hook.ID, hook.Channel = "d3", "企业微信"
-	found, err := UndeliveredDetector{failures{mail, again, hook}}.Detect(t.Context(), nine)
-	require.NoError(t, err)
+	found := detect(t, UndeliveredDetector{failures{mail, again, hook}}, nine)
 	require.Len(t, found, 2)
 	require.Equal(t, "给 示例-孙一 的提醒未送达：邮件，地址不存在，共 2 条。", found[0].Sentence.Text)
 	require.Equal(t, nine, found[0].Since)
@@ -98,14 +97,11 @@ func TestUndelivered(t *testing.T) {
 	quota := FailedDelivery{ID: "d4", Case: "1", Person: "甲", Unit: "XW-TJ", Channel: "短信", Why: "余额不足", Shared: true, At: nine}
 	other := quota
 	other.Person = "乙"
-	found, err = UndeliveredDetector{failures{quota, other}}.Detect(t.Context(), nine)
-	require.NoError(t, err)
+	found = detect(t, UndeliveredDetector{failures{quota, other}}, nine)
 	require.Len(t, found, 1, "a fault of the channel is one line for all people")
 	require.Equal(t, "短信发不出去：余额不足。2 条没有送达。", found[0].Sentence.Text)
 	require.Len(t, found[0].Cases, 1)
-	found, err = UndeliveredDetector{failures{}}.Detect(t.Context(), nine)
-	require.NoError(t, err)
-	require.Empty(t, found)
+	require.Empty(t, detect(t, UndeliveredDetector{failures{}}, nine))
 }
 
 // Every kind has a title and its place in the list.

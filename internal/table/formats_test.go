@@ -11,6 +11,8 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
 	"golang.org/x/text/encoding/unicode"
+
+	"gongzhi/test/filetest"
 )
 
 func decodingSpec() Spec {
@@ -81,7 +83,7 @@ func TestLibertiesOfOtherWriters(t *testing.T) {
 			"book.xml":    bookXML, "_rels/book.xml.rels": relsXML, `worksheets\sheet1.xml`: sheetXML, "/xl/sharedStrings.xml": textsXML,
 		},
 	} {
-		sheets, _, err := readSheets("a.et", packed(t, all), decodingSpec())
+		sheets, _, err := readSheets("a.et", filetest.Zip(t, all), decodingSpec())
 		if assert.NoError(t, err, what) {
 			assert.Equal(t, want, outline(sheets), what)
 		}
@@ -195,6 +197,6 @@ func FuzzWorkbookParts(f *testing.F) {
 	f.Add(strings.Replace(sheetXML, "</sheetData>", `<row><c><v>1.5599999999999999</v></c></row></sheetData><mergeCells><mergeCell ref="A1:B3"/></mergeCells>`, 1),
 		textsXML, `<styleSheet><numFmts><numFmt numFmtId="0" formatCode="0万"/></numFmts><fonts><font><strike/></font></fonts><cellXfs><xf/></cellXfs></styleSheet>`)
 	f.Fuzz(func(t *testing.T, sheet, texts, styles string) {
-		decodesInOrder(t, packed(t, parts("xl/worksheets/sheet1.xml", sheet, "xl/sharedStrings.xml", texts, "xl/styles.xml", styles)))
+		decodesInOrder(t, filetest.Zip(t, parts("xl/worksheets/sheet1.xml", sheet, "xl/sharedStrings.xml", texts, "xl/styles.xml", styles)))
 	})
 }

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 func TestStrikeThrough(t *testing.T) {
@@ -14,7 +16,7 @@ func TestStrikeThrough(t *testing.T) {
 		first  = `<r><rPr><strike/></rPr><t>甲</t></r><r><t> 乙</t></r>`
 		second = `<r><t>甲</t></r><r><rPr><strike val="false"/></rPr><t>乙</t></r>` // the first run has the font of the cell
 	)
-	sheets, _, err := readSheets("a.xlsx", packed(t, parts(
+	sheets, _, err := readSheets("a.xlsx", filetest.Zip(t, parts(
 		"xl/_rels/workbook.xml.rels", strings.Replace(relsXML, "</", `<Relationship Id="r3" Type="t/styles" Target="styles.xml"/></`, 1),
 		"xl/styles.xml", `<styleSheet><fonts><font><strike val="0"/></font><font><strike/></font></fonts>`+
 			`<cellXfs><xf fontId="0"/><xf fontId="1"/><xf numFmtId="57"/></cellXfs><dxfs><dxf><font><strike/></font></dxf></dxfs></styleSheet>`,

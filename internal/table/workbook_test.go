@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 // roomy are limits that none of these files reaches.
@@ -36,20 +37,6 @@ func parts(change ...string) map[string]string {
 		all[change[i]] = change[i+1]
 	}
 	return all
-}
-
-func packed(t testing.TB, all map[string]string) []byte {
-	t.Helper()
-	var out bytes.Buffer
-	w := zip.NewWriter(&out)
-	for name, text := range all {
-		part, err := w.Create(name)
-		require.NoError(t, err)
-		_, err = io.WriteString(part, text)
-		require.NoError(t, err)
-	}
-	require.NoError(t, w.Close())
-	return out.Bytes()
 }
 
 // rolls is the spec of a table of which only the cells are looked at.
@@ -82,12 +69,12 @@ func refusedAs(t *testing.T, err error, code, name string) {
 
 func TestWorkbook(t *testing.T) {
 	t.Parallel()
-	book, rows, err := readAll(packed(t, parts()), roomy())
+	book, rows, err := readAll(filetest.Zip(t, parts()), roomy())
 	require.NoError(t, err)
 	assert.Equal(t, map[int][]Cell{1: {{Text: "编号"}}, 3: {{}, {}, {Text: "x"}}}, rows)
 	assert.EqualValues(t, len(bookXML+relsXML+textsXML+sheetXML), book.unpacked, "every byte that is unpacked is counted")
 	prefixed := strings.NewReplacer("</", "</x:", "<", "<x:").Replace
-	_, rows, err = readAll(packed(t, parts("xl/worksheets/sheet1.xml", strings.ReplaceAll(prefixed(sheetXML), "<x:/x:", "</x:"))), roomy())
+	_, rows, err = readAll(filetest.Zip(t, parts("xl/worksheets/sheet1.xml", strings.ReplaceAll(prefixed(sheetXML), "<x:/x:", "</x:"))), roomy())
 	require.NoError(t, err)
 	assert.Len(t, rows, 2, "elements may have a prefix")
 }
@@ -109,10 +96,10 @@ func TestBrokenWorkbooks(t *testing.T) {
 		"cell without name":      parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, `c r="C3"`, `c r="?"`, 1)),
 		"nested":                 parts("xl/worksheets/sheet1.xml", strings.Repeat("<a>", maxDepth+1)+strings.Repeat("</a>", maxDepth+1)),
 	} {
-		_, _, err := readAll(packed(t, all), roomy())
+		_, _, err := readAll(filetest.Zip(t, all), roomy())
 		refusedAs(t, err, "roll.unreadable", name)
 	}
-	whole := packed(t, parts())
+	whole := filetest.Zip(t, parts())
 	_, _, err := readAll(whole[:len(whole)-1], roomy())
 	refusedAs(t, err, "roll.unreadable", "archive cut off")
 	_, _, err = readAll(raw(t, []byte(sheetXML), uint64(len(sheetXML)), 1), roomy())
@@ -192,7 +179,7 @@ func TestBomb(t *testing.T) {
 
 	// The control: 8 MiB of the same spaces are read to the end when the limit allows them, and not when it does not.
 	padded := "<sheetData>" + strings.Repeat("<a/>"+strings.Repeat(" ", 1<<18), 32)
-	content := packed(t, parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, "<sheetData>", padded, 1)))
+	content := filetest.Zip(t, parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, "<sheetData>", padded, 1)))
 	book, rows, err := readAll(content, limits)
 	require.NoError(t, err)
 	assert.Len(t, rows, 2)
@@ -230,11 +217,11 @@ func TestGreedyWorkbooks(t *testing.T) {
 		"shared texts":              parts("xl/sharedStrings.xml", "<sst>"+strings.Repeat("<si/>", maxShared+1)+"</sst>"),
 		"parts":                     many,
 	} {
-		_, _, err := readAll(packed(t, all), limits)
+		_, _, err := readAll(filetest.Zip(t, all), limits)
 		refusedAs(t, err, "roll.too_large", name)
 	}
 	// The last column that is allowed, an empty cell beyond it, and just as many attributes as are harmless.
-	_, rows, err := readAll(packed(t, sheet(`<row r="1"`+strings.Repeat(` a=">"`, 100)+`><c r="BL1"><v>1</v></c><c r="XFD1" s="1"/></row>`)), limits)
+	_, rows, err := readAll(filetest.Zip(t, sheet(`<row r="1"`+strings.Repeat(` a=">"`, 100)+`><c r="BL1"><v>1</v></c><c r="XFD1" s="1"/></row>`)), limits)
 	require.NoError(t, err)
 	require.Len(t, rows[1], limits.Columns)
 	assert.True(t, rows[1][63].Number)
@@ -258,7 +245,7 @@ func TestFormulas(t *testing.T) {
 	t.Parallel()
 	sheet := `<worksheet><sheetData><row r="1"><c r="A1" t="str"><f>IF(B9="","",B9)</f><v></v></c><c r="B1" t="str"><f>B9</f></c>` +
 		`<c r="C1"><f>B9</f><v/></c><c r="D1" t="str"><f>B9</f><v>3栋</v></c></row></sheetData></worksheet>`
-	_, rows, err := readAll(packed(t, parts("xl/worksheets/sheet1.xml", sheet)), roomy())
+	_, rows, err := readAll(filetest.Zip(t, parts("xl/worksheets/sheet1.xml", sheet)), roomy())
 	require.NoError(t, err)
 	require.Len(t, rows[1], 4)
 	for i, why := range []string{"", "没有存下它的结果", "没有存下它的结果", ""} {

@@ -1,13 +1,12 @@
 package table_test
 
 import (
-	"bytes"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/table"
+	"gongzhi/test/filetest"
 )
 
 func TestFormKeepsInputAsText(t *testing.T) {
@@ -17,11 +16,9 @@ func TestFormKeepsInputAsText(t *testing.T) {
 		MaxRows: 9, Width: 16, Help: [][]any{{"这一栏"}, nil, {"说明"}}, HelpWidth: 48,
 	}.XLSX()
 	require.NoError(t, err)
-	book, err := excelize.OpenReader(bytes.NewReader(content))
-	require.NoError(t, err)
+	book := filetest.OpenWorkbook(t, content)
 
-	rows, err := book.GetRows("清单")
-	require.NoError(t, err)
+	rows := filetest.Rows(t, book, "清单")
 	require.Equal(t, [][]string{{"事项", "类别"}, {"=1+1", "1/2"}}, rows)
 	for _, cell := range []string{"A1", "A2", "B2", "B9"} {
 		id, err := book.GetCellStyle("清单", cell)
@@ -34,7 +31,6 @@ func TestFormKeepsInputAsText(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, lists, 1)
 	require.Equal(t, "B2:B10", lists[0].Sqref)
-	help, err := book.GetRows("填写说明")
-	require.NoError(t, err)
+	help := filetest.Rows(t, book, "填写说明")
 	require.Equal(t, [][]string{{"这一栏"}, nil, {"说明"}}, help)
 }

@@ -39,8 +39,7 @@ func TestOfficersNeedASecondPerson(t *testing.T) {
 	list := servertest.Read[[]opsapi.ProposalView](t, auditor.Do(http.MethodGet, "/remedies", nil))
 	require.True(t, list[0].MayDecide)
 	require.Equal(t, "示例-吴七（street2）任星梧区的审计", list[0].Sentence)
-	r := auditor.Do(http.MethodPost, first+"/confirm", yes)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, auditor.Do(http.MethodPost, first+"/confirm", yes))
 	require.Equal(t, posts+1, w.Rows("posts"))
 
 	second := propose("operator")

@@ -3,7 +3,6 @@ package admin_test
 import (
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"gongzhi/rules"
 	"gongzhi/server/admin"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 func votingPeriod(days int64) admin.RuleChoices {
@@ -127,8 +127,7 @@ func TestTheProductsOwnPackFilesAreAccepted(t *testing.T) {
 	t.Parallel()
 	administrator := servertest.NewVote(t).As("admin")
 	for _, id := range rules.IDs() {
-		raw, err := os.ReadFile(filepath.Join("..", "..", "rules", "data", id+".json"))
-		require.NoError(t, err)
+		raw := filetest.Read(t, filepath.Join("..", "..", "rules", "data", id+".json"))
 		require.Empty(t, servertest.Read[admin.RuleChoices](t, importRules(administrator, string(raw))).Settings, id)
 		require.Empty(t, servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview", admin.PackText{Text: string(raw)})).Figures, id)
 	}

@@ -71,8 +71,7 @@ func TestTheSuccessorAnswersTheTaskOfAMergedUnit(t *testing.T) {
 		return w.As("successor").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`).Code
 	}
 	require.NotEqual(t, http.StatusOK, answer())
-	r := w.As("admin").Do(http.MethodPost, "/units/XW-CZ/reorganisation", `{"action":"merge","to":"XW-SG"}`)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, w.As("admin").Do(http.MethodPost, "/units/XW-CZ/reorganisation", `{"action":"merge","to":"XW-SG"}`))
 	require.Equal(t, http.StatusOK, answer())
 	by := w.Sent[len(w.Sent)-1].Actor
 	require.Equal(t, []string{"XW-CZ", "示例-李四（successor）"}, []string{by.Unit, by.Name})

@@ -55,9 +55,7 @@ func TestUnitOutOfUse(t *testing.T) {
 	admin := w.As("admin")
 	set := func(code, body string) record.Unit {
 		t.Helper()
-		r := admin.Do(http.MethodPut, "/units/"+code, body)
-		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-		return servertest.Read[record.Unit](t, r)
+		return servertest.ReadOK[record.Unit](t, admin.Do(http.MethodPut, "/units/"+code, body))
 	}
 	post := `{"user":"office","unit":"XW-CZ","role":"admission.member","from":"2026-09-01"}`
 	start := `{"kind":"admission","form":{}}`

@@ -102,9 +102,9 @@ func TestUpload(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			client := w.As("clerk")
-			form, kind := servertest.RollForm(t, c.name, c.content, nil)
+			form := servertest.FileForm(c.name, c.content, nil)
 			key := servertest.NewKey()
-			r := client.Keyed(key, http.MethodPost, "/attachments", form, "Content-Type", kind)
+			r := client.Keyed(key, http.MethodPost, "/attachments", form)
 			if c.saved == "" {
 				servertest.RefusedWith(t, r, 422, c.code)
 				require.Zero(t, w.Rows("attachments"))
@@ -115,7 +115,7 @@ func TestUpload(t *testing.T) {
 			a := servertest.Read[record.Attachment](t, r)
 			require.Equal(t, c.saved, a.Name)
 			require.Equal(t, c.content, w.Blobs[a.SHA256])
-			require.Equal(t, a.ID, servertest.Read[record.Attachment](t, client.Keyed(key, http.MethodPost, "/attachments", form, "Content-Type", kind)).ID)
+			require.Equal(t, a.ID, servertest.Read[record.Attachment](t, client.Keyed(key, http.MethodPost, "/attachments", form)).ID)
 			require.Equal(t, 1, w.Rows("attachments"))
 
 			got := client.Do(http.MethodGet, "/attachments/"+a.ID, nil)
@@ -157,8 +157,8 @@ func TestFilesOfOthers(t *testing.T) {
 func TestUploadTooLarge(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	form, kind := servertest.RollForm(t, "大.txt", bytes.Repeat([]byte("x"), rest.MaxFile+1), nil)
-	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, "/attachments", form, "Content-Type", kind), 413, "file.too_large")
+	form := servertest.FileForm("大.txt", bytes.Repeat([]byte("x"), rest.MaxFile+1), nil)
+	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, "/attachments", form), 413, "file.too_large")
 	require.Empty(t, w.Blobs)
 }
 
@@ -184,8 +184,8 @@ func TestUploadLeavesNothingBehind(t *testing.T) {
 	require.Equal(t, 1, left(), "one that is left behind is seen")
 	require.NoError(t, os.Remove(spilt.Name()))
 
-	form, kind := servertest.RollForm(t, "大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil) // too large to be kept in memory
-	require.Equal(t, 200, w.As("clerk").Do(http.MethodPost, "/attachments", form, "Content-Type", kind).Code)
+	form := servertest.FileForm("大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil) // too large to be kept in memory
+	require.Equal(t, 200, w.As("clerk").Do(http.MethodPost, "/attachments", form).Code)
 	require.Zero(t, left())
 }
 

@@ -194,7 +194,6 @@ func TestIssuedPapersKeepTheNameOfTheirDay(t *testing.T) {
 	w := servertest.NewVote(t)
 	w.Record(servertest.PollNumber, procedure.ReceiptIssued, procedure.Issued{Receipt: "1", Text: "予以拒绝"})
 	w.Later(time.Hour)
-	r := w.As("admin").Do(http.MethodPut, "/units/0101", `{"name":"书香社区"}`)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, w.As("admin").Do(http.MethodPut, "/units/0101", `{"name":"书香社区"}`))
 	require.Contains(t, wordText(t, w.As("director").Do(http.MethodGet, "/documents/receipt/docx?case="+servertest.PollNumber, nil)), "槐荫社区居民委员会（盖章）")
 }

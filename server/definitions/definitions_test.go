@@ -24,9 +24,7 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	then := func(c *servertest.Client, method, path string, body servertest.Object) {
 		t.Helper()
 		body["revision"] = v.Revision
-		r := c.Do(method, servertest.SimplePath+path, body)
-		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-		v = servertest.Read[definitions.DefinitionView](t, r)
+		v = servertest.ReadOK[definitions.DefinitionView](t, c.Do(method, servertest.SimplePath+path, body))
 	}
 	refused := func(c *servertest.Client, path string, body servertest.Object, status int, code string) {
 		t.Helper()

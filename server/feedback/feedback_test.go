@@ -33,9 +33,7 @@ func answer(c *servertest.Client, id string) *httptest.ResponseRecorder {
 
 func list(c *servertest.Client, path string) []feedback.FeedbackView {
 	c.T.Helper()
-	r := c.Do(http.MethodGet, path, nil)
-	require.Equal(c.T, http.StatusOK, r.Code, r.Body.String())
-	return servertest.Read[record.Page[feedback.FeedbackView]](c.T, r).Items
+	return servertest.ReadOK[record.Page[feedback.FeedbackView]](c.T, c.Do(http.MethodGet, path, nil)).Items
 }
 
 // told returns who has messages of a kind in the outbox, once for each message.

@@ -55,7 +55,7 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	tasks := addCases(w, 3)
-	w.AnswerTask(w.TaskID, "member") // the sample case waits for nobody
+	w.AgreeTask(w.TaskID, "member") // the sample case waits for nobody
 	c := w.As("operator")
 	b := w.Make(c, urgeAll)
 	require.Equal(t, ops.BatchCounts{Total: 4, Planned: 3, Skipped: 1}, b.Counts)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -17,21 +16,17 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
 )
 
 // recordCases appends n cases, numbered after from, without filings or tasks. Concurrent appends share their transactions.
 func recordCases(w *servertest.World, from, n int) {
 	started := procedure.NewEvent(procedure.CaseStarted, w.Now, procedure.SystemEngine, "", procedure.Started{Filing: servertest.SampleCase().Filing})
 	started.Seq = 1
-	var all sync.WaitGroup
-	for i := range n {
-		all.Go(func() {
-			if _, err := w.Append(w.T.Context(), fmt.Sprintf("XW-PL-2026-%04d", from+i+1), []procedure.Event{started}); err != nil {
-				w.T.Error(err)
-			}
-		})
-	}
-	all.Wait()
+	storetest.RunConcurrently(w.T, n, func(i int) error {
+		_, err := w.Append(w.T.Context(), fmt.Sprintf("XW-PL-2026-%04d", from+i+1), []procedure.Event{started})
+		return err
+	})
 }
 
 func TestABatchHasALimit(t *testing.T) {

@@ -23,7 +23,7 @@ func TestBatch_MovedOn(t *testing.T) {
 	tasks := addCases(w, 4)
 	c := w.As("operator")
 	b := w.Decide(c, w.Make(c, urgeAll), "run")
-	w.AnswerTask(tasks[0], "member")
+	w.AgreeTask(tasks[0], "member")
 	refused := procedure.Errorf(procedure.Conflict, "task.closed", "刚刚办结")
 	w.OnSend = func(c record.Command) error {
 		if c.Task == tasks[1] {
@@ -47,7 +47,7 @@ func TestBatch_MovedOn(t *testing.T) {
 	// Of a case as a whole: the tasks that were open are not those that are open now.
 	body := `{"cases":{"text":"第"},"remedy":"copy","reason":"请协调","target":{"unit":"XW-01","role":"street.office"}}`
 	b = w.Decide(c, w.Make(c, body), "run")
-	w.AnswerTask(tasks[3], "member")
+	w.AgreeTask(tasks[3], "member")
 	carry(w, b)
 	items = itemsOf(w, c, b)
 	require.Contains(t, items[len(items)-1].Text, "有了新的进展")
@@ -94,7 +94,7 @@ func TestBatch_DiedBetween(t *testing.T) {
 	require.Len(t, w.Sent, 1)
 	w.Exec("UPDATE batch_items SET state = 'planned'")
 	w.Exec("UPDATE batches SET state = 'running', body = json_set(body, '$.state', 'running')")
-	w.AnswerTask(w.TaskID, "member")
+	w.AgreeTask(w.TaskID, "member")
 	carry(w, b)
 	require.Equal(t, ops.ItemDone, itemsOf(w, c, b)[0].State)
 	require.Len(t, w.Sent, 1)

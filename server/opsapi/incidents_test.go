@@ -113,9 +113,7 @@ func TestIncidents_Sweep(t *testing.T) {
 	// Whoever waits longer than a request may, is told that it goes on.
 	w.App.Ops.SetSweepWithin(time.Millisecond)
 	w.Inspector.Sweeping = func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() }
-	r = c.Do(http.MethodPost, "/incidents/sweep", nil)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	require.False(t, servertest.Read[opsapi.Swept](t, r).Done)
+	require.False(t, servertest.ReadOK[opsapi.Swept](t, c.Do(http.MethodPost, "/incidents/sweep", nil)).Done)
 }
 
 func TestViews(t *testing.T) {

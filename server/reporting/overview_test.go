@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/module"
@@ -20,6 +19,7 @@ import (
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 )
 
 // votesTopic is a feature with nothing but a topic.
@@ -132,11 +132,8 @@ func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 	remark := func(focus, name string) string {
 		r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission&focus="+focus, nil)
 		require.Contains(t, r.Header().Get("Content-Disposition"), url.PathEscape(name))
-		book, err := excelize.OpenReader(r.Body)
-		require.NoError(t, err)
-		defer func() { require.NoError(t, book.Close()) }()
-		rows, err := book.GetRows(book.GetSheetName(0))
-		require.NoError(t, err)
+		book := filetest.OpenWorkbook(t, r.Body.Bytes())
+		rows := filetest.Rows(t, book, book.GetSheetName(0))
 		require.Len(t, rows, 2)
 		return rows[1][slices.Index(rows[0], "提示")]
 	}
@@ -162,16 +159,13 @@ func TestListsExportAllPages(t *testing.T) {
 	} {
 		r := w.As(c.who).Do(http.MethodGet, c.path, nil)
 		require.Equal(t, 200, r.Code, c.path)
-		book, err := excelize.OpenReader(r.Body)
-		require.NoError(t, err)
-		rows, err := book.GetRows(book.GetSheetName(0))
-		require.NoError(t, err)
+		book := filetest.OpenWorkbook(t, r.Body.Bytes())
+		rows := filetest.Rows(t, book, book.GetSheetName(0))
 		require.Len(t, rows, c.rows+1, c.path)
 		if c.rows > 0 {
 			require.Equal(t, "'=1+1", rows[1][1], "a title is never a formula")
 		}
-		about, err := book.GetRows("说明")
-		require.NoError(t, err)
+		about := filetest.Rows(t, book, "说明")
 		require.Contains(t, fmt.Sprint(about), c.says)
 		require.NoError(t, book.Close())
 	}
@@ -184,11 +178,8 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", For: "公示期满", Court: procedure.Time})
 	w.AppendScript(s)
 	cell := func(path, head string) string {
-		book, err := excelize.OpenReader(w.As("office").Do(http.MethodGet, path, nil).Body)
-		require.NoError(t, err)
-		defer func() { require.NoError(t, book.Close()) }()
-		rows, err := book.GetRows(book.GetSheetName(0))
-		require.NoError(t, err)
+		book := filetest.OpenWorkbook(t, w.As("office").Do(http.MethodGet, path, nil).Body.Bytes())
+		rows := filetest.Rows(t, book, book.GetSheetName(0))
 		require.Len(t, rows, 2)
 		return rows[1][slices.Index(rows[0], head)]
 	}

@@ -1,7 +1,6 @@
 package reporting_test
 
 import (
-	"bytes"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -14,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // The whole district reads a row, and nobody beyond it but its city. The cases behind it stay with those who see them.
@@ -70,12 +70,8 @@ func TestRegisterWorkbook(t *testing.T) {
 	}
 	number := w.Pairs(200, "结对中", `{"name":"=1+1","contact":"0012","fund":123450}`)
 	open := func(query string) (*excelize.File, [][]string) {
-		book, err := excelize.OpenReader(bytes.NewReader(street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners+query, nil).Body.Bytes()))
-		require.NoError(t, err)
-		t.Cleanup(func() { require.NoError(t, book.Close()) })
-		rows, err := book.GetRows("台账")
-		require.NoError(t, err)
-		return book, rows
+		book := filetest.OpenWorkbook(t, street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners+query, nil).Body.Bytes())
+		return book, filetest.Rows(t, book, "台账")
 	}
 	_, rows := open("")
 	require.Len(t, rows, 202)

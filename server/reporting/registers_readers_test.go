@@ -1,7 +1,6 @@
 package reporting_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -10,7 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
@@ -19,6 +17,7 @@ import (
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 )
 
 const (
@@ -78,12 +77,8 @@ func (p *payments) workbook(login string) string {
 	if got.Code == http.StatusNotFound {
 		return ""
 	}
-	book, err := excelize.OpenReader(bytes.NewReader(got.Body.Bytes()))
-	require.NoError(p.T, err)
-	rows, err := book.GetRows("台账")
-	require.NoError(p.T, err)
-	require.NoError(p.T, book.Close())
-	return fmt.Sprint(rows)
+	book := filetest.OpenWorkbook(p.T, got.Body.Bytes())
+	return fmt.Sprint(filetest.Rows(p.T, book, "台账"))
 }
 
 func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {

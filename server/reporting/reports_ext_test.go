@@ -1,7 +1,6 @@
 package reporting_test
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -16,6 +15,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // shows reads a page as one of the people.
@@ -196,24 +196,19 @@ func TestPerformanceXLSX(t *testing.T) {
 	require.Equal(t, 200, r.Code)
 	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", r.Header().Get("Content-Type"))
 	require.Contains(t, r.Header().Get("Content-Disposition"), "2026-09-01")
-	book, err := excelize.OpenReader(bytes.NewReader(r.Body.Bytes()))
-	require.NoError(t, err)
-	defer func() { require.NoError(t, book.Close()) }()
+	book := filetest.OpenWorkbook(t, r.Body.Bytes())
 	require.Equal(t, []string{"环节", "按月", "单位", "等待外部", "说明"}, book.GetSheetList(), "it opens on the figures")
-	rows, err := book.GetRows("单位")
-	require.NoError(t, err)
+	rows := filetest.Rows(t, book, "单位")
 	require.Equal(t, []string{
 		"'=HYPERLINK(\"http://example.invalid\")", "0", "3", "2", "2", "2", "3", "1", "33", "0", "0", "0", "0", "1",
 	}, rows[1])
-	rows, err = book.GetRows("等待外部")
-	require.NoError(t, err)
+	rows = filetest.Rows(t, book, "等待外部")
 	require.Equal(t, []string{"'+1", "2", "8", "4", "4", "4"}, rows[1])
 	for _, sheet := range book.GetSheetList() {
 		layout, err := book.GetPageLayout(sheet)
 		require.NoError(t, err)
 		require.Equal(t, []any{1, 0}, []any{*layout.FitToWidth, *layout.FitToHeight}, "%s is as wide as a page, and as long as it is", sheet)
-		rows, err := book.GetRows(sheet)
-		require.NoError(t, err)
+		rows := filetest.Rows(t, book, sheet)
 		for y, row := range rows {
 			for x := range row {
 				cell, err := excelize.CoordinatesToCellName(x+1, y+1)

@@ -2,33 +2,27 @@ package rest
 
 import (
 	"bytes"
-	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/gin-gonic/gin"
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/apiclient"
 )
 
 func TestOversizedFormHoldsNoFile(t *testing.T) {
 	t.Parallel()
 	const limit = 1 << 20
 	for files, held := range map[int]int{2: 2, 3: 0} {
-		var body bytes.Buffer
-		w := multipart.NewWriter(&body)
-		require.NoError(t, w.WriteField("price", "5"))
-		for range files {
-			part, err := w.CreateFormFile("files", "a.txt")
-			require.NoError(t, err)
-			_, err = part.Write(make([]byte, limit/2))
-			require.NoError(t, err)
-		}
-		require.NoError(t, w.Close())
+		file := apiclient.File{Field: "files", Name: "a.txt", Content: make([]byte, limit/2)}
+		body := apiclient.Multipart(map[string]string{"price": "5"}, slices.Repeat([]apiclient.File{file}, files)...)
 		g, _ := gin.CreateTestContext(httptest.NewRecorder())
-		g.Request = httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", &body)
-		g.Request.Header.Set("Content-Type", w.FormDataContentType())
+		g.Request = httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", bytes.NewReader(body.Data))
+		g.Request.Header.Set("Content-Type", body.Type)
 		form, err := ReadForm(g, time.Time{}, limit)
 		require.Equal(t, held == 0, err != nil)
 		require.Len(t, form.Files, held)

@@ -68,9 +68,7 @@ func (w *World) Code(secret string) string {
 func (w *World) WithFactor(c *Client) (secret string, recoveries []string) {
 	w.T.Helper()
 	offer := Read[auth.FactorOffer](w.T, c.Do(http.MethodPost, "/me/factor", nil))
-	r := c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})
-	require.Equal(w.T, 200, r.Code, r.Body.String())
-	return offer.Key, Read[auth.Recoveries](w.T, r).Codes
+	return offer.Key, ReadOK[auth.Recoveries](w.T, c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})).Codes
 }
 
 // TakesOver has the administrator reset an account's password alone. Whoever then signs in sets the shared Password again.

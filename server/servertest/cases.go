@@ -96,8 +96,8 @@ func (w *World) OpenTask(number string, task procedure.Opened) string {
 	return task.Task
 }
 
-// AnswerTask records that one of the town's people has agreed in a task.
-func (w *World) AnswerTask(id, login string) {
+// AgreeTask records that one of the town's people has agreed in a task.
+func (w *World) AgreeTask(id, login string) {
 	w.T.Helper()
 	task, err := w.Task(w.T.Context(), record.Scope{{Everything: true}}, id)
 	require.NoError(w.T, err)

@@ -30,17 +30,13 @@ func (w *World) StockBatches() {
 // Make creates a batch through the API.
 func (w *World) Make(c *Client, body string) opsapi.BatchView {
 	w.T.Helper()
-	r := c.Do(http.MethodPost, "/batches", body)
-	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
-	return Read[opsapi.BatchView](w.T, r)
+	return ReadOK[opsapi.BatchView](w.T, c.Do(http.MethodPost, "/batches", body))
 }
 
 // Decide sends an action, such as "run", on a batch and returns the batch.
 func (w *World) Decide(c *Client, b opsapi.BatchView, what string) opsapi.BatchView {
 	w.T.Helper()
-	r := c.Do(http.MethodPost, "/batches/"+b.ID+"/"+what, fmt.Sprintf(`{"version":%d}`, b.Version))
-	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
-	return Read[opsapi.BatchView](w.T, r)
+	return ReadOK[opsapi.BatchView](w.T, c.Do(http.MethodPost, "/batches/"+b.ID+"/"+what, fmt.Sprintf(`{"version":%d}`, b.Version)))
 }
 
 // fakeFaults remembers what is broken.

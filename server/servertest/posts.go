@@ -20,7 +20,6 @@ func (w *World) AlsoHolds(login, unit string, role procedure.Role) string {
 func (w *World) In(login, post string) *Client {
 	w.T.Helper()
 	c := w.As(login)
-	r := c.Do("PUT", "/session/post", map[string]string{"post": post})
-	require.Equal(w.T, 200, r.Code, r.Body.String())
+	Expect(w.T, 200, c.Do("PUT", "/session/post", map[string]string{"post": post}))
 	return c
 }

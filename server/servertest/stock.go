@@ -1,11 +1,9 @@
 package servertest
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -15,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -23,6 +22,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/residents"
+	"gongzhi/store/storetest"
 )
 
 // Kept returns a dump of the stored data, without the tables that every request writes.
@@ -36,24 +36,10 @@ func (w *World) Kept() string {
 		if slices.Contains([]string{"sessions", "deeds", "deed_chain", "onces"}, table) {
 			continue
 		}
-		rows, err := pools["write"].QueryContext(w.T.Context(), "SELECT * FROM "+table)
-		require.NoError(w.T, err)
-		names, err := rows.Columns()
-		require.NoError(w.T, err)
-		for rows.Next() {
-			values := make([]any, len(names))
-			for i := range values {
-				values[i] = new(any)
-			}
-			require.NoError(w.T, rows.Scan(values...))
-			all.WriteString(table)
-			for _, v := range values {
-				fmt.Fprint(&all, " ", *v.(*any))
-			}
-			all.WriteString("\n")
+		_, rows := storetest.ScanRows(w.T, pools["write"], "SELECT * FROM "+table)
+		for _, values := range rows {
+			fmt.Fprintln(&all, table, values)
 		}
-		require.NoError(w.T, rows.Err())
-		require.NoError(w.T, rows.Close())
 	}
 	return all.String()
 }
@@ -65,9 +51,7 @@ func (w *World) Confirms(login string) string {
 	waiting := Read[[]opsapi.ProposalView](w.T, c.Do(http.MethodGet, "/remedies", nil))
 	require.Len(w.T, waiting, 1)
 	require.True(w.T, waiting[0].MayDecide)
-	r := c.Do(http.MethodPost, "/remedies/"+waiting[0].ID+"/confirm", `{"reason":"已向本人核实"}`)
-	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
-	return Read[opsapi.RemedyResult](w.T, r).Text
+	return ReadOK[opsapi.RemedyResult](w.T, c.Do(http.MethodPost, "/remedies/"+waiting[0].ID+"/confirm", `{"reason":"已向本人核实"}`)).Text
 }
 
 // StaffFile is a staff import of one community with two posts.
@@ -80,8 +64,7 @@ func (c *Client) Brings(path, file string, fields ...string) *httptest.ResponseR
 	for i := 0; i < len(fields); i += 2 {
 		values[fields[i]] = fields[i+1]
 	}
-	form, kind := RollForm(c.T, "表.csv", []byte(file), values)
-	return c.Do(http.MethodPost, path, form, "Content-Type", kind)
+	return c.Do(http.MethodPost, path, FileForm("表.csv", []byte(file), values))
 }
 
 // Answer answers the sample task under an idempotency key, and returns the status and body.
@@ -178,18 +161,11 @@ const (
 // Reports files a resident's report through the public API.
 func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.ResponseRecorder {
 	c.T.Helper()
-	var b bytes.Buffer
-	m := multipart.NewWriter(&b)
-	require.NoError(c.T, m.WriteField("kind", kind))
-	require.NoError(c.T, m.WriteField("form", form))
+	var files []apiclient.File
 	for _, picture := range pictures {
-		part, err := m.CreateFormFile("pictures", "王芳的手机.jpg")
-		require.NoError(c.T, err)
-		_, err = part.Write(picture)
-		require.NoError(c.T, err)
+		files = append(files, apiclient.File{Field: "pictures", Name: "王芳的手机.jpg", Content: picture})
 	}
-	require.NoError(c.T, m.Close())
-	return c.Keyed(key, http.MethodPost, "/public/cases", b.Bytes(), "Content-Type", m.FormDataContentType())
+	return c.Keyed(key, http.MethodPost, "/public/cases", apiclient.Multipart(map[string]string{"kind": kind, "form": form}, files...))
 }
 
 // ReportNumber is the number of the first report that is filed.
@@ -264,6 +240,6 @@ func Cosigning(t *testing.T, other procedure.Holder, signer string) *World {
 	w := New(t, func(c *Config) { c.Task = seat })
 	w.Kind.Stages[0].Sign = procedure.All
 	seat.Holder = other
-	w.AnswerTask(w.OpenTask(SampleNumber, seat), signer)
+	w.AgreeTask(w.OpenTask(SampleNumber, seat), signer)
 	return w
 }

@@ -1,9 +1,7 @@
 package servertest
 
 import (
-	"bytes"
 	"encoding/json"
-	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"testing"
@@ -11,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -25,26 +24,14 @@ const RollFile = "编号,楼栋,用途,建筑面积（平方米）,面积来源,
 const Certificate = `{"platform":"市业主电子投票平台","document":"示 1 号","file":"p1",` +
 	`"totals":{"counting":"owner","all":{"heads":12,"area":96000},"yes":{"heads":9,"area":72000},"no":{"heads":0,"area":0},"abstain":{"heads":0,"area":0},"signed":{"heads":0,"area":0}}}`
 
-// RollForm returns a multipart body with a file, such as a roll, and further fields.
-func RollForm(t *testing.T, name string, content []byte, fields map[string]string) (body []byte, contentType string) {
-	t.Helper()
-	var b bytes.Buffer
-	m := multipart.NewWriter(&b)
-	part, err := m.CreateFormFile("file", name)
-	require.NoError(t, err)
-	_, err = part.Write(content)
-	require.NoError(t, err)
-	for field, value := range fields {
-		require.NoError(t, m.WriteField(field, value))
-	}
-	require.NoError(t, m.Close())
-	return b.Bytes(), m.FormDataContentType()
+// FileForm returns a multipart form with one file, in the field "file", and further fields.
+func FileForm(name string, content []byte, fields map[string]string) apiclient.Content {
+	return apiclient.Multipart(fields, apiclient.File{Field: "file", Name: name, Content: content})
 }
 
 // Roll uploads a roll file with form fields.
 func (c *Client) Roll(path, name string, content []byte, fields map[string]string) *httptest.ResponseRecorder {
-	form, kind := RollForm(c.T, name, content, fields)
-	return c.Do(http.MethodPost, path, form, "Content-Type", kind)
+	return c.Do(http.MethodPost, path, FileForm(name, content, fields))
 }
 
 // PollNumber is the case number of the sample vote.

@@ -22,6 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -144,16 +145,18 @@ type Client struct {
 }
 
 // Client returns a client without a session.
-func (w *World) Client() *Client {
-	return &Client{T: w.T, H: w.App.Server.Handler(), Head: http.Header{}, Addr: "127.0.0.1:5000"}
+func (w *World) Client() *Client { return NewClient(w.T, w.App.Server.Handler()) }
+
+// NewClient returns a client of any handler, without a session.
+func NewClient(t *testing.T, h http.Handler) *Client {
+	return &Client{T: t, H: h, Head: http.Header{}, Addr: "127.0.0.1:5000"}
 }
 
 // As returns a client that is signed in as a user.
 func (w *World) As(login string) *Client {
 	w.T.Helper()
 	c := w.Client()
-	r := c.Do(http.MethodPost, "/session", map[string]string{"login": login, "password": Password})
-	require.Equal(w.T, http.StatusOK, r.Code, r.Body.String())
+	Expect(w.T, http.StatusOK, c.Do(http.MethodPost, "/session", map[string]string{"login": login, "password": Password}))
 	return c
 }
 
@@ -162,7 +165,8 @@ var keys atomic.Int64
 // NewKey returns a unique idempotency key.
 func NewKey() string { return fmt.Sprintf("key-%016d", keys.Add(1)) }
 
-// Do sends a request with a new idempotency key. The body is JSON, raw text, or nothing.
+// Do sends a request with a new idempotency key. The body is an apiclient.Content, JSON, raw text, or nothing. A path with
+// two leading slashes is a page of the site, not a route of the API.
 func (c *Client) Do(method, path string, body any, heads ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	return c.Keyed(NewKey(), method, path, body, heads...)
@@ -172,8 +176,12 @@ func (c *Client) Do(method, path string, body any, heads ...string) *httptest.Re
 func (c *Client) Keyed(key, method, path string, body any, heads ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	var reader io.Reader
+	media := "application/json"
 	switch b := body.(type) {
 	case nil:
+	case apiclient.Content:
+		reader = bytes.NewReader(b.Data)
+		media = b.Type
 	case string:
 		reader = strings.NewReader(b)
 	case []byte:
@@ -183,11 +191,15 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 		require.NoError(c.T, err)
 		reader = bytes.NewReader(raw)
 	}
-	r := httptest.NewRequestWithContext(c.T.Context(), method, rest.Prefix+path, reader)
+	address := rest.Prefix + path
+	if strings.HasPrefix(path, "//") {
+		address = path[1:]
+	}
+	r := httptest.NewRequestWithContext(c.T.Context(), method, address, reader)
 	r.RemoteAddr = c.Addr
 	r.Header = c.Head.Clone()
 	if body != nil {
-		r.Header.Set("Content-Type", "application/json")
+		r.Header.Set("Content-Type", media)
 	}
 	if key != "" {
 		r.Header.Set(rest.KeyHeader, key)
@@ -212,6 +224,19 @@ func Read[T any](t *testing.T, r *httptest.ResponseRecorder) T {
 	var v T
 	require.NoError(t, json.Unmarshal(r.Body.Bytes(), &v), r.Body.String())
 	return v
+}
+
+// Expect asserts the status of a response, and returns the response.
+func Expect(t *testing.T, status int, r *httptest.ResponseRecorder) *httptest.ResponseRecorder {
+	t.Helper()
+	require.Equal(t, status, r.Code, r.Body.String())
+	return r
+}
+
+// ReadOK decodes a JSON response whose status must be 200.
+func ReadOK[T any](t *testing.T, r *httptest.ResponseRecorder) T {
+	t.Helper()
+	return Read[T](t, Expect(t, http.StatusOK, r))
 }
 
 // RefusedWith asserts that a response is a problem in Chinese with the given status and code.

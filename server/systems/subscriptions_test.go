@@ -264,9 +264,7 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	city, other := w.System("city", "XW", record.ScopeRead), w.System("other", "HC", record.ScopeRead)
 	read := func(c *servertest.Client, after, filter string) (all []events.FeedEvent, next string) {
 		for page := (systems.FeedPage{Next: after, More: true}); page.More; next = page.Next {
-			r := c.Do(get, "/events?limit=3&after="+page.Next+filter, nil)
-			require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-			page = servertest.Read[systems.FeedPage](t, r)
+			page = servertest.ReadOK[systems.FeedPage](t, c.Do(get, "/events?limit=3&after="+page.Next+filter, nil))
 			all = append(all, page.Items...)
 		}
 		return all, next

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // accessFile says of every route which kind of person it lets in. It is written by TestAccess with -update.
@@ -95,9 +96,7 @@ func TestAccess(t *testing.T) {
 	if len(found) < len(table) { // some routes were chosen with -run
 		return
 	}
-	committed, err := os.ReadFile(accessFile)
-	require.NoError(t, err)
-	require.Equal(t, string(committed), accessText(table, found))
+	require.Equal(t, string(filetest.Read(t, accessFile)), accessText(table, found))
 }
 
 // tryEverybody gives a verdict for each of the callers. Whoever only reads, or is not let in by what the file says, comes to the world that all

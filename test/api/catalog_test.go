@@ -3,7 +3,6 @@ package api
 import (
 	"encoding/json"
 	"net/http"
-	"os"
 	"slices"
 	"testing"
 
@@ -17,6 +16,7 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // withCatalog gives a world every built-in procedure.
@@ -54,8 +54,7 @@ func TestFirstDay(t *testing.T) {
 	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 
-	file, err := os.ReadFile("../../server/admin/testdata/staff-as-first-written.xlsx")
-	require.NoError(t, err)
+	file := filetest.Read(t, "../../server/admin/testdata/staff-as-first-written.xlsx")
 	fields := map[string]string{}
 	check := func() admin.StaffReport {
 		r := servertest.Read[admin.StaffReport](t, administrator.Roll("/staff/check", "人员.xlsx", file, fields))

@@ -90,13 +90,13 @@ func TestUploadsThatAreNone(t *testing.T) {
 	w := newWorld(t)
 	c := w.As("clerk")
 	require.Contains(t, servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", "{}"), 415, "input.media_type").Detail, "表单文件")
-	large, kind := servertest.RollForm(t, "大.txt", make([]byte, rest.MaxFile+1<<20), nil)
-	for length, body := range map[int64][]byte{-1: large, 2 * rest.MaxFile: large[:500]} { // not announced; refused before it has come
+	large := servertest.FileForm("大.txt", make([]byte, rest.MaxFile+1<<20), nil)
+	for length, body := range map[int64][]byte{-1: large.Data, 2 * rest.MaxFile: large.Data[:500]} { // not announced; refused before it has come
 		c.H = http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			r.ContentLength = length
 			w.App.Server.Handler().ServeHTTP(out, r)
 		})
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", body, "Content-Type", kind), 413, "file.too_large")
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", body, "Content-Type", large.Type), 413, "file.too_large")
 	}
 }
 

@@ -3,7 +3,6 @@ package api
 import (
 	"encoding/json"
 	"net/http"
-	"os"
 	"strings"
 	"testing"
 
@@ -13,6 +12,7 @@ import (
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 type sample struct {
@@ -68,12 +68,10 @@ func (s sample) send(c *servertest.Client, method string) int {
 		body = s.body
 	}
 	if s.upload {
-		form, kind := servertest.RollForm(c.T, "清单.txt", []byte("内容"), nil)
-		return c.Do(method, s.path, form, "Content-Type", kind).Code
+		return c.Do(method, s.path, servertest.FileForm("清单.txt", []byte("内容"), nil)).Code
 	}
 	if s.roll != nil {
-		form, kind := servertest.RollForm(c.T, "清册.csv", []byte(s.file), s.roll)
-		return c.Do(method, s.path, form, "Content-Type", kind).Code
+		return c.Do(method, s.path, servertest.FileForm("清册.csv", []byte(s.file), s.roll)).Code
 	}
 	return c.Do(method, s.path, body).Code
 }
@@ -112,8 +110,7 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 // TestDocumentFile holds the console's copy of the document against the server.
 func TestDocumentFile(t *testing.T) {
 	t.Parallel()
-	stored, err := os.ReadFile("../../web/src/api/openapi.json")
-	require.NoError(t, err)
+	stored := filetest.Read(t, "../../web/src/api/openapi.json")
 	fresh, err := app.Document()
 	require.NoError(t, err)
 	require.True(t, strings.TrimSpace(string(stored)) == string(fresh), "the document is old; run: go run ./cmd/openapi > web/src/api/openapi.json")

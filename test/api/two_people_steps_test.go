@@ -41,14 +41,14 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			v := pollstest.Opened(t)
 			v.TakesOver("director")
 			v.TakesOver("street")
-			hasStatus(t, 200, v.As("director").Do(http.MethodPost, poll+"/door", `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`))
+			servertest.Expect(t, 200, v.As("director").Do(http.MethodPost, poll+"/door", `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`))
 			return secondAct{v.World, "street", poll + "/door", `{"voter":"0006","choice":"no"}`}
 		},
 		"certified result": func(t *testing.T) secondAct {
 			v := pollstest.Elsewhere(t)
 			v.TakesOver("director")
 			v.TakesOver("street")
-			hasStatus(t, 200, v.As("director").Do(http.MethodPost, poll+"/certified", servertest.Certificate))
+			servertest.Expect(t, 200, v.As("director").Do(http.MethodPost, poll+"/certified", servertest.Certificate))
 			return secondAct{v.World, "street", poll + "/certified", servertest.Certificate}
 		},
 		"co-signing": func(t *testing.T) secondAct {
@@ -78,8 +78,8 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			s := begin(t)
 			complete := func() *httptest.ResponseRecorder { return s.w.As(s.login).Do(http.MethodPost, s.path, s.body) }
 			servertest.RefusedWith(t, complete(), 409, access.CodeSamePerson)
-			hasStatus(t, 204, s.w.Verifies("auditor", s.login))
-			hasStatus(t, 200, complete())
+			servertest.Expect(t, 204, s.w.Verifies("auditor", s.login))
+			servertest.Expect(t, 200, complete())
 		})
 	}
 }
@@ -91,11 +91,11 @@ func TestEveryEntryOfACertifiedResultIsKept(t *testing.T) {
 		return v.As(login).Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/certified", body)
 	}
 	typo := strings.Replace(servertest.Certificate, `"yes":{"heads":9`, `"yes":{"heads":8`, 1)
-	hasStatus(t, 200, enter("director", typo))
-	hasStatus(t, 200, enter("director", typo))
+	servertest.Expect(t, 200, enter("director", typo))
+	servertest.Expect(t, 200, enter("director", typo))
 	servertest.RefusedWith(t, enter("street", servertest.Certificate), 409, ballot.CodeResult)
-	hasStatus(t, 200, enter("director", servertest.Certificate))
-	hasStatus(t, 200, enter("street", servertest.Certificate))
+	servertest.Expect(t, 200, enter("director", servertest.Certificate))
+	servertest.Expect(t, 200, enter("street", servertest.Certificate))
 	var lines []string
 	for _, e := range servertest.Read[record.Page[record.AuditEntry]](t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=operation", nil)).Items {
 		lines = append(lines, e.By.User+" "+e.What+" "+e.Changes[1].After[:1])
@@ -110,11 +110,11 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 	c := w.As("far")
 	hire := func(login string, role procedure.Role) record.Post {
-		hasStatus(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
+		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
 		return servertest.Read[record.Post](t, c.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: role, From: "2026-09-01"}))
 	}
 	hire("deputy", procedure.Admin)
-	hasStatus(t, 204, c.Do(http.MethodDelete, "/posts/"+hire("former.op", procedure.Operator).ID, nil))
+	servertest.Expect(t, 204, c.Do(http.MethodDelete, "/posts/"+hire("former.op", procedure.Operator).ID, nil))
 	hire("first.op", procedure.Operator)
 	hire("second.op", procedure.Operator)
 	hire("first.aud", procedure.Auditor)
@@ -133,8 +133,8 @@ func TestARefusedEntryLeavesNoMark(t *testing.T) {
 	w.TakesOver("street3")
 	w.TakesOver("witness")
 	path := "/elections/" + electionstest.ElectionNumber + "/ballots/1/sheets"
-	hasStatus(t, 200, entersCount(w, "street"))
-	hasStatus(t, 200, w.As("witness").Do(http.MethodPost, path, electionstest.CountSheet(74)))
+	servertest.Expect(t, 200, entersCount(w, "street"))
+	servertest.Expect(t, 200, w.As("witness").Do(http.MethodPost, path, electionstest.CountSheet(74)))
 	third := strings.Replace(electionstest.CountSheet(75), "{", `{"third":true,`, 1)
 	servertest.RefusedWith(t, w.As("street3").Do(http.MethodPost, path, third), 409, access.CodeSamePerson)
 	for _, note := range electionAccountNotes(w) {

@@ -27,18 +27,13 @@ func electionAccountNotes(w *servertest.World) []cases.AccountNote {
 	return servertest.Read[cases.CaseDetail](w.T, w.As("auditor").Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).AccountNotes
 }
 
-func hasStatus(t *testing.T, status int, r *httptest.ResponseRecorder) {
-	t.Helper()
-	require.Equal(t, status, r.Code, r.Body.String())
-}
-
 func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
 	w.TakesOver("street")
 	w.TakesOver("witness")
 	require.Equal(t, 2, w.Number(`SELECT count(*) FROM outbox WHERE source LIKE 'reset.%' AND user_id IN ('street', 'witness')`), "the holders are told")
-	hasStatus(t, 200, entersCount(w, "street"))
+	servertest.Expect(t, 200, entersCount(w, "street"))
 	for range 2 {
 		p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 		require.Contains(t, p.Detail, "示例-韩五的账号由示例-陈十于 2026年9月21日（周一）重置密码")
@@ -46,8 +41,8 @@ func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
 	require.Equal(t, 2, w.Number(`SELECT count(*) FROM outbox WHERE source LIKE 'verify.%'`), "the operator and the auditor, once each")
 
 	servertest.RefusedWith(t, w.Verifies("admin", "witness"), 409, "account.unverifiable")
-	hasStatus(t, 204, w.Verifies("auditor", "witness"))
-	hasStatus(t, 200, entersCount(w, "witness"))
+	servertest.Expect(t, 204, w.Verifies("auditor", "witness"))
+	servertest.Expect(t, 200, entersCount(w, "witness"))
 	notes := electionAccountNotes(w)
 	require.Len(t, notes, 2)
 	require.Contains(t, notes[0].Text+notes[1].Text, "此后用于「录入计票单」。示例-褚一已核实本人。")
@@ -58,10 +53,10 @@ func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
 	w.TakesOver("street")
-	hasStatus(t, 200, entersCount(w, "street"))
+	servertest.Expect(t, 200, entersCount(w, "street"))
 	w.Later(time.Hour)
 	w.TakesOver("street")
-	hasStatus(t, 204, w.Verifies("auditor", "street"))
+	servertest.Expect(t, 204, w.Verifies("auditor", "street"))
 	w.TakesOver("witness")
 	p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 	require.Contains(t, p.Detail, "现在已经核实本人")
@@ -69,7 +64,7 @@ func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
 	w.Later(record.ControlDays*24*time.Hour - time.Minute)
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 	w.Later(time.Hour)
-	hasStatus(t, 200, entersCount(w, "witness"))
+	servertest.Expect(t, 200, entersCount(w, "witness"))
 }
 
 func TestACaseWarnsBeforeTheCount(t *testing.T) {
@@ -90,8 +85,8 @@ func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
 	w.Exec("DELETE FROM posts WHERE id = 'p-operator'")
 	w.TakesOver("street")
 	w.TakesOver("witness")
-	hasStatus(t, 200, entersCount(w, "street"))
-	hasStatus(t, 200, entersCount(w, "witness"))
+	servertest.Expect(t, 200, entersCount(w, "street"))
+	servertest.Expect(t, 200, entersCount(w, "witness"))
 	notes := electionAccountNotes(w)
 	require.Len(t, notes, 2)
 	require.True(t, notes[0].Warning)
@@ -106,10 +101,10 @@ func TestOneAdministratorDoesNotEnterAPaperBallotAlone(t *testing.T) {
 	enter := func(login string) *httptest.ResponseRecorder {
 		return v.As(login).Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/sheets", `{"voter":"0001","choice":"yes"}`)
 	}
-	hasStatus(t, 200, enter("director"))
+	servertest.Expect(t, 200, enter("director"))
 	servertest.RefusedWith(t, enter("witness"), 409, access.CodeSamePerson)
 	require.Zero(t, v.Rows("poll_leaves"))
-	hasStatus(t, 200, enter("street"))
+	servertest.Expect(t, 200, enter("street"))
 	require.Equal(t, 1, v.Rows("poll_leaves"))
 }
 
@@ -119,13 +114,13 @@ func TestAConfirmingStageNeedsAnotherPerson(t *testing.T) {
 	w.Kind.Stages[0].Confirms = []string{"file"}
 	w.TakesOver("clerk")
 	w.TakesOver("member")
-	w.AnswerTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "clerk")
+	w.AgreeTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "clerk")
 	answer := func(login string) *httptest.ResponseRecorder {
 		return w.As(login).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`)
 	}
 	servertest.RefusedWith(t, answer("member"), 409, access.CodeSamePerson)
 	require.Empty(t, w.Sent)
-	hasStatus(t, 200, answer("colleague"))
+	servertest.Expect(t, 200, answer("colleague"))
 }
 
 // The first officers are trusted. A later one whose account the administrator made is no second person, nor is an account that this one makes.
@@ -135,7 +130,7 @@ func TestControlledOfficersApproveNothing(t *testing.T) {
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 	hire := func(by, login, role string) record.Post {
 		c := w.As(by)
-		hasStatus(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
+		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
 		return servertest.Read[record.Post](t, c.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: procedure.Role(role), From: "2026-09-01"}))
 	}
 	confirm := func(by string, p record.Post) *httptest.ResponseRecorder {
@@ -145,12 +140,12 @@ func TestControlledOfficersApproveNothing(t *testing.T) {
 	require.False(t, hire("far", "first.aud", "auditor").Waits)
 	deputy := hire("far", "deputy", "admin")
 	require.Contains(t, servertest.Read[[]opsapi.ProposalView](t, w.As("first.op").Do(http.MethodGet, "/remedies", nil))[0].Details, "示例-deputy的账号由示例-远一于")
-	hasStatus(t, 200, confirm("first.op", deputy))
-	hasStatus(t, 200, confirm("first.op", hire("deputy", "late", "auditor")))
+	servertest.Expect(t, 200, confirm("first.op", deputy))
+	servertest.Expect(t, 200, confirm("first.op", hire("deputy", "late", "auditor")))
 	inspector := hire("far", "reader", string(procedure.Supervision))
 	servertest.RefusedWith(t, confirm("late", inspector), 409, access.CodeSamePerson)
 	servertest.RefusedWith(t, w.Verifies("first.aud", "late"), 409, "account.unverifiable") // the password is still the given one
-	hasStatus(t, 200, confirm("first.aud", inspector))
+	servertest.Expect(t, 200, confirm("first.aud", inspector))
 }
 
 func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
@@ -163,7 +158,7 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	appoint := func(p admin.NewPost) bool {
 		p.Unit, p.From = "XW", "2026-09-01"
 		r := administrator.Do(http.MethodPost, "/posts", p)
-		hasStatus(t, 200, r)
+		servertest.Expect(t, 200, r)
 		return servertest.Read[record.Post](t, r).Waits
 	}
 	watching, plain := custom("巡察员", procedure.Supervision), custom("联络员", procedure.Assistant)
@@ -184,12 +179,12 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	const file = "单位,姓名,账号,岗位\n区财政局,示例-林杏,lin,督查\n"
 	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file))
 	require.Equal(t, []string{"示例-林杏任区财政局的督查"}, seen.Waiting)
-	hasStatus(t, 200, administrator.Brings("/staff", file, "fingerprint", seen.Fingerprint))
+	servertest.Expect(t, 200, administrator.Brings("/staff", file, "fingerprint", seen.Fingerprint))
 	require.Zero(t, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
 	w.Confirms("auditor")
 	require.Equal(t, 1, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
 
-	hasStatus(t, 202, administrator.Do(http.MethodDelete, "/posts/p-inspector", nil))
+	servertest.Expect(t, 202, administrator.Do(http.MethodDelete, "/posts/p-inspector", nil))
 	w.As("inspector")
 	w.Confirms("auditor")
 	require.Equal(t, "2026-09-20", servertest.Ask[string](w, "SELECT to_day FROM posts WHERE id = 'p-inspector'"))
@@ -226,8 +221,8 @@ func TestAnInspectorFromBeforeTheOfficersIsNamed(t *testing.T) {
 	far := w.As("far")
 	for _, role := range []procedure.Role{procedure.Supervision, procedure.PurchaseOffice, procedure.Operator, procedure.Auditor} {
 		login := "hc." + string(role)
-		hasStatus(t, 200, far.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + role.Title(), Password: servertest.Password}))
-		hasStatus(t, 200, far.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: role, From: "2026-09-01"}))
+		servertest.Expect(t, 200, far.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + role.Title(), Password: servertest.Password}))
+		servertest.Expect(t, 200, far.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: role, From: "2026-09-01"}))
 	}
 	notes := servertest.Read[admin.Officers](t, far.Do(http.MethodGet, "/officers", nil)).Notes
 	require.Len(t, notes, 2)
@@ -241,7 +236,7 @@ func TestAProposalThatNobodyCanDecideSaysSo(t *testing.T) {
 	whyNot := func() string {
 		return servertest.Read[[]opsapi.ProposalView](t, administrator.Do(http.MethodGet, "/remedies", nil))[0].WhyNot
 	}
-	hasStatus(t, 200, administrator.Do(http.MethodPut, "/users/operator", `{"disabled":true}`))
+	servertest.Expect(t, 200, administrator.Do(http.MethodPut, "/users/operator", `{"disabled":true}`))
 	require.NotContains(t, whyNot(), "gongzhi user add")
 	w.Exec("UPDATE users SET disabled = TRUE WHERE id = 'auditor'")
 	require.Contains(t, whyNot(), "gongzhi user add")

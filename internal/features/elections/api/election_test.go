@@ -1,13 +1,11 @@
 package api_test
 
 import (
-	"bytes"
 	"net/http"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/cases"
 	electionapi "gongzhi/internal/features/elections/api"
@@ -17,6 +15,7 @@ import (
 	"gongzhi/procedure/election/departure"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // Two people enter what is on the paper. Neither sees the other's numbers, a third enters nothing, and what they have
@@ -57,13 +56,9 @@ func TestElectionsXLSX(t *testing.T) {
 	sheets := func(login string, names ...string) (all [][][]string) {
 		r := w.As(login).Do(http.MethodGet, "/elections.xlsx?unit=XW-01", nil)
 		require.Equal(t, http.StatusOK, r.Code)
-		book, err := excelize.OpenReader(bytes.NewReader(r.Body.Bytes()))
-		require.NoError(t, err)
-		defer func() { require.NoError(t, book.Close()) }()
+		book := filetest.OpenWorkbook(t, r.Body.Bytes())
 		for _, name := range names {
-			rows, err := book.GetRows(name)
-			require.NoError(t, err)
-			all = append(all, rows)
+			all = append(all, filetest.Rows(t, book, name))
 		}
 		return all
 	}

@@ -1,18 +1,17 @@
 package api_test
 
 import (
-	"bytes"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 // TestHandouts: at the table a voter is found and noted with one request; nobody collects a second paper; what was wrong is taken back; and once
@@ -52,11 +51,8 @@ func TestHandouts(t *testing.T) {
 	servertest.RefusedWith(t, w.As("committee").Do(http.MethodDelete, table+"/00002", nil), 409, count.CodeClosed)
 
 	r := w.As("street").Do(http.MethodGet, "/elections.xlsx", nil)
-	book, err := excelize.OpenReader(bytes.NewReader(r.Body.Bytes()))
-	require.NoError(t, err)
-	defer func() { require.NoError(t, book.Close()) }()
-	rows, err := book.GetRows("小组领票")
-	require.NoError(t, err)
+	book := filetest.OpenWorkbook(t, r.Body.Bytes())
+	rows := filetest.Rows(t, book, "小组领票")
 	require.Equal(t, []string{"选举", "1组", "2", "1"}, rows[1][3:])
 }
 

@@ -1,9 +1,6 @@
 package api_test
 
 import (
-	"archive/zip"
-	"bytes"
-	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -15,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 const electionPath = "/elections/" + electionstest.ElectionNumber
@@ -34,15 +32,9 @@ func archivedSheets(t *testing.T, w *servertest.World, login string) (text strin
 	t.Helper()
 	r := w.As(login).Do(http.MethodPost, "/cases/"+electionstest.ElectionNumber+"/archive.zip", "{}")
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	z, err := zip.NewReader(bytes.NewReader(r.Body.Bytes()), int64(r.Body.Len()))
-	require.NoError(t, err)
-	for _, f := range z.File {
-		if strings.HasPrefix(f.Name, "计票单/") {
-			file, err := f.Open()
-			require.NoError(t, err)
-			content, err := io.ReadAll(file)
-			require.NoError(t, err)
-			text += string(content)
+	for name, content := range filetest.Unzip(t, r.Body.Bytes()) {
+		if strings.HasPrefix(name, "计票单/") {
+			text += content
 		}
 	}
 	return text

@@ -71,8 +71,7 @@ func Enrolled(t *testing.T) *servertest.World {
 // Bring imports a roll through the API as a user.
 func Bring(v *servertest.World, t *testing.T, login, number, file string, fields map[string]string) {
 	t.Helper()
-	r := v.As(login).Roll("/elections/"+number+"/roll", "名单.csv", []byte(file), fields)
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+	servertest.Expect(t, http.StatusOK, v.As(login).Roll("/elections/"+number+"/roll", "名单.csv", []byte(file), fields))
 }
 
 // ElectionNumber is the case number of the sample election.

@@ -16,8 +16,7 @@ func Witnessing(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
 	for _, login := range []string{"street", "witness"} {
-		r := w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75))
-		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+		servertest.Expect(t, http.StatusOK, w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75)))
 	}
 	acts, opening := Tallying(w, t)
 	_, err := acts.CountBallot(t.Context(), opening)

@@ -77,8 +77,7 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 		n := "/polls/" + servertest.PollNumber + "/door"
 		r := w.As("director").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","files":["p1","mandate"],"proxy":"0002","witness":"示例-周六"}`)
 		require.Equal(t, 200, r.Code, r.Body.String())
-		r = w.As("street").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","proxy":"0002"}`)
-		require.Equal(t, 200, r.Code, r.Body.String())
+		servertest.Expect(t, 200, w.As("street").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","proxy":"0002"}`))
 		b := cast()
 		require.Equal(t, []string{"示例-郑八", "示例-周六", "0002"}, []string{b.By, b.Second, b.Proxy}, "who entered it shows no choice")
 		may := map[string]int{"director": 200, "street": 200, "auditor": 200, "operator": 404, "street2": 404, "stranger": 404}

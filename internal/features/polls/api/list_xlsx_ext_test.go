@@ -6,22 +6,18 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/xuri/excelize/v2"
 
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 )
 
 func TestListOfVotesExports(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t)
 	export := func(login, query string) [][]string {
-		book, err := excelize.OpenReader(w.As(login).Do(http.MethodGet, "/polls.xlsx"+query, nil).Body)
-		require.NoError(t, err)
-		defer func() { require.NoError(t, book.Close()) }()
-		rows, err := book.GetRows("表决")
-		require.NoError(t, err)
-		return rows
+		book := filetest.OpenWorkbook(t, w.As(login).Do(http.MethodGet, "/polls.xlsx"+query, nil).Body.Bytes())
+		return filetest.Rows(t, book, "表决")
 	}
 	rows := export("street", "?state=open&unit=XW-01&text=听雨")
 	require.Len(t, rows, 2)

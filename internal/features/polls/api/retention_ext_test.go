@@ -28,7 +28,7 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		w.API.Periods = personal.Periods{Phones: 30, Names: 365}
 		w.App.CaseAPI.Periods = w.API.Periods
 		w.Counted()
-		w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+		w.CloseCase(servertest.PollNumber, procedure.Completed)
 		anybody, director, auditor := w.Client(), w.As("director"), w.As("auditor")
 		public, retention := "/public/polls/"+servertest.PollNumber, "/cases/"+servertest.PollNumber+"/retention"
 		export := anybody.Do(http.MethodGet, public+"/export", nil).Body.String()

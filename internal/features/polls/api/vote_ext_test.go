@@ -23,9 +23,7 @@ import (
 
 func open(c *servertest.Client, code string) pollapi.OpenedVote {
 	c.T.Helper()
-	r := c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code})
-	require.Equal(c.T, http.StatusOK, r.Code, r.Body.String())
-	return servertest.Read[pollapi.OpenedVote](c.T, r)
+	return servertest.ReadOK[pollapi.OpenedVote](c.T, c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code}))
 }
 
 // TestVoteWithCode: a resident opens the vote, casts, changes the ballot, and gets the same receipt for the same request.

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/table"
 	"gongzhi/rules"
+	"gongzhi/test/filetest"
 )
 
 // TestBadLines has every kind of bad line, alone between two good ones, in both formats.
@@ -239,8 +240,7 @@ func TestSpreadsheetCells(t *testing.T) {
 		"formula, not needed": {head: "备注", set: formula("A1"), area: 8000},
 	} {
 		book := filledBook(t, owned("0001"), owned("0002"))
-		heads, err := book.GetRows("清册")
-		require.NoError(t, err)
+		heads := filetest.Rows(t, book, "清册")
 		col := len(heads[0])
 		for i, head := range heads[0] {
 			if head == c.head {
@@ -286,10 +286,7 @@ func unreckoned(f *excelize.File, cell string) error {
 
 func filledBook(t *testing.T, rows ...row) *excelize.File {
 	t.Helper()
-	book, err := excelize.OpenReader(bytes.NewReader(filled(t, rules.ByOwner, "xlsx", rows...)))
-	require.NoError(t, err)
-	t.Cleanup(func() { assert.NoError(t, book.Close()) })
-	return book
+	return filetest.OpenWorkbook(t, filled(t, rules.ByOwner, "xlsx", rows...))
 }
 
 func saved(t *testing.T, book *excelize.File) []byte {
@@ -305,13 +302,10 @@ func TestTemplates(t *testing.T) {
 	for _, c := range []rules.Counting{rules.ByOwner, rules.ByHousehold, rules.ByResident} {
 		content, err := ballot.Template(c, "xlsx")
 		require.NoError(t, err)
-		book, err := excelize.OpenReader(bytes.NewReader(content))
-		require.NoError(t, err)
+		book := filetest.OpenWorkbook(t, content)
 		assert.Equal(t, []string{"清册", "填写说明"}, book.GetSheetList())
-		heads, err := book.GetRows("清册")
-		require.NoError(t, err)
-		notes, err := book.GetRows("填写说明")
-		require.NoError(t, err)
+		heads := filetest.Rows(t, book, "清册")
+		notes := filetest.Rows(t, book, "填写说明")
 		for i, head := range heads[0] {
 			assert.Equal(t, head, notes[i+1][0])
 		}

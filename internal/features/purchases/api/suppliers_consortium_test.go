@@ -1,15 +1,14 @@
 package api_test
 
 import (
-	"bytes"
 	"maps"
-	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
 )
@@ -30,17 +29,8 @@ func jointForm(changed map[string]string) map[string]string {
 // offersJointly submits an offer with an agreement.
 func offersJointly(t *testing.T, b *purchasestest.Browser, fields map[string]string) *httptest.ResponseRecorder {
 	t.Helper()
-	var body bytes.Buffer
-	w := multipart.NewWriter(&body)
-	for name, value := range fields {
-		require.NoError(t, w.WriteField(name, value))
-	}
-	part, err := w.CreateFormFile("agreement", "协议.txt")
-	require.NoError(t, err)
-	_, err = part.Write([]byte("各方共同承担责任"))
-	require.NoError(t, err)
-	require.NoError(t, w.Close())
-	return b.Send(http.MethodPost, tenderPage+"/offer", body.String(), w.FormDataContentType())
+	form := apiclient.Multipart(fields, apiclient.File{Field: "agreement", Name: "协议.txt", Content: []byte("各方共同承担责任")})
+	return b.Send(http.MethodPost, tenderPage+"/offer", string(form.Data), form.Type)
 }
 
 func TestConsortiumOffer(t *testing.T) {

@@ -1,25 +1,19 @@
 package committee
 
 import (
-	"archive/zip"
-	"bytes"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 func wordFile(t *testing.T, creator, editor, text string) File {
 	t.Helper()
-	var out bytes.Buffer
-	archive := zip.NewWriter(&out)
-	part, err := archive.Create("docProps/core.xml")
-	require.NoError(t, err)
-	_, err = part.Write([]byte(`<cp:coreProperties xmlns:cp="c" xmlns:dc="d"><dc:title>` + text + `</dc:title><dc:creator>` + creator +
-		`</dc:creator><cp:lastModifiedBy>` + editor + `</cp:lastModifiedBy></cp:coreProperties>`))
-	require.NoError(t, err)
-	require.NoError(t, archive.Close())
-	return Examine("响应.docx", out.Bytes())
+	core := `<cp:coreProperties xmlns:cp="c" xmlns:dc="d"><dc:title>` + text + `</dc:title><dc:creator>` + creator +
+		`</dc:creator><cp:lastModifiedBy>` + editor + `</cp:lastModifiedBy></cp:coreProperties>`
+	return Examine("响应.docx", filetest.Zip(t, map[string]string{"docProps/core.xml": core}))
 }
 
 func TestSigns(t *testing.T) {

@@ -2,10 +2,8 @@
 package purchasestest
 
 import (
-	"bytes"
 	"encoding/json"
 	"maps"
-	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -17,6 +15,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/apiclient"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/contracts"
@@ -126,23 +125,11 @@ type Browser struct {
 // Send sends a request with a body of the content type kind.
 func (b *Browser) Send(method, path string, body string, kind string, heads ...string) *httptest.ResponseRecorder {
 	b.M.T.Helper()
-	r := httptest.NewRequestWithContext(b.M.T.Context(), method, path, strings.NewReader(body))
-	r.RemoteAddr = "127.0.0.1:4000"
-	if kind != "" {
-		r.Header.Set("Content-Type", kind)
-	}
-	if b.Cookie != "" {
-		r.Header.Set("Cookie", b.Cookie)
-	}
-	for i := 0; i+1 < len(heads); i += 2 {
-		r.Header.Set(heads[i], heads[i+1])
-	}
-	rec := httptest.NewRecorder()
-	b.M.App.Server.Handler().ServeHTTP(rec, r)
-	for _, k := range rec.Result().Cookies() {
-		b.Cookie = k.Name + "=" + k.Value
-	}
-	return rec
+	c := b.M.Client()
+	c.Cookie = b.Cookie
+	r := c.Keyed("", method, "/"+path, apiclient.Content{Type: kind, Data: []byte(body)}, heads...)
+	b.Cookie = c.Cookie
+	return r
 }
 
 // Post submits a URL-encoded form.
@@ -159,20 +146,13 @@ func (b *Browser) Offers(price, statement string, files ...string) *httptest.Res
 // Sends sends a form with files.
 func (b *Browser) Sends(path string, fields map[string]string, files ...string) *httptest.ResponseRecorder {
 	b.M.T.Helper()
-	var body bytes.Buffer
-	w := multipart.NewWriter(&body)
-	for name, value := range fields {
-		require.NoError(b.M.T, w.WriteField(name, value))
-	}
+	var parts []apiclient.File
 	for _, f := range files {
 		name, content, _ := strings.Cut(f, ":")
-		part, err := w.CreateFormFile("files", name)
-		require.NoError(b.M.T, err)
-		_, err = part.Write([]byte(content))
-		require.NoError(b.M.T, err)
+		parts = append(parts, apiclient.File{Field: "files", Name: name, Content: []byte(content)})
 	}
-	require.NoError(b.M.T, w.Close())
-	return b.Send(http.MethodPost, path, body.String(), w.FormDataContentType())
+	form := apiclient.Multipart(fields, parts...)
+	return b.Send(http.MethodPost, path, string(form.Data), form.Type)
 }
 
 // Registration returns a valid registration form for a credit code.
@@ -184,8 +164,7 @@ func Registration(code string) url.Values {
 func (m Market) Registers(code string) *Browser {
 	m.T.Helper()
 	b := &Browser{M: m}
-	r := b.Post("/gys/register", Registration(code))
-	require.Equal(m.T, http.StatusSeeOther, r.Code, r.Body.String())
+	servertest.Expect(m.T, http.StatusSeeOther, b.Post("/gys/register", Registration(code)))
 	require.Equal(m.T, http.StatusSeeOther, b.Sends("/gys/unit", map[string]string{"cg": Bought}, "授权.txt:委托"+code).Code)
 	return b
 }

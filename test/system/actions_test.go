@@ -15,8 +15,7 @@ import (
 // act sends an action on a task and expects a status; with a refusal also its code.
 func (w *town) act(t *testing.T, login, task string, status int, code string, body map[string]any) {
 	t.Helper()
-	r := w.as(t, login).do(t, request{Method: "POST", Path: actions(task), Body: body})
-	require.Equal(t, status, r.Status, "%v: %s", body, r)
+	r := w.as(t, login).expect(t, status, request{Method: "POST", Path: actions(task), Body: body})
 	if code != "" {
 		require.Equal(t, code, r.Refusal().Code, "%s", r)
 	}
@@ -25,8 +24,7 @@ func (w *town) act(t *testing.T, login, task string, status int, code string, bo
 // CaseActions sends an action on a case.
 func (w *town) onCase(t *testing.T, login, number string, status int, code string, body map[string]any) {
 	t.Helper()
-	r := w.as(t, login).do(t, request{Method: "POST", Path: "/cases/" + number + "/actions", Body: body})
-	require.Equal(t, status, r.Status, "%v: %s", body, r)
+	r := w.as(t, login).expect(t, status, request{Method: "POST", Path: "/cases/" + number + "/actions", Body: body})
 	if code != "" {
 		require.Equal(t, code, r.Refusal().Code, "%s", r)
 	}
@@ -135,8 +133,7 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 	w.onCase(t, "tjj.sun", number, http.StatusOK, "", map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-DC", "role": "supervision"}})
 	copies := w.look(t, number).Copies
 	require.Len(t, copies, 1)
-	r := w.as(t, "dc.hua").do(t, request{Method: "POST", Path: "/copies/" + copies[0].ID + "/read"})
-	require.Equal(t, http.StatusOK, r.Status, "%s", r)
+	w.as(t, "dc.hua").expect(t, http.StatusOK, request{Method: "POST", Path: "/copies/" + copies[0].ID + "/read"})
 	require.NotNil(t, w.look(t, number).Copies[0].ReadAt)
 	publication := w.task(t, number, "publication", "office.qian").ID
 	w.act(t, "ops.bai", publication, http.StatusOK, "", map[string]any{"action": "transfer", "target": to("office.xu", "XW-SGB")})
@@ -172,11 +169,10 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 	// 已阅 after the end: kept, beside a record that stays as it was closed.
 	closed := w.events(t, other)
 	late := "/copies/" + w.look(t, other).Copies[0].ID + "/read"
-	r = w.as(t, "dc.hua").do(t, request{Method: "POST", Path: late})
-	require.Equal(t, http.StatusOK, r.Status, "%s", r)
+	w.as(t, "dc.hua").expect(t, http.StatusOK, request{Method: "POST", Path: late})
 	require.NotNil(t, w.look(t, other).Copies[0].ReadAt)
 	require.Equal(t, closed, w.events(t, other))
-	r = w.as(t, "dc.hua").do(t, request{Method: "POST", Path: late})
+	r := w.as(t, "dc.hua").do(t, request{Method: "POST", Path: late})
 	require.True(t, r.says("copy.read"), "%s", r)
 }
 

@@ -1,7 +1,6 @@
 package system
 
 import (
-	"database/sql"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 // TestUnusableBackupsFail: neither backup nor restore passes a folder that could not go on.
@@ -27,24 +27,19 @@ func TestUnusableBackupsFail(t *testing.T) {
 			}
 		}
 	}
-	db, err := sql.Open("sqlite", engine)
-	require.NoError(t, err)
-	_, err = db.Exec(`DELETE FROM current_executions WHERE workflow_id = ?`, procedure.WorkflowID(k.Cases["voting"]))
-	require.NoError(t, err)
-	_, err = db.Exec(`DELETE FROM history_node WHERE node_id > 1 AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`,
+	execOn(t, engine, `DELETE FROM current_executions WHERE workflow_id = ?`, procedure.WorkflowID(k.Cases["voting"]))
+	execOn(t, engine, `DELETE FROM history_node WHERE node_id > 1 AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`,
 		procedure.WorkflowID(k.Cases["decision"]))
-	require.NoError(t, err)
+	db := openFile(t, engine)
 	var root, size int
 	require.NoError(t, db.QueryRow("SELECT rootpage, page_size FROM sqlite_master, pragma_page_size WHERE name = 'timer_tasks'").Scan(&root, &size))
 	require.NoError(t, db.Close())
-	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
-	require.NoError(t, err)
+	key := filetest.Read(t, filepath.Join(data, "ballot.key"))
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), []byte(strings.Repeat("1e", 32)), 0o600))
 	bothFail("lacking", "有 1 件不在流程引擎的数据里："+k.Cases["voting"], "残缺或者读不出来："+k.Cases["decision"], "gongzhi recover", "表决密钥不对")
 
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), key, 0o600))
-	content, err := os.ReadFile(engine)
-	require.NoError(t, err)
+	content := filetest.Read(t, engine)
 	clear(content[(root-1)*size : root*size])
 	require.NoError(t, os.WriteFile(engine, content, 0o600))
 	execOn(t, filepath.Join(data, "gongzhi.db"), "DELETE FROM poll_leaves WHERE idx = 1")

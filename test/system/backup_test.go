@@ -1,7 +1,6 @@
 package system
 
 import (
-	"database/sql"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,6 +10,8 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 )
 
 // mustFail runs a command that has to fail, and gives what it said.
@@ -42,8 +43,7 @@ func TestBackup(t *testing.T) {
 	require.Contains(t, must(t, "restore", backup, "--data", restored), must(t, "verify", "all", "--data", dir))
 	w.moved(up(t, nil, restored, "--demo").url).answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
 
-	whole, err := os.ReadFile(backup)
-	require.NoError(t, err)
+	whole := filetest.Read(t, backup)
 	whole[1000] ^= 1
 	for why, content := range map[string][]byte{"已经损坏": whole, "不是完整的备份": whole[:len(whole)/2]} {
 		require.NoError(t, os.WriteFile(backup, content, 0o600))
@@ -53,16 +53,12 @@ func TestBackup(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, left, 2, "nothing half done")
 
-	db, err := sql.Open("sqlite", filepath.Join(dir, "gongzhi.db"))
-	require.NoError(t, err)
-	defer db.Close()
-	var file string
-	require.NoError(t, db.QueryRow("SELECT sha256 FROM attachments WHERE case_number <> ''").Scan(&file))
+	database := filepath.Join(dir, "gongzhi.db")
+	file := storetest.QueryRows(t, openFile(t, database), "SELECT sha256 FROM attachments WHERE case_number <> ''")[0]
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "files", file), []byte("另一张凭证"), 0o600))
 	require.Contains(t, mustFail(t, "verify", "all", "--data", dir), "」被改动过")
 	require.NoError(t, os.Remove(filepath.Join(dir, "files", file)))
-	_, err = db.Exec("UPDATE chains SET hash = 'another' WHERE case_number = ?", number)
-	require.NoError(t, err)
+	execOn(t, database, "UPDATE chains SET hash = 'another' WHERE case_number = ?", number)
 	require.Regexp(t, "(?s)"+number+" 第 .*缺少附件", mustFail(t, "verify", "all", "--data", dir))
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
-	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -58,8 +57,7 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	t.Parallel()
 	const n = 60
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, dir)
 	var numbers []string
 	for i := range n {
 		numbers = append(numbers, w.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("批量的一件之 %d", i), "0101")))
@@ -91,8 +89,7 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	eventually(t, "it goes on", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5 })
 	p.kill()
 
-	p = up(t, nil, dir, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, dir)
 	found := w.batch(t, b.ID)
 	t.Logf("killed with %+v", found.Counts)
 	require.Positive(t, found.Counts.Planned, "it was over before the program died: the test proves nothing")
@@ -107,8 +104,7 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	}
 	require.Empty(t, w.urged(t, numbers[n-1]))
 	require.Empty(t, w.urged(t, other), "it came after the batch was made")
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 	wholeAndRebuilt(t, dir)
 }
 

@@ -24,8 +24,7 @@ func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
 	data, vote, admitted := filepath.Join(dir, "data"), k.Cases["voting"], k.Cases["progress"]
-	p := up(t, nil, data, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, data)
 	pairing := scriptCase{w, map[string]string{}, "pairing"}
 	for _, act := range []scriptAct{
 		files("sq0101.jing", "xw-pairing", fields{"partner": "示例中学", "sort": "事业单位", "community": "0101", "needs": "场地", "offers": "操场"}),
@@ -70,9 +69,7 @@ func TestAbandoningCleansUp(t *testing.T) {
 		require.Equal(t, procedure.Terminated, w.look(t, number).Case.State)
 		events := w.events(t, number)
 		require.Equal(t, "ops.bai", events[len(events)-1].Actor.User)
-		var v record.Verification
-		w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
-		require.True(t, v.Whole(), "%+v", v)
+		w.requireWhole(t, number)
 	}
 	requireVoid(t, w, vote, k.Codes[1])
 	require.False(t, listed())
@@ -91,9 +88,6 @@ func TestAPollOfAnEndedCaseIsVoidedAtTheStart(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, oldestData)
 	data := filepath.Join(dir, "data")
-	db := openFile(t, filepath.Join(data, "gongzhi.db"))
-	_, err := db.ExecContext(t.Context(), "UPDATE cases SET state = 'terminated' WHERE number = $1", k.Cases["voting"])
-	require.NoError(t, err)
-	require.NoError(t, db.Close())
+	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE cases SET state = 'terminated' WHERE number = $1", k.Cases["voting"])
 	requireVoid(t, newTown(up(t, nil, data, "--demo").url, demo.Password), k.Cases["voting"], k.Codes[0])
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	crand "crypto/rand"
 	"database/sql"
-	"encoding/json"
 	"log/slog"
 	"net/http"
 	"path/filepath"
@@ -29,6 +28,7 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -149,8 +149,7 @@ func TestClusterWithoutWorker(t *testing.T) {
 	w := newTown(s.url, c.password)
 	clerk := w.as(t, "tjj.sun")
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("等人办理")), Key: crand.Text()}
-	got := clerk.do(t, file)
-	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
+	got := clerk.expect(t, http.StatusAccepted, file)
 	var promised result
 	got.read(t, &promised)
 	require.Equal(t, record.CommandPending, promised.State)
@@ -161,17 +160,14 @@ func TestClusterWithoutWorker(t *testing.T) {
 	first := c.worker(t)
 	eventually(t, "the promise is kept", sweepLimit, func() bool { return state(t, clerk, promised.Command).State == record.CommandDone })
 	require.Equal(t, promised.Number, w.look(t, promised.Number).Case.Number)
-	again := clerk.do(t, file)
-	require.Equal(t, http.StatusCreated, again.Status, "%s", again)
+	clerk.expect(t, http.StatusCreated, file)
 
 	// An action, in the same way: the worker goes, the action is promised, the next worker keeps the promise.
 	task := w.task(t, promised.Number, "formal-review", "office.qian")
-	code, _ := first.stop(t)
-	require.Zero(t, code, "%s", first.out)
+	first.stopCleanly(t)
 	office := w.as(t, "office.qian")
 	var acted result
-	got = office.do(t, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
-	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
+	got = office.expect(t, http.StatusAccepted, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
 	got.read(t, &acted)
 	require.Equal(t, record.TaskOpen, w.task(t, promised.Number, "formal-review", "office.qian").State, "nothing is shown that has not happened")
 	c.worker(t)
@@ -224,7 +220,7 @@ func TestClusterSurvives(t *testing.T) {
 	replies[1].read(t, &b)
 	require.Equal(t, a, b)
 	number := a.Number
-	require.Len(t, column(t, db, "SELECT number FROM cases"), 1)
+	require.Len(t, storetest.QueryRows(t, db, "SELECT number FROM cases"), 1)
 	task := w.task(t, number, "formal-review", "office.qian")
 	office := w.as(t, "office.qian")
 	accept := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: crand.Text()}
@@ -370,6 +366,3 @@ func TestClusterRefusesWhatCannotWork(t *testing.T) {
 		require.NotContains(t, p.out.String(), "已启动", name)
 	}
 }
-
-// jsonInto decodes a payload.
-func jsonInto(raw json.RawMessage, into any) error { return json.Unmarshal(raw, into) }

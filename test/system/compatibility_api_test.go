@@ -4,13 +4,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 // api is what the API offers, as far as a client depends on it: what belongs to each operation («GET /api/v1/cases») and to each object that goes
@@ -54,8 +55,7 @@ func (a api) String() string {
 
 func readAPI(t *testing.T, file string) api {
 	t.Helper()
-	text, err := os.ReadFile(file)
-	require.NoError(t, err)
+	text := filetest.Read(t, file)
 	all, block := api{}, ""
 	for line := range strings.Lines(string(text)) {
 		line = strings.TrimRight(line, "\r\n")
@@ -89,8 +89,7 @@ type content map[string]struct{ Schema schema }
 // apiOf reads the OpenAPI document of a checkout.
 func apiOf(t *testing.T, checkout string) api {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(checkout, "web", "src", "api", "openapi.json"))
-	require.NoError(t, err)
+	raw := filetest.Read(t, filepath.Join(checkout, "web", "src", "api", "openapi.json"))
 	var document struct {
 		Paths map[string]map[string]struct {
 			Parameters []struct {

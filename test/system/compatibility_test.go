@@ -16,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 // What a release has offered to others is kept in testdata/released/<release>, one thing a line.
@@ -116,9 +118,7 @@ func missing(offered, today []string) (gone []string) {
 
 func readLines(t *testing.T, file string) []string {
 	t.Helper()
-	text, err := os.ReadFile(file)
-	require.NoError(t, err)
-	return strings.Split(strings.TrimSpace(string(text)), "\n")
+	return strings.Split(strings.TrimSpace(string(filetest.Read(t, file))), "\n")
 }
 
 // exported lists the names and signatures of the Go packages that are there for other programs too.
@@ -242,9 +242,7 @@ func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 		files, _ := filepath.Glob("../../" + pattern)
 		require.NotEmpty(t, files)
 		for _, file := range files {
-			content, err := os.ReadFile(file)
-			require.NoError(t, err)
-			text += string(content)
+			text += string(filetest.Read(t, file))
 		}
 	}
 	commands := regexp.MustCompile(`command: \[(gongzhi[^]]*)]`).FindAllStringSubmatch(text, -1)

@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"net/http"
 	"slices"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
 )
 
 func mustJSON(t *testing.T, v any) []byte {
@@ -24,20 +24,13 @@ func mustJSON(t *testing.T, v any) []byte {
 // together sends requests at the same moment and returns their answers in order.
 func together(t *testing.T, calls ...func() (reply, error)) []reply {
 	t.Helper()
-	replies, errs := make([]reply, len(calls)), make([]error, len(calls))
-	start := make(chan struct{})
-	var all sync.WaitGroup
-	for i, call := range calls {
-		all.Go(func() {
-			<-start
-			replies[i], errs[i] = call()
-		})
-	}
-	close(start)
-	all.Wait()
-	for i, err := range errs {
-		require.NoError(t, err)
-		require.Empty(t, replies[i].fault())
+	replies := make([]reply, len(calls))
+	storetest.RunConcurrently(t, len(calls), func(i int) (err error) {
+		replies[i], err = calls[i]()
+		return err
+	})
+	for _, r := range replies {
+		require.Empty(t, r.fault())
 	}
 	return replies
 }
@@ -98,8 +91,7 @@ func testSameKey(t *testing.T, w *town) {
 	clerk, office, key := w.as(t, "tjj.sun"), w.as(t, "office.qian"), rand.Text()
 
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("只此一件")), Key: key}
-	first := clerk.do(t, file)
-	require.Equal(t, http.StatusCreated, first.Status, "%s", first)
+	first := clerk.expect(t, http.StatusCreated, file)
 	var filed result
 	first.read(t, &filed)
 	var again result
@@ -126,7 +118,8 @@ func testSameKey(t *testing.T, w *town) {
 
 	task := w.task(t, filed.Number, "formal-review", "office.qian")
 	act := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: rand.Text()}
-	replies := together(t, repeat(4, func() (reply, error) { return office.send(act) })...)
+	send := func() (reply, error) { return office.send(act) }
+	replies := together(t, send, send, send, send)
 	for _, r := range replies {
 		require.Equal(t, http.StatusOK, r.Status, "%s", r)
 		var a, b result
@@ -153,14 +146,6 @@ func testSameKey(t *testing.T, w *town) {
 	x, y := office.do(t, closed), office.do(t, closed)
 	require.Equal(t, http.StatusConflict, x.Status)
 	require.Equal(t, x.Refusal().Code, y.Refusal().Code)
-}
-
-func repeat[T any](n int, v T) []T {
-	out := make([]T, n)
-	for i := range out {
-		out[i] = v
-	}
-	return out
 }
 
 // testActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the record stays as it was.

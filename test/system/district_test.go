@@ -63,11 +63,24 @@ func (w *town) person(login string) (*person, error) {
 	return p, err
 }
 
-// demonstration starts a fresh `gongzhi up --demo`.
+// startDemo starts `gongzhi up --demo` on a folder.
+func startDemo(t *testing.T, env []string, dir string, flags ...string) (*program, *town) {
+	t.Helper()
+	p := up(t, env, dir, append([]string{"--demo"}, flags...)...)
+	return p, newTown(p.url, demo.Password)
+}
+
+// demonstration starts a fresh demo.
 func demonstration(t *testing.T, flags ...string) (*program, *town) {
 	t.Helper()
-	p := up(t, nil, t.TempDir(), append([]string{"--demo"}, flags...)...)
-	return p, newTown(p.url, demo.Password)
+	return startDemo(t, nil, t.TempDir(), flags...)
+}
+
+// restart starts a stopped demo again. The town keeps its sessions.
+func (w *town) restart(t *testing.T, dir string) (*program, *town) {
+	t.Helper()
+	p := up(t, nil, dir, "--demo")
+	return p, w.moved(p.url)
 }
 
 // detail is the page of a case.
@@ -86,6 +99,14 @@ func (w *town) events(t *testing.T, number string) []procedure.Event {
 	var events []procedure.Event
 	w.as(t, "ops.bai").get(t, "/cases/"+url.PathEscape(number)+"/events?limit=500", &events)
 	return events
+}
+
+// requireWhole has the auditor verify the record of a case.
+func (w *town) requireWhole(t *testing.T, number string) {
+	t.Helper()
+	var v record.Verification
+	w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
+	require.True(t, v.Whole(), "%+v", v)
 }
 
 // result is what a write is answered with.
@@ -144,8 +165,7 @@ func (w *town) answer(t *testing.T, login, number, stage string, a procedure.Ans
 func (w *town) attach(t *testing.T, login string) string {
 	t.Helper()
 	var a record.Attachment
-	r := w.as(t, login).do(t, upload("拨付凭证.pdf", voucher))
-	require.Equal(t, http.StatusOK, r.Status, "%s", r)
+	r := w.as(t, login).expect(t, http.StatusOK, upload("拨付凭证.pdf", voucher))
 	r.read(t, &a)
 	return a.ID
 }
@@ -166,14 +186,6 @@ func moment(t *testing.T, text string) time.Time {
 	return m
 }
 
-// date is a civil day of a form.
-func date(t *testing.T, text string) calendar.Date {
-	t.Helper()
-	d, err := calendar.ParseDate(text)
-	require.NoError(t, err)
-	return d
-}
-
 // application is the sample application under another title.
 func application(title string, communities ...string) admission.Form {
 	f := sampleform.Admission()
@@ -187,9 +199,7 @@ func application(title string, communities ...string) admission.Form {
 // tree is a form as JSON that a test may spoil.
 func tree(t *testing.T, form any) map[string]any {
 	t.Helper()
-	b, err := json.Marshal(form)
-	require.NoError(t, err)
 	var m map[string]any
-	require.NoError(t, json.Unmarshal(b, &m))
+	require.NoError(t, json.Unmarshal(mustJSON(t, form), &m))
 	return m
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -44,7 +45,7 @@ func TestDrillClusterHandbook(t *testing.T) {
 		t.Log(said)
 	}
 	require.Contains(t, said, "2 件在办的办件都在它的数据里\n流程引擎：加密的 2 件")
-	require.Len(t, column(t, c.open(t), "SELECT value FROM settings WHERE id = 'backup.good'"), 1)
+	require.Len(t, storetest.QueryRows(t, c.open(t), "SELECT value FROM settings WHERE id = 'backup.good'"), 1)
 	for _, p := range programs {
 		p.kill()
 	}

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -35,9 +36,7 @@ func TestDrillClusterKills(t *testing.T) {
 	db := c.open(t)
 	one, _ := c.server(t), c.worker(t)
 	w := newTown(one.url, c.password)
-	for _, login := range append(workers, "tjj.sun", "ops.bai") {
-		w.as(t, login)
-	}
+	w.signInCrowd(t)
 	for range 4 {
 		w.file(t, "tjj.sun", admission.Kind, soon("先来的"))
 	}
@@ -87,9 +86,9 @@ func TestDrillClusterKills(t *testing.T) {
 		eventually(t, "every command is settled after the "+name+" was killed", sweepLimit, func() bool { return pending(t, db) == 0 })
 		require.Empty(t, lost(t, db, written), name)
 	}
-	require.Empty(t, column(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
+	require.Empty(t, storetest.QueryRows(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
 	goOn(t, w)
-	for _, number := range column(t, db, "SELECT number FROM cases ORDER BY number LIMIT 5") {
+	for _, number := range storetest.QueryRows(t, db, "SELECT number FROM cases ORDER BY number LIMIT 5") {
 		require.Contains(t, c.command(t, "", "verify", "case", number), "记录完整")
 	}
 	noticesLoss(t, c, written)

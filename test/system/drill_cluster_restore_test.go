@@ -22,6 +22,8 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -115,7 +117,7 @@ func TestDrillClusterRestore(t *testing.T) {
 	stop()
 	require.Empty(t, k.failures)
 	refuses(c, "不覆盖任何东西", "restore", whole)
-	given := column(t, c.open(t), "SELECT number FROM cases ORDER BY number")
+	given := storetest.QueryRows(t, c.open(t), "SELECT number FROM cases ORDER BY number")
 	finds(1, "WorkflowId = '"+procedure.WorkflowID(given[len(given)-1])+"'")
 	programs[1].stop(t)
 	programs[2].stop(t)
@@ -127,8 +129,7 @@ func TestDrillClusterRestore(t *testing.T) {
 	require.NotContains(t, given, behind.fileAtLength(t, "恢复以后的"))
 
 	there, engineDSN, listen := place(c, pgtest.Schema(t))
-	content, err := os.ReadFile(whole)
-	require.NoError(t, err)
+	content := filetest.Read(t, whole)
 	content[1000] ^= 1
 	require.NoError(t, os.WriteFile(alone, content, 0o600))
 	refuses(there, "已经损坏", "restore", alone)

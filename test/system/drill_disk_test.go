@@ -15,7 +15,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 )
@@ -45,11 +44,8 @@ func TestDrillDisk(t *testing.T) {
 		must(t, "verify", "all", "--data", dir)
 	}
 	start := func() {
-		p = up(t, nil, dir, "--demo")
-		w = newTown(p.url, demo.Password)
-		for _, login := range append(workers, "tjj.sun") {
-			w.as(t, login)
-		}
+		p, w = startDemo(t, nil, dir)
+		w.signInCrowd(t)
 	}
 	const cuts = 10
 	for cut := range cuts {

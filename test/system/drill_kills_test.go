@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -27,9 +28,7 @@ func TestDrillKills(t *testing.T) {
 	base, to := balancer(t)
 	to(ours[0], ours[1])
 	w := newTown(base, c.password)
-	for _, login := range append(workers, "tjj.sun") {
-		w.as(t, login)
-	}
+	w.signInCrowd(t)
 	k, stop := busy(t, w)
 	dead, all := map[string]int{}, 0
 	dies := func(name string, percent int) bool {
@@ -71,9 +70,9 @@ func TestDrillKills(t *testing.T) {
 	t.Logf("%d kills %v, %d writes acknowledged, %d sent again for want of an answer", all, dead, len(written), len(k.unknown))
 	eventually(t, "every command is settled", 3*sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, written))
-	require.Empty(t, column(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
+	require.Empty(t, storetest.QueryRows(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
 	goOn(t, w)
-	require.Contains(t, c.command(t, "", "verify", "all"), strconv.Itoa(len(column(t, db, "SELECT case_number FROM filings")))+" 件办件")
+	require.Contains(t, c.command(t, "", "verify", "all"), strconv.Itoa(len(storetest.QueryRows(t, db, "SELECT case_number FROM filings")))+" 件办件")
 	noticesLoss(t, c, written)
 	require.GreaterOrEqual(t, all, *kills, "nothing was lost, but the time was too short for all kills")
 }

@@ -5,7 +5,6 @@ package system
 import (
 	"context"
 	"log/slog"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,10 +15,9 @@ import (
 	"gongzhi/app"
 	"gongzhi/internal/backup"
 	"gongzhi/internal/demo"
-	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/store"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -65,41 +63,14 @@ func TestDrillMoveReleased(t *testing.T) {
 			old := openFile(t, filepath.Join(data, "gongzhi.db"))
 			for _, query := range []string{"SELECT id || name FROM users", "SELECT number || state FROM cases", "SELECT id || sha256 FROM attachments",
 				"SELECT id || state FROM tasks", "SELECT case_number || hash FROM chains"} {
-				require.ElementsMatch(t, column(t, old, query), column(t, db, query), query)
+				require.ElementsMatch(t, storetest.QueryRows(t, old, query), storetest.QueryRows(t, db, query), query)
 			}
 
 			w := c.demonstrate(t)
-			w.script = releasedStories()
-			w.script.resume(k.Stories, k.At)
-			for _, id := range column(t, db, "SELECT min(id) FROM attachments WHERE case_number = $1", k.Cases["works"]) {
+			for _, id := range storetest.QueryRows(t, db, "SELECT min(id) FROM attachments WHERE case_number = $1", k.Cases["works"]) {
 				require.Equal(t, voucher, w.as(t, organiser).do(t, request{Method: "GET", Path: "/attachments/" + id}).Body)
 			}
-			for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
-				w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
-			}
-			w.task(t, k.Cases["joint-review"], "decision", "lxh.zhao")
-			w.answer(t, "sq0101.tao", k.Cases["progress"], "progress", procedure.Report, "已走访 40 户。")
-			w.answer(t, "swj.zhou", k.Cases["department-knows"], "department-knows", procedure.Known, "")
-			w.answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
-			w.answer(t, "office.xu", k.Cases["decision"], "publication", procedure.Publish, "")
-			w.ends(t, k.Cases["decision"], procedure.Completed)
-			w.answer(t, organiser, k.Cases["works"], "works", consent.Disclose, "已完成一半。")
-
-			vote := k.Cases["voting"]
-			earlier := w.poll(t, vote).Leaves
-			require.Positive(t, earlier)
-			for _, code := range k.Codes {
-				w.cast(t, code, ballot.Yes)
-			}
-			require.EqualValues(t, len(k.Codes), w.poll(t, vote).Leaves-earlier)
-			w.pass(t, vote, "voting")
-			w.settle(t, vote)
-			w.script.play(t, w, k.At.AddDate(1, 0, 0))
-			export := stranger(w.base).do(t, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
-			require.Equal(t, http.StatusOK, export.Status)
-			file := filepath.Join(t.TempDir(), "export.ndjson")
-			require.NoError(t, os.WriteFile(file, export.Body, 0o644))
-			require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
+			w.continueReleased(t, k)
 			require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
 		})
 	}
@@ -142,7 +113,7 @@ func TestDrillMoveRefuses(t *testing.T) {
 	refuses(c, "move.payload_key")
 	exec("DELETE FROM settings WHERE id = 'payload.key'")
 
-	vote, file := k.Cases["voting"], column(t, db, "SELECT min(sha256) FROM attachments WHERE case_number <> ''")[0]
+	vote, file := k.Cases["voting"], storetest.QueryRows(t, db, "SELECT min(sha256) FROM attachments WHERE case_number <> ''")[0]
 	exec("DELETE FROM poll_leaves WHERE poll = $1 AND idx >= 4", vote) // as in an older backup
 	exec("DELETE FROM poll_checkpoints WHERE poll = $1", vote)
 	exec("UPDATE polls SET leaves = 4 WHERE number = $1", vote)

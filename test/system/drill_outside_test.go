@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -93,7 +94,7 @@ func TestDrillOutsidePooler(t *testing.T) {
 	backup := launch(t, c.env, "gongzhi-server", "backup", "--record-only", filepath.Join(t.TempDir(), "backup.zip"))
 	require.NotZero(t, backup.ends(t))
 	require.Contains(t, backup.out.String(), "连接池")
-	require.Empty(t, column(t, db, "SELECT pid::text FROM pg_locks WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"))
+	require.Empty(t, storetest.QueryRows(t, db, "SELECT pid::text FROM pg_locks WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"))
 	for range 5 { // each open transaction holds another session of the pool
 		tx, err := db.Begin()
 		require.NoError(t, err)

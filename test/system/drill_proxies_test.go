@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,6 +18,7 @@ import (
 
 	"gongzhi/internal/demo"
 	"gongzhi/procedure/admission"
+	"gongzhi/test/filetest"
 )
 
 // TestDrillProxies runs the samples of deploy/proxy, with only addresses and certificate changed. nginx and caddy must be in the path.
@@ -38,8 +38,7 @@ func TestDrillProxies(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			program, err := exec.LookPath(name)
 			require.NoError(t, err)
-			sample, err := os.ReadFile("../../deploy/proxy/" + c.sample)
-			require.NoError(t, err)
+			sample := filetest.Read(t, "../../deploy/proxy/"+c.sample)
 			dir, address := t.TempDir(), freeAddress(t)
 			here := strings.NewReplacer("DIR", dir, "/etc/ssl/gongzhi", dir, "127.0.0.1:8080", strings.TrimPrefix(p.url, "http://"),
 				"listen 80", "listen "+freeAddress(t), "listen 443", "listen "+address, "gongzhi.example.cn {", address+" {")
@@ -71,11 +70,7 @@ func TestDrillProxies(t *testing.T) {
 			stream := listen(t, clerk, "")
 			var filed result
 			require.Equal(t, http.StatusCreated, clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).Status)
-			eventually(t, "the stream is not buffered", settleLimit, func() bool {
-				stream.mu.Lock()
-				defer stream.mu.Unlock()
-				return slices.Contains(stream.cases, filed.Number)
-			})
+			eventually(t, "the stream is not buffered", settleLimit, func() bool { return stream.saw(filed.Number) })
 		})
 	}
 }

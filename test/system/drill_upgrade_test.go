@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -134,7 +135,7 @@ func copyPeople(t *testing.T, from, to *cluster) {
 	require.NoError(t, err)
 	defer target.Close(t.Context())
 	for _, table := range []string{"units", "users", "posts", "list_versions", "list_items", "list_allocations"} {
-		columns := column(t, to.open(t), "SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)
+		columns := storetest.QueryRows(t, to.open(t), "SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)
 		statement := "COPY " + table + " (" + strings.Join(columns, ",") + ")"
 		var rows bytes.Buffer
 		_, err := source.PgConn().CopyTo(t.Context(), &rows, statement+" TO STDOUT")

@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/internal/demo"
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 // faultyData was left by the programs of b10c125, which accepted the requests of faultyStories. Today's programs refuse them.
@@ -157,9 +158,7 @@ func TestVerifyNamesWrongResults(t *testing.T) {
 		return out
 	}
 	stored := func() [32]byte {
-		file, err := os.ReadFile(filepath.Join(data, "gongzhi.db"))
-		require.NoError(t, err)
-		return sha256.Sum256(file)
+		return sha256.Sum256(filetest.Read(t, filepath.Join(data, "gongzhi.db")))
 	}
 	before := stored()
 	t.Log(named())

@@ -6,10 +6,11 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/filetest"
 )
 
 // notRun are the blocks of the handbook that no test here runs, by a word in them, with the reason.
@@ -25,8 +26,7 @@ var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 // printedCommands returns the lines of the shell blocks of a page that are for a cluster, or those that are not.
 func printedCommands(t *testing.T, page string, cluster bool) (lines []string) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "docs", "handbook", page))
-	require.NoError(t, err)
+	text := filetest.Read(t, filepath.Join("..", "..", "docs", "handbook", page))
 blocks:
 	for _, block := range shellBlock.FindAllStringSubmatch(string(text), -1) {
 		for word := range notRun {
@@ -106,15 +106,13 @@ func (s *plainShell) systemctl(t *testing.T, line string) {
 	t.Helper()
 	require.Regexp(t, `^systemctl (daemon-reload && systemctl enable --now|start|stop|restart) gongzhi$`, line)
 	if s.service != nil {
-		require.NoError(t, s.service.cmd.Process.Signal(syscall.SIGTERM))
-		require.Zero(t, s.service.ends(t), "%s", s.service.out)
+		s.service.stopCleanly(t)
 		s.service = nil
 	}
 	if strings.Contains(line, " stop ") {
 		return
 	}
-	unit, err := os.ReadFile("../../deploy/systemd/gongzhi.service")
-	require.NoError(t, err)
+	unit := filetest.Read(t, "../../deploy/systemd/gongzhi.service")
 	start := regexp.MustCompile(`(?m)^ExecStart=/usr/bin/(.*)$`).FindStringSubmatch(string(unit))[1]
 	if os.Getuid() == 0 { // runuser would stay as a parent, and outlive a killed test
 		start = "setpriv --reuid=nobody --regid=$(id -g nobody) --clear-groups --pdeathsig=KILL " + start

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/events"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 )
 
 // TestAHotlineFilesAReportAndReceivesItsResult runs the handbook's example as it is printed, with a subscription beside it.
@@ -26,8 +27,7 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	issued := w.connectHotline(t, receiver)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "hotline.token"), []byte(issued.Token+"\n"), 0o600))
 
-	page, err := os.ReadFile("../../docs/handbook/systems-api.md")
-	require.NoError(t, err)
+	page := filetest.Read(t, "../../docs/handbook/systems-api.md")
 	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.url)
 	hotline := launch(t, []string{"PATH=" + binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec", "cd \"$0\"\n"+example, dir)
 	var listed []string
@@ -46,9 +46,7 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 		Case    record.Case
 		Replies []cases.Reply
 	}
-	raw, err := os.ReadFile(filepath.Join(dir, "result.json"))
-	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(raw, &result))
+	require.NoError(t, json.Unmarshal(filetest.Read(t, filepath.Join(dir, "result.json")), &result))
 	require.Equal(t, "12345 热线", result.Case.InitiatorName)
 	require.Equal(t, "已更换灯泡", result.Replies[0].Text)
 

@@ -16,15 +16,15 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// incidents has the detectors of the running program look, and lists what they find of a case.
-func (w *town) incidents(t *testing.T, number string) []opsapi.IncidentView {
+// incidents has the detectors of the running program look, and lists the incidents that a query selects.
+func (w *town) incidents(t *testing.T, query string) []opsapi.IncidentView {
 	t.Helper()
 	operator := w.as(t, "ops.bai")
 	var swept opsapi.Swept
 	require.Equal(t, http.StatusOK, operator.post(t, "/incidents/sweep", nil, &swept).Status)
 	require.True(t, swept.Done)
 	var page record.Page[opsapi.IncidentView]
-	operator.get(t, "/incidents?case="+number, &page)
+	operator.get(t, "/incidents?limit=200&"+query, &page)
 	return page.Items
 }
 
@@ -39,10 +39,10 @@ func TestIncidents(t *testing.T) {
 	})
 	number := w.file(t, "tjj.sun", admission.Kind, application("网点摸底登记", "0101", "0201"))
 	w.task(t, number, "formal-review", "office.qian")
-	require.Empty(t, w.incidents(t, number), "nothing is wrong yet")
+	require.Empty(t, w.incidents(t, "case="+number), "nothing is wrong yet")
 
 	w.jump(t, moment(t, "2026-09-14 10:00"))
-	list := w.incidents(t, number)
+	list := w.incidents(t, "case="+number)
 	require.Len(t, list, 1)
 	late := list[0]
 	require.Equal(t, ops.Overdue, late.Kind)
@@ -62,17 +62,17 @@ func TestIncidents(t *testing.T) {
 		}
 	}
 	require.Equal(t, 2, holders)
-	list = w.incidents(t, number)
+	list = w.incidents(t, "case="+number)
 	require.Len(t, list, 2)
 	require.Equal(t, ops.Unmanned, list[0].Kind, "the more harmful kind comes first")
 	require.Contains(t, list[0].Sentence.Text, "「形式审查」无人可办：")
 	for _, p := range people {
 		administrator.do(t, request{Method: "PUT", Path: "/users/" + p.User, Body: map[string]any{"disabled": false}})
 	}
-	require.Len(t, w.incidents(t, number), 1)
+	require.Len(t, w.incidents(t, "case="+number), 1)
 
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	require.Empty(t, w.incidents(t, number))
+	require.Empty(t, w.incidents(t, "case="+number))
 	var page record.Page[opsapi.IncidentView]
 	w.as(t, "audit.dou").get(t, "/incidents?state=resolved&case="+number, &page)
 	require.Len(t, page.Items, 2)

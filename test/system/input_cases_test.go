@@ -1,7 +1,6 @@
 package system
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -257,8 +256,7 @@ func testFiles(t *testing.T, w *town) {
 
 	// The controls: honest files are taken; a folder in the name is dropped; the file comes back as it was, as a download.
 	var a struct{ ID, Name, Type string }
-	r := clerk.do(t, upload(`..\..\etc\凭证.PDF`, voucher))
-	require.Equal(t, http.StatusOK, r.Status, "%s", r)
+	r := clerk.expect(t, http.StatusOK, upload(`..\..\etc\凭证.PDF`, voucher))
 	r.read(t, &a)
 	require.Equal(t, "凭证.PDF", a.Name)
 	require.Equal(t, "application/pdf", a.Type)
@@ -269,5 +267,3 @@ func testFiles(t *testing.T, w *town) {
 	require.Equal(t, http.StatusOK, clerk.do(t, upload("a.png", png)).Status)
 	require.Equal(t, http.StatusOK, clerk.do(t, upload("说明.txt", []byte("情况说明\n第二行\n"))).Status)
 }
-
-func (s spoiled) String() string { return fmt.Sprintf("%s (%d %s)", s.name, s.status, s.code) }

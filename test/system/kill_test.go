@@ -19,6 +19,8 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/server/servertest"
+	"gongzhi/store/storetest"
 )
 
 // crowd works on the cases of a town until its program dies: one files, the others answer what lies before them.
@@ -50,6 +52,14 @@ type unanswered struct {
 const leftAlone = "无人办理的一件"
 
 var workers = []string{"office.qian", "office.xu", "jd01.jin", "jd02.wei", "sq0101.tao", "sq0201.xie"}
+
+// signInCrowd opens the sessions of a crowd and of the operator before anything is killed.
+func (w *town) signInCrowd(t *testing.T) {
+	t.Helper()
+	for _, login := range append(workers, "tjj.sun", "ops.bai") {
+		w.as(t, login)
+	}
+}
 
 // work returns when every member has lost the program.
 func (c *crowd) work(seed uint64) {
@@ -143,7 +153,7 @@ func (c *crowd) write(p *person, path string, body any) bool {
 	case err != nil:
 		c.unknown = append(c.unknown, unanswered{p, q})
 		return false
-	case c.over != nil && r.Status == http.StatusServiceUnavailable && chinese(r.Refusal().Detail):
+	case c.over != nil && r.Status == http.StatusServiceUnavailable && servertest.Chinese(r.Refusal().Detail):
 		c.unknown = append(c.unknown, unanswered{p, q})
 	case r.fault() != "":
 		c.failures = append(c.failures, r.fault())
@@ -187,9 +197,7 @@ func TestKilledAndStartedAgain(t *testing.T) {
 			alone = w.file(t, "tjj.sun", admission.Kind, application(leftAlone))
 		}
 		w = w.moved(p.url)
-		for _, login := range append(workers, "tjj.sun", "ops.bai") {
-			w.as(t, login)
-		}
+		w.signInCrowd(t)
 		db := openFile(t, file)
 		require.Empty(t, lost(t, db, written), "round %d: lost", round)
 		goOn(t, w)
@@ -219,8 +227,7 @@ func TestKilledAndStartedAgain(t *testing.T) {
 		require.True(t, reminded(t, w, alone, rung), rung)
 	}
 	require.NoError(t, db.Close())
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 	wholeAndRebuilt(t, dir)
 	noticesWhatIsMissing(t, dir, written)
 }
@@ -308,10 +315,7 @@ func wholeAndRebuilt(t *testing.T, dir string) {
 
 	// The control: a projection that was changed differs, and rebuilding brings back what the record says.
 	spoiled, path := copyFolder(t, dir)
-	db := openFile(t, path)
-	_, err := db.ExecContext(t.Context(), "UPDATE cases SET state = 'terminated', body = replace(body, '一件', '半件')")
-	require.NoError(t, err)
-	require.NoError(t, db.Close())
+	execOn(t, path, "UPDATE cases SET state = 'terminated', body = replace(body, '一件', '半件')")
 	require.NotEqual(t, before, dump(t, path))
 	must(t, "rebuild", "--data", spoiled)
 	require.Equal(t, before, dump(t, path))
@@ -333,7 +337,7 @@ func noticesWhatIsMissing(t *testing.T, dir string, written []acknowledged) {
 	} {
 		copied, path := copyFolder(t, dir)
 		db := openFile(t, path)
-		number := column(t, db, "SELECT case_number FROM commands WHERE id = ?", id)[0]
+		number := storetest.QueryRows(t, db, "SELECT case_number FROM commands WHERE id = ?", id)[0]
 		_, err := db.ExecContext(t.Context(), spoil, id)
 		require.NoError(t, err, spoil)
 		found := lost(t, db, written)

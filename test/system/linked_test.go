@@ -2,7 +2,6 @@ package system
 
 import (
 	"encoding/json"
-	"errors"
 	"net/http"
 	"net/url"
 	"path/filepath"
@@ -13,6 +12,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store/storetest"
 )
 
 // relatives reads the cases linked with a case, once it has two children.
@@ -55,8 +55,8 @@ func TestLinked_KilledBetween(t *testing.T) {
 	<-p.exited
 
 	db := openFile(t, filepath.Join(dir, "gongzhi.db"))
-	require.Equal(t, []string{"completed"}, column(t, db, "SELECT state FROM cases WHERE number = ?", first))
-	require.Empty(t, column(t, db, "SELECT type FROM events WHERE case_number = ? AND type = 'child.ended'", parent), "the parent does not know")
+	require.Equal(t, []string{"completed"}, storetest.QueryRows(t, db, "SELECT state FROM cases WHERE number = ?", first))
+	require.Empty(t, storetest.QueryRows(t, db, "SELECT type FROM events WHERE case_number = ? AND type = 'child.ended'", parent), "the parent does not know")
 	require.NoError(t, db.Close())
 
 	p = launch(t, nil, "linked", dir).ready(t, "http")
@@ -87,11 +87,8 @@ func TestLinked_KilledBetween(t *testing.T) {
 		w.answer(t, login, second, stage, procedure.Known, "")
 	}
 	require.Equal(t, procedure.Completed, w.look(t, second).Case.State, "its parent has ended before it")
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their forms for search.
-	db = openFile(t, filepath.Join(dir, "gongzhi.db"))
-	_, err := db.ExecContext(t.Context(), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")
-	require.NoError(t, errors.Join(err, db.Close()))
+	execOn(t, filepath.Join(dir, "gongzhi.db"), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")
 	wholeAndRebuilt(t, dir)
 }

@@ -18,6 +18,8 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/store"
+	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -25,8 +27,7 @@ import (
 func emptyCluster(t *testing.T, data string) *cluster {
 	t.Helper()
 	eng := startEngine(t, t.TempDir(), sweepsNamespace())
-	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
-	require.NoError(t, err)
+	key := filetest.Read(t, filepath.Join(data, "ballot.key"))
 	c := &cluster{engine: eng, dsn: pgtest.Schema(t)}
 	c.env = append(engineAccess(eng.Credential()), "GONGZHI_DATABASE_URL="+c.dsn, "GONGZHI_TEMPORAL_ADDRESS="+eng.HostPort(),
 		"GONGZHI_LISTEN=127.0.0.1:0", "GONGZHI_BLOB_URL=file://"+t.TempDir(), "GONGZHI_CHECKPOINT_DIR="+t.TempDir(),
@@ -57,9 +58,7 @@ func (c *cluster) move(t *testing.T, data string, succeeds bool, says string, fl
 	out := string(raw)
 	require.Equal(t, succeeds, err == nil, out)
 	require.Contains(t, out, says)
-	key, err := os.ReadFile(filepath.Join(data, "ballot.key"))
-	require.NoError(t, err)
-	require.NotContains(t, out, string(key[:16]))
+	require.NotContains(t, out, string(filetest.Read(t, filepath.Join(data, "ballot.key"))[:16]))
 	return out
 }
 
@@ -113,8 +112,7 @@ func TestMove(t *testing.T) {
 		map[string]string{"accept": "true", "answers": string(mustJSON(t, answers))}, nil), "%+v", report)
 	served := func(w *town) (all []string) {
 		for _, ask := range [][2]string{{"sq0101.jing", "/registers/rows" + register}, {"sq0101.jing", "/registers/imports" + register}, {"office.qian", "/attachments/" + file}} {
-			r := w.as(t, ask[0]).do(t, request{Method: "GET", Path: ask[1]})
-			require.Equal(t, http.StatusOK, r.Status, "%s", r)
+			r := w.as(t, ask[0]).expect(t, http.StatusOK, request{Method: "GET", Path: ask[1]})
 			all = append(all, string(r.Body))
 		}
 		return all
@@ -146,5 +144,5 @@ func TestMove(t *testing.T) {
 
 func count(t *testing.T, db *sql.DB, from string) string {
 	t.Helper()
-	return column(t, db, "SELECT count(*) FROM "+from)[0]
+	return storetest.QueryRows(t, db, "SELECT count(*) FROM "+from)[0]
 }

@@ -49,7 +49,7 @@ func (m mutant) odd() any {
 		"../../etc/passwd", "' OR 1=1 --", "%s%n%d", "${jndi:x}", "<script>", "2026-02-30", "0000-00-00", "9999-12-31", "-1-1-1", "2026-10-26",
 		"XW-ZR-2026-014", "XW-ZR-2026-014.99999999999999999999", strings.Repeat("长", 3000), strings.Repeat("x", 70_000), "\u2028", "\ufeff",
 		[]any{}, []any{nil}, []any{[]any{[]any{}}}, map[string]any{}, map[string]any{"": nil}, map[string]any{"title": map[string]any{"title": 1}},
-		repeat(200, any("0101")), repeat(60, any("x")),
+		slices.Repeat([]any{"0101"}, 200), slices.Repeat([]any{"x"}, 60),
 	})
 }
 
@@ -157,7 +157,7 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 	return map[string]func() (string, request){
 		"file":      post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
 		"urgent":    post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
-		"refuse":    post("sq0101.tao", "/cases", filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-04")))),
+		"refuse":    post("sq0101.tao", "/cases", filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-04")))),
 		"revise":    post("office.qian", "/cases", filing(revision.Kind, sampleform.Revision())),
 		"check":     post("tjj.sun", "/procedures/admission/check", map[string]any{"form": application("变异")}),
 		"draft":     post("tjj.sun", "/drafts", map[string]any{"kind": "admission", "title": "变异", "form": map[string]any{"title": "变异"}, "files": []string{}}),

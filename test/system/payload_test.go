@@ -2,16 +2,15 @@ package system
 
 import (
 	"bytes"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/test/filetest"
 )
 
 // TestPayloadKey: with a key, whoever gets the engine's file cannot read a case in it; the case itself works as ever.
@@ -28,13 +27,11 @@ func TestPayloadKey(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			p := up(t, c.env, dir, "--demo")
-			w := newTown(p.url, demo.Password)
+			p, w := startDemo(t, c.env, dir)
 			number := w.file(t, "tjj.sun", admission.Kind, application(title))
 			w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 			w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
-			code, _ := p.stop(t)
-			require.Zero(t, code)
+			p.stopCleanly(t)
 			require.Equal(t, c.readable, contains(t, dir, title), "the engine's files contain the title")
 
 			again := up(t, c.env, dir, "--demo")
@@ -44,8 +41,7 @@ func TestPayloadKey(t *testing.T) {
 			if len(c.env) == 0 {
 				return
 			}
-			code, _ = again.stop(t)
-			require.Zero(t, code)
+			again.stopCleanly(t)
 			// With another key, or none, the program does not start; with a new one before the old one everything goes on.
 			for _, env := range [][]string{{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32)}, nil} {
 				wrong := launch(t, env, "gongzhi", "up", "--data", dir, "--listen", "127.0.0.1:0", "--demo")
@@ -66,8 +62,7 @@ func contains(t *testing.T, dir, text string) bool {
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {
-		content, err := os.ReadFile(file)
-		require.NoError(t, err)
+		content := filetest.Read(t, file)
 		if bytes.Contains(content, []byte(text)) {
 			return true
 		}

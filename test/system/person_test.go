@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 	"time"
-	"unicode"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
+	"gongzhi/server/servertest"
 )
 
 // person is a client with assertions.
@@ -80,12 +80,18 @@ func (p *person) do(t *testing.T, q request) reply {
 	return r
 }
 
+// expect makes a call, and requires the status of its answer.
+func (p *person) expect(t *testing.T, status int, q request) reply {
+	t.Helper()
+	r := p.do(t, q)
+	require.Equal(t, status, r.Status, "%s %s: %s", q.Method, q.Path, r)
+	return r
+}
+
 // get reads what must be there.
 func (p *person) get(t *testing.T, path string, into any) {
 	t.Helper()
-	r := p.do(t, request{Method: "GET", Path: path})
-	require.Equal(t, http.StatusOK, r.Status, "%s: %s", path, r)
-	r.read(t, into)
+	p.expect(t, http.StatusOK, request{Method: "GET", Path: path}).read(t, into)
 }
 
 // post writes what must be taken.
@@ -121,19 +127,15 @@ func (r reply) fault() string {
 		return "a refusal as " + r.Header.Get("Content-Type") + ": " + r.String()
 	case p.Status != r.Status || p.Title == "" || !stableCode.MatchString(p.Code) || p.Type != "urn:gongzhi:"+p.Code:
 		return "a refusal without status, title, type and code: " + r.String()
-	case !chinese(p.Detail):
+	case !servertest.Chinese(p.Detail):
 		return "a refusal without a Chinese sentence: " + r.String()
 	}
 	for _, e := range p.Errors {
-		if !stableCode.MatchString(e.Code) || !chinese(e.Message) {
+		if !stableCode.MatchString(e.Code) || !servertest.Chinese(e.Message) {
 			return "a part of a refusal without code or Chinese message: " + r.String()
 		}
 	}
 	return ""
-}
-
-func chinese(s string) bool {
-	return strings.ContainsFunc(s, func(r rune) bool { return unicode.Is(unicode.Han, r) })
 }
 
 // says tells whether a refusal, or a part of it, has a code.

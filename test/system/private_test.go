@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/archive"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -36,16 +35,14 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	const phone, drafted, place = "13900000846", "13900000957", "西侧第九窗口"
 	// The SMS gateway is given the number, and the demonstration's default for it is a file in the data folder.
 	dir, env := t.TempDir(), []string{"GONGZHI_PRIVATE_DAYS=30", "GONGZHI_SMS_DIR=" + t.TempDir()}
-	p := up(t, env, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, env, dir)
 	form := map[string]any{"topic": "投诉单位或工作人员", "what": "态度差", "community": "0101", "place": place, "phone": phone}
 	r, err := stranger(p.url).FileReport(t.Context(), "xw-report", form)
 	require.NoError(t, err)
 	form["phone"] = drafted
 	w.as(t, "sq0101.tao").post(t, "/drafts", map[string]any{"kind": "xw-report", "title": drafted, "form": form}, nil)
 	reads := func(login, path string) string {
-		got := w.as(t, login).do(t, request{Method: http.MethodGet, Path: path})
-		require.Equal(t, http.StatusOK, got.Status, "%s", got)
+		got := w.as(t, login).expect(t, http.StatusOK, request{Method: http.MethodGet, Path: path})
 		return string(got.Body)
 	}
 	w.answer(t, "cy.ye", r.Number, "dispatch", procedure.Answer("refuse"), "不属于受理范围")
@@ -69,24 +66,21 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 		w.as(t, "audit.dou").get(t, "/cases/"+r.Number, &d)
 		w.jump(t, d.Case.ClosedAt.AddDate(0, 0, days))
 		require.Contains(t, reads("audit.dou", "/cases/"+r.Number+"/retention"), sentence)
-		code, _ := p.stop(t)
-		require.Zero(t, code)
+		p.stopCleanly(t)
 		for _, secret := range []string{phone, drafted} {
 			require.False(t, inFolder(t, dir, secret), secret)
 			require.NotContains(t, p.out.String(), secret)
 		}
 		require.False(t, contains(t, dir, place), "the engine has no title")
 		require.True(t, inFolder(t, dir, place), "the control: the search finds what is not private")
-		p = up(t, env, dir, "--demo")
-		w = newTown(p.url, demo.Password)
+		p, w = startDemo(t, env, dir)
 	}
 	restartAfter(32, "以后删除")
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone, "only announced")
 	restartAfter(64, "已于")
 	require.NotContains(t, reads("audit.dou", "/cases/"+r.Number), phone)
 	require.Contains(t, exported("目录.txt", false), "保密栏目：保存期满，已于")
-	code, _ := p.stop(t)
-	require.Zero(t, code)
+	p.stopCleanly(t)
 	must(t, "rebuild", "--data", dir)
 	require.Contains(t, must(t, "verify", "all", "--data", dir), "记录完整")
 }

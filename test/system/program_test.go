@@ -147,12 +147,15 @@ func (p *program) stop(t *testing.T) (code int, took time.Duration) {
 	t.Helper()
 	began := time.Now()
 	require.NoError(t, p.cmd.Process.Signal(syscall.SIGTERM))
-	select {
-	case <-p.exited:
-	case <-time.After(startLimit):
-		t.Fatalf("%s did not end on SIGTERM: %s", p.name, p.out)
-	}
-	return p.cmd.ProcessState.ExitCode(), time.Since(began)
+	code = p.ends(t)
+	return code, time.Since(began)
+}
+
+// stopCleanly stops the program, and requires the exit code 0.
+func (p *program) stopCleanly(t *testing.T) {
+	t.Helper()
+	code, _ := p.stop(t)
+	require.Zero(t, code, "%s: %s", p.name, p.out)
 }
 
 // ends waits until the program has ended by itself.

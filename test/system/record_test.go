@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	_ "modernc.org/sqlite" // the driver «sqlite»
+
+	"gongzhi/store/storetest"
 )
 
 // acknowledged is a write that was answered with success: from that moment it may never be lost.
@@ -63,48 +65,23 @@ func pending(t *testing.T, db *sql.DB) (n int) {
 	return n
 }
 
-// strings of one column.
-func column(t *testing.T, db *sql.DB, query string, args ...any) []string {
-	t.Helper()
-	rows, err := db.QueryContext(t.Context(), query, args...)
-	require.NoError(t, err)
-	defer func() { _ = rows.Close() }()
-	var out []string
-	for rows.Next() {
-		var s string
-		require.NoError(t, rows.Scan(&s))
-		out = append(out, s)
-	}
-	require.NoError(t, rows.Err())
-	return out
-}
-
 // dump writes every row of every table of a SQLite file, so that two states can be compared.
 func dump(t *testing.T, path string) string {
 	t.Helper()
 	db := openFile(t, path)
 	var all strings.Builder
-	for _, table := range column(t, db, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name") {
+	for _, table := range storetest.QueryRows(t, db, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name") {
 		if strings.HasPrefix(table, "fts_") { // the layout of an index depends on the order of its writes
 			continue
 		}
-		rows, err := db.QueryContext(t.Context(), "SELECT * FROM "+table+map[string]string{"desk_counts": " WHERE n <> 0"}[table])
-		require.NoError(t, err)
-		names, err := rows.Columns()
-		require.NoError(t, err)
+		_, rows := storetest.ScanRows(t, db, "SELECT * FROM "+table+map[string]string{"desk_counts": " WHERE n <> 0"}[table])
 		var lines []string
-		for rows.Next() {
-			values, targets := make([]any, len(names)), make([]any, len(names))
-			for i := range values {
-				targets[i] = &values[i]
-			}
-			require.NoError(t, rows.Scan(targets...))
+		for _, values := range rows {
 			for i, v := range values {
 				values[i] = ordered(v)
 			}
 			lines = append(lines, fmt.Sprintf("%s %v", table, values))
 		}
-		require.NoError(t, rows.Err())
 		slices.Sort(lines)
 		all.WriteString(strings.Join(append(lines, ""), "\n"))
 	}

@@ -1,7 +1,6 @@
 package system
 
 import (
-	"database/sql"
 	"errors"
 	"net/http"
 	"os"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -42,9 +40,8 @@ func copyEngine(t *testing.T, from, to string) {
 
 func execOn(t *testing.T, file, statement string, args ...any) {
 	t.Helper()
-	db, err := sql.Open("sqlite", "file:"+filepath.ToSlash(file))
-	require.NoError(t, err)
-	_, err = db.ExecContext(t.Context(), statement, args...)
+	db := openFile(t, file)
+	_, err := db.ExecContext(t.Context(), statement, args...)
 	require.NoError(t, errors.Join(err, db.Close()))
 }
 
@@ -65,8 +62,7 @@ func refusesToStart(t *testing.T, data, why string) {
 func TestAnEngineOfAnotherTime(t *testing.T) {
 	t.Parallel()
 	data, older := t.TempDir(), t.TempDir()
-	p := up(t, nil, data, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, data)
 	file := func(title string) string {
 		number := w.file(t, "tjj.sun", admission.Kind, application(title, "0101"))
 		w.task(t, number, "formal-review", "office.qian")
@@ -75,8 +71,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
 	p.stop(t)
 	copyEngine(t, data, older)
-	p = up(t, nil, data, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, data)
 	w.answer(t, "office.qian", answered, "formal-review", procedure.Accept, "")
 	w.answer(t, "office.qian", damaged, "formal-review", procedure.Accept, "")
 	w.onCase(t, "tjj.sun", withdrawn, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
@@ -90,8 +85,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
-	p = up(t, nil, data, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, data)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
 	w.jump(t, w.now(t).Add(time.Hour))
 	mended := map[string]bool{}
@@ -124,8 +118,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		require.Regexp(t, "共 3 件：0 件本来就一致，2 件.*重建，1 件不能重建", out)
 	}
 	require.Contains(t, must(t, "recover", "--data", data, untouched, answered), "2 件本来就一致")
-	p = up(t, nil, data, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, data)
 	require.Equal(t, recorded, w.events(t, answered))
 	w.answer(t, "sq0101.tao", answered, "community-hearing", procedure.Agree, "")
 	w.task(t, answered, "joint-review", "czj.zhang")

@@ -69,8 +69,7 @@ func keep(t *testing.T, name, release string) {
 	dir := t.TempDir()
 	data := filepath.Join(dir, "data")
 	receiver := newReceiver(t)
-	p := up(t, receiver.settings(), data, "--demo", "--metrics", "127.0.0.1:0")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, receiver.settings(), data, "--metrics", "127.0.0.1:0")
 	w.script = releasedStories()
 	k := w.live(t, dir)
 	morning := keptOn.Start().Add(9 * time.Hour)
@@ -102,13 +101,9 @@ func keep(t *testing.T, name, release string) {
 
 	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told that it is ten years ago,
 	// and sleep until they are told otherwise. Somebody must have been in office then, to see that they do.
-	posts := openFile(t, filepath.Join(data, "gongzhi.db"))
-	_, err := posts.ExecContext(t.Context(), "UPDATE posts SET from_day = '2010-01-01' WHERE user_id = 'ops.bai'")
-	require.NoError(t, err)
-	require.NoError(t, posts.Close())
+	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE posts SET from_day = '2010-01-01' WHERE user_id = 'ops.bai'")
 	setTime(t, data, k.At.AddDate(-10, 0, 0))
-	p = up(t, nil, data, "--demo")
-	w = newTown(p.url, demo.Password) // the sessions of the others begin in the future
+	p, w = startDemo(t, nil, data) // the sessions of the others begin in the future
 	for number, length := range lengths {
 		eventually(t, number+" sleeps", settleLimit, func() bool { return w.inside(t, number).Events >= length+4 })
 	}
@@ -174,8 +169,7 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 	resident := stranger(w.base)
 	resident.get(t, "/public/polls/"+passed, &public)
 	for name, path := range map[string]string{"export.ndjson": "/export", "receipt.json": "/receipts/" + last.Tracker} {
-		r := resident.do(t, request{Method: "GET", Path: "/public/polls/" + passed + path})
-		require.Equal(t, http.StatusOK, r.Status, "%s", r)
+		r := resident.expect(t, http.StatusOK, request{Method: "GET", Path: "/public/polls/" + passed + path})
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), r.Body, 0o644))
 	}
 

@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/test/filetest"
 )
 
 // TestReleasedDataGoesOn opens a folder that the program of each release has left, as whoever updates does: every record is whole, what
@@ -69,8 +70,7 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 
 	data := filepath.Join(dir, "data")
 	named := func() int { // people on a roll, in the file of the database
-		file, err := os.ReadFile(filepath.Join(data, "gongzhi.db"))
-		require.NoError(t, err)
+		file := filetest.Read(t, filepath.Join(data, "gongzhi.db"))
 		return bytes.Count(file, []byte(demo.TingyuRoll()[0].Owners[0].Name))
 	}
 	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0, "the control: that release alone stored rolls unencrypted")
@@ -83,24 +83,47 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	}
 	prepare(data)
 	receiver := newReceiver(t)
-	p := up(t, receiver.settings(), data, "--demo", "--metrics", "127.0.0.1:0")
-	w := newTown(p.url, demo.Password)
-	w.script = releasedStories()
-	w.script.resume(k.Stories, k.At)
+	p, w := startDemo(t, receiver.settings(), data, "--metrics", "127.0.0.1:0")
 	var numbers []string
 	for _, c := range w.allCases(t) {
 		numbers = append(numbers, c.Number)
-		var v record.Verification
-		w.as(t, "audit.dou").get(t, "/cases/"+c.Number+"/verify", &v)
-		require.True(t, v.Whole(), "%+v", v)
+		w.requireWhole(t, c.Number)
 	}
 	require.Subset(t, numbers, slices.Collect(maps.Values(k.Cases)))
 	countsMatchLists(t, w)
 
-	// Each procedure takes its next step.
 	if k.Hotline != nil {
 		k.Hotline.finishReport(t, w, k.Cases["report"], receiver)
 	}
+	w.continueReleased(t, k)
+
+	var gone []string
+	eventually(t, "every metric that was offered is shown", settleLimit, func() bool {
+		gone = missing(readLines(t, filepath.Join(release, offeredMeasures)), measures(t, p))
+		t.Log(gone)
+		return len(gone) == 0
+	})
+	p.stopCleanly(t)
+	require.Zero(t, named())
+	for _, text := range private {
+		require.False(t, inFolder(t, data, text), text)
+	}
+	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
+	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
+	// Rows from before are searched as they were written, and do not say in which post a case was filed or when admitted work starts;
+	// otherwise they are what the record makes of them today.
+	rows := func() string {
+		return addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
+	}
+	before := rows()
+	must(t, "rebuild", "--data", data)
+	require.Equal(t, before, rows(), "rebuilding changed something")
+}
+
+// continueReleased has each running case of a release take its next steps, and plays the stories to their ends.
+func (w *town) continueReleased(t *testing.T, k kept) {
+	w.script = releasedStories()
+	w.script.resume(k.Stories, k.At)
 	for _, login := range []string{"czj.zhang", "sfj.kong", "jw.cao"} {
 		w.answer(t, login, k.Cases["joint-review"], "joint-review", procedure.Agree, "")
 	}
@@ -130,43 +153,17 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	w.pass(t, vote, "voting")
 	w.settle(t, vote)
 	w.script.play(t, w, k.At.AddDate(1, 0, 0))
-	export := stranger(w.base).do(t, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
-	require.Equal(t, http.StatusOK, export.Status)
-	file := filepath.Join(dir, "today.ndjson")
+	export := stranger(w.base).expect(t, http.StatusOK, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
+	file := filepath.Join(t.TempDir(), "export.ndjson")
 	require.NoError(t, os.WriteFile(file, export.Body, 0o644))
 	require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
-
-	var gone []string
-	eventually(t, "every metric that was offered is shown", settleLimit, func() bool {
-		gone = missing(readLines(t, filepath.Join(release, offeredMeasures)), measures(t, p))
-		t.Log(gone)
-		return len(gone) == 0
-	})
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
-	require.Zero(t, named())
-	for _, text := range private {
-		require.False(t, inFolder(t, data, text), text)
-	}
-	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
-	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
-	// Rows from before are searched as they were written, and do not say in which post a case was filed or when admitted work starts;
-	// otherwise they are what the record makes of them today.
-	rows := func() string {
-		return addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
-	}
-	before := rows()
-	must(t, "rebuild", "--data", data)
-	require.Equal(t, before, rows(), "rebuilding changed something")
 }
 
 // openKept unpacks what a release has left. Its folder data has the time at which it was kept.
 func openKept(t *testing.T, archive string) (dir string, k kept) {
 	t.Helper()
 	dir = unpack(t, archive)
-	raw, err := os.ReadFile(filepath.Join(dir, "kept.json"))
-	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(raw, &k))
+	require.NoError(t, json.Unmarshal(filetest.Read(t, filepath.Join(dir, "kept.json")), &k))
 	setTime(t, filepath.Join(dir, "data"), k.At)
 	return dir, k
 }

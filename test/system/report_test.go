@@ -1,10 +1,8 @@
 package system
 
 import (
-	"archive/zip"
 	"bytes"
 	"fmt"
-	"io"
 	"net/http"
 	"testing"
 	"time"
@@ -13,8 +11,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
-	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/test/filetest"
 )
 
 // TestTheAccusedNeverSeesWhoReported: a complaint is given to the very street that it is about, and the program is killed on the way. A
@@ -23,8 +21,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	t.Parallel()
 	const phone = "13900000731"
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, dir)
 	report := func(form map[string]any) apiclient.ReportReceipt {
 		form["what"], form["community"], form["place"], form["phone"] = "请处理", "0101", "服务大厅", phone
 		r, err := stranger(p.url).FileReport(t.Context(), "xw-report", form)
@@ -52,15 +49,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 			"/tasks", "/tasks/" + open(number).ID, "/me/messages", "/cases?text=" + phone} {
 			all += string(c.do(t, request{Method: http.MethodGet, Path: path}).Body)
 		}
-		file := c.do(t, request{Method: http.MethodPost, Path: "/cases/" + number + "/archive.zip", Body: map[string]any{}}).Body
-		if archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file))); err == nil {
-			for _, f := range archive.File {
-				r, err := f.Open()
-				require.NoError(t, err)
-				content, err := io.ReadAll(r)
-				require.NoError(t, err)
-				all += string(content)
-			}
+		archive := c.do(t, request{Method: http.MethodPost, Path: "/cases/" + number + "/archive.zip", Body: map[string]any{}})
+		if archive.Status == http.StatusOK {
+			all += fmt.Sprint(filetest.Unzip(t, archive.Body))
 		}
 		return all
 	}
@@ -94,8 +85,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 
 	says("cy.ye", complaint.Number, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
 	p.kill()
-	p = up(t, nil, dir, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, dir)
 	says("jd01.jin", complaint.Number, map[string]any{"answer": "sign"})
 	for login, sees := range map[string]bool{"jd01.jin": false, "sq0101.tao": false, "ops.bai": false, "admin.shui": false, "cy.ye": true, "audit.dou": true} {
 		require.Equal(t, sees, bytes.Contains([]byte(reads(login, complaint.Number)), []byte(phone)), login)

@@ -101,10 +101,7 @@ func (h hotline) fileReport(t *testing.T, w *town) string {
 // renewTokens keeps the tokens of a stopped program valid: they expire by the machine's clock.
 func renewTokens(t *testing.T, data string) {
 	t.Helper()
-	db := openFile(t, filepath.Join(data, "gongzhi.db"))
-	_, err := db.ExecContext(t.Context(), "UPDATE service_tokens SET expires = $1", time.Now().AddDate(0, 0, 90).UnixMicro())
-	require.NoError(t, err)
-	require.NoError(t, db.Close())
+	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE service_tokens SET expires = $1", time.Now().AddDate(0, 0, 90).UnixMicro())
 }
 
 // finishReport ends the report that the hotline filed with a release. The release's token must still read the feed, and its secret must

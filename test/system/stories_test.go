@@ -1,6 +1,7 @@
 package system
 
 import (
+	"encoding/json"
 	"net/http"
 	"slices"
 	"testing"
@@ -23,7 +24,7 @@ import (
 func urgent(t *testing.T, title string) admission.Form {
 	t.Helper()
 	f := application(title, "0101", "0201")
-	f.Start, f.End = date(t, "2026-09-08"), date(t, "2026-10-30")
+	f.Start, f.End = civil("2026-09-08"), civil("2026-10-30")
 	f.Urgent, f.Declaration = true, "云政发〔2026〕9 号（示例）"
 	return f
 }
@@ -112,7 +113,7 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	var receipt procedure.Issued
 	for _, e := range w.events(t, number) {
 		if e.Type == procedure.ReceiptIssued {
-			require.NoError(t, jsonInto(e.Data, &receipt))
+			require.NoError(t, json.Unmarshal(e.Data, &receipt))
 		}
 	}
 	require.Equal(t, number, receipt.Receipt)
@@ -130,7 +131,7 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	// A department refuses nothing, and nobody can be refused for a day that has not come.
 	r = w.as(t, "swj.zhou").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, map[string]any{"matter": "x"})})
 	require.Equal(t, http.StatusForbidden, r.Status, "%s", r)
-	r = w.as(t, "sq0101.tao").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", date(t, "2026-09-30")))})
+	r = w.as(t, "sq0101.tao").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-30")))})
 	require.True(t, r.says("refusal.future"), "%s", r)
 }
 

@@ -105,6 +105,5 @@ func testStreamReachesThoseWhoMaySee(t *testing.T, w *town) {
 	eventually(t, "what was missed is sent again", settleLimit, func() bool { return back.saw(first) })
 
 	// Without a session there is no stream; and it ends with the session.
-	r := stranger(w.base).do(t, request{Method: "GET", Path: "/stream"})
-	require.Equal(t, http.StatusUnauthorized, r.Status)
+	stranger(w.base).expect(t, http.StatusUnauthorized, request{Method: "GET", Path: "/stream"})
 }

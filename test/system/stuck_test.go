@@ -1,7 +1,6 @@
 package system
 
 import (
-	"database/sql"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -11,9 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	_ "modernc.org/sqlite"
 
-	"gongzhi/internal/demo"
 	"gongzhi/internal/ops"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/server/admin"
@@ -23,12 +20,7 @@ import (
 // stuck has the detectors look, and returns what is on the list of a kind.
 func (w *town) stuck(t *testing.T, kind ops.Kind) []opsapi.IncidentView {
 	t.Helper()
-	var swept opsapi.Swept
-	w.as(t, "ops.bai").post(t, "/incidents/sweep", map[string]any{}, &swept)
-	require.True(t, swept.Done)
-	var page record.Page[opsapi.IncidentView]
-	w.as(t, "ops.bai").get(t, "/incidents?limit=200&kind="+string(kind), &page)
-	return page.Items
+	return w.incidents(t, "kind="+string(kind))
 }
 
 // only is the one incident of a kind.
@@ -80,8 +72,7 @@ func (w *town) abandon(t *testing.T, i opsapi.IncidentView) (r opsapi.RemedyResu
 func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	_, w := startDemo(t, nil, dir)
 	number := w.file(t, "tjj.sun", admission.Kind, application("卡住", "0101"))
 	review := w.task(t, number, "formal-review", "office.qian")
 	require.Empty(t, w.stuck(t, ""))
@@ -118,12 +109,8 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	require.Equal(t, "sq0101.jing", w.byID(t, number, hearing.ID).Holder.User)
 
 	// Engine and record disagree: the row that the pages read is lost. The record itself is whole.
-	db, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(dir, "gongzhi.db"))+"?_pragma=busy_timeout(10000)")
-	require.NoError(t, err)
 	before := w.look(t, number)
-	_, err = db.ExecContext(t.Context(), "DELETE FROM cases WHERE number = ?", number)
-	require.NoError(t, err)
-	require.NoError(t, db.Close())
+	execOn(t, filepath.Join(dir, "gongzhi.db"), "DELETE FROM cases WHERE number = ?", number)
 	lost := w.waitForIncident(t, ops.Disagree, settleLimit) // what the engine lists may be a little behind
 	require.Contains(t, lost.Sentence.Text, "记录显示没有这件办件")
 	r = w.remedy(t, lost, map[string]any{"remedy": "reconcile", "cases": []string{number}})
@@ -151,7 +138,5 @@ func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	require.Equal(t, before, w.events(t, number))
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.task(t, number, "street-hearing", "jd01.jin")
-	var v record.Verification
-	w.as(t, "audit.dou").get(t, "/cases/"+number+"/verify", &v)
-	require.True(t, v.Whole(), "%+v", v)
+	w.requireWhole(t, number)
 }

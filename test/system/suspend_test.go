@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/demo"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/server/opsapi"
@@ -18,8 +17,7 @@ import (
 func TestASuspendedCaseIsKilled(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	p := up(t, nil, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, dir)
 	number := w.file(t, "tjj.sun", admission.Kind, application("挂起的一件", "0101"))
 	beside := w.file(t, "tjj.sun", admission.Kind, application("没有挂起的一件", "0101"))
 	task := w.task(t, number, "formal-review", "office.qian")
@@ -29,8 +27,7 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	require.NotNil(t, suspended.Case.Suspended)
 	p.kill()
 
-	p = up(t, nil, dir, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, dir)
 	require.Equal(t, suspended.Case.Suspended, w.look(t, number).Case.Suspended)
 	refused := w.as(t, "office.qian").do(t, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
 	require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
@@ -49,8 +46,7 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	require.LessOrEqual(t, w.inside(t, number).Events, length+4, "one signal, and the workflow task that took notice")
 	p.kill()
 
-	p = up(t, nil, dir, "--demo")
-	w = w.moved(p.url)
+	p, w = w.restart(t, dir)
 	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{"action": procedure.ActContinue, "opinion": "核查完毕，没有加码"})
 	again := w.look(t, number)
 	require.Nil(t, again.Case.Suspended)
@@ -59,8 +55,7 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	w.jump(t, moment(t, "2026-09-24 10:00"))
 	eventually(t, "the reminders that were put off", settleLimit, func() bool { return reminded(t, w, number, procedure.RungEscalate) })
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 	wholeAndRebuilt(t, dir)
 }
 

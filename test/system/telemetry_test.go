@@ -8,7 +8,6 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -35,6 +34,7 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/workflows"
 )
@@ -201,9 +201,7 @@ func TestWhatIsWatchedExists(t *testing.T) {
 		missing = nil
 		names := scrape(t, at+"/metrics")
 		for file, read := range files {
-			content, err := os.ReadFile(filepath.Join("..", "..", "deploy", filepath.FromSlash(file)))
-			require.NoError(t, err)
-			for title, expression := range read(t, content) {
+			for title, expression := range read(t, filetest.Read(t, filepath.Join("..", "..", "deploy", filepath.FromSlash(file)))) {
 				for _, u := range unknown(expression, names) {
 					missing = append(missing, file+" «"+title+"»: "+u)
 				}

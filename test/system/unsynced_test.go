@@ -35,8 +35,7 @@ func TestADiskThatDoesNotSync(t *testing.T) {
 func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) request) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
-	p := up(t, nil, dir, "--demo")
-	w := newTown(p.url, demo.Password)
+	p, w := startDemo(t, nil, dir)
 	q := prepare(w)
 	q.Method, q.Key = "POST", crand.Text()
 	who := w.as(t, login)
@@ -44,8 +43,7 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; a restart would not find it
 	require.NoError(t, errors.Join(os.Rename(log, log+".aside"), os.Mkdir(log, 0o700)))
 	for range 2 { // the engine has written it by the second time
-		got := who.do(t, q)
-		require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
+		who.expect(t, http.StatusAccepted, q)
 	}
 	require.Equal(t, record.CommandPending, state(t, who, q.Key).State, "the record is ahead of the engine's disk")
 	require.Contains(t, p.out.String(), "the disk has not taken")
@@ -62,7 +60,5 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	}
 	who.get(t, "/commands/"+q.Key, &done)
 	require.Equal(t, record.CommandDone, done.State)
-	var v record.Verification
-	w.as(t, "audit.dou").get(t, "/cases/"+done.Case+"/verify", &v)
-	require.True(t, v.Whole(), "%+v", v)
+	w.requireWhole(t, done.Case)
 }

@@ -3,8 +3,7 @@ package system
 import (
 	"context"
 	crand "crypto/rand"
-	pollstore "gongzhi/internal/features/polls/store"
-	"net/url"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -14,8 +13,10 @@ import (
 
 	"gongzhi/internal/demo"
 	"gongzhi/internal/features/polls/ballot"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/rules"
 	"gongzhi/store"
+	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -35,12 +36,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 	b := &box{server: pgtest.Private(t), number: "XW-BJ-2026-001"}
 	dsn := b.server.Schema(t)
 	if unsafe {
-		u, err := url.Parse(dsn)
-		require.NoError(t, err)
-		q := u.Query()
-		q.Set("synchronous_commit", "off")
-		u.RawQuery = q.Encode()
-		dsn = u.String()
+		dsn = storetest.With(t, dsn, "synchronous_commit", "off")
 	}
 	ctx := t.Context()
 	require.NoError(t, store.Migrate(ctx, dsn))
@@ -140,17 +136,11 @@ func (b *box) lost(t *testing.T, list []*attempt) (missing []*attempt) {
 func (b *box) answers(t *testing.T) {
 	t.Helper()
 	eventually(t, "the store has found PostgreSQL again", sweepLimit, func() bool {
-		var failed atomic.Int64
-		var wait sync.WaitGroup
-		for range 64 {
-			wait.Go(func() {
-				if _, err := b.store.Poll(t.Context(), b.number); err != nil {
-					failed.Add(1)
-				}
-			})
-		}
-		wait.Wait()
-		return failed.Load() == 0
+		errs := storetest.Race(64, func(int) error {
+			_, err := b.store.Poll(t.Context(), b.number)
+			return err
+		})
+		return errors.Join(errs...) == nil
 	})
 }
 

@@ -29,8 +29,7 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	dir := t.TempDir()
 	p := up(t, nil, dir, "--demo")
 	t.Log(must(t, "demo", "consent", "--url", p.url))
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 
 	c := dialEngine(t, startEngine(t, dir, nil))
 	length := func(number string) (n int) {
@@ -62,8 +61,7 @@ func TestElectionsOfTheDemonstration(t *testing.T) {
 	require.Contains(t, diary, "委员应选 1 人：示例-范亮当选")
 	require.Contains(t, diary, "灯塔社区：参加投票的人数没有达到规定")
 	require.Contains(t, diary, "✓ 灯塔社区：新一届居民委员会已产生")
-	code, _ := p.stop(t)
-	require.Zero(t, code, "%s", p.out)
+	p.stopCleanly(t)
 }
 
 // given is a receipt that a voter holds.

@@ -447,6 +447,9 @@ func transcriptLine(e procedure.Event) string {
 	case procedure.ListPublished:
 		p := payload[procedure.Published](e)
 		return fmt.Sprintf("清单 %s %s", p.Version, p.Why)
+	case procedure.NoticePosted:
+		p := payload[procedure.Posted](e)
+		return fmt.Sprintf("公告 %s %s", p.What, p.Title)
 	case procedure.CaseCopied:
 		return "抄送 " + payload[procedure.Copied](e).To.Title()
 	case procedure.CasePhased:
@@ -456,7 +459,7 @@ func transcriptLine(e procedure.Event) string {
 	case procedure.ChildOpened, procedure.ChildRefused, procedure.ChildEnded, procedure.AmendmentOpened:
 		text, _ := e.Text()
 		return text
-	case procedure.StageEntered, procedure.ClockStopped, procedure.NoticePosted, procedure.WaitOpened, procedure.WaitClosed:
+	case procedure.StageEntered, procedure.ClockStopped, procedure.WaitOpened, procedure.WaitClosed:
 		return ""
 	}
 	return string(e.Type) + " " + e.Actor.Title()

@@ -3,10 +3,6 @@ package workflows
 import (
 	"encoding/json"
 	"slices"
-	"strings"
-	"testing"
-
-	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -383,28 +379,4 @@ func purchaseScripts() []script {
 			}}
 		}),
 	)
-}
-
-// The transcripts do not show notices, so this test lists those of each scenario, in order.
-func TestPurchase_PublishesItsNotices(t *testing.T) {
-	t.Parallel()
-	published := map[string]string{
-		"purchase":            "need intent start result-1 contract accepted accepted accepted",
-		"purchase-void":       "need intent start void start change void",
-		"purchase-held":       "need intent start result-1 result-2 result-3 contract void",
-		"purchase-changed":    "need start void intent start result-1 contract void",
-		"purchase-terminated": "need intent start result-1 contract accepted accepted contract_change terminated",
-		"purchase-corrected":  "need intent start result-1 contract accepted corrected accepted accepted",
-	}
-	for name, want := range published {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			c := perform(t, scriptNamed(t, name))
-			var got []string
-			for _, p := range all[procedure.Posted](c, procedure.NoticePosted) {
-				got = append(got, p.What)
-			}
-			require.Equal(t, want, strings.Join(got, " "))
-		})
-	}
 }

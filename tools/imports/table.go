@@ -174,7 +174,7 @@ var Table = []Rule{
 	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/features/purchases/papers", "internal/features/purchases/placement", "internal/features/purchases/bidding", "internal/features/purchases/committee", "internal/features/purchases/contracts", "internal/notify", "internal/personal"}), Never: []string{temporal, gorm}},
 	// The papers of a small purchase read only the record of its case.
 	{Folder: "internal/features/purchases/smallpapers", Ours: join(pure, []string{"internal/document", "internal/features/purchases/contracts", "internal/record"}), Never: join(frameworks, effects)},
-	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},
+	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/apiclient", "internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},
 
 	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},

@@ -147,3 +147,17 @@ func (k *clock) fromDatabase(t time.Time) time.Time {
 	}
 	return k.Mapping().Case(t)
 }
+
+// demoClock is the clock as the API moves it. With each jump it does the periodic work that would have run in the skipped time.
+type demoClock struct{ *services }
+
+// Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods.
+func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
+	if c.notifier != nil {
+		if _, err := c.notifier.FanOutMessages(ctx); err != nil {
+			return procedure.Clock{}, err
+		}
+	}
+	defer c.eraseOnce(ctx)
+	return c.caseClock.Jump(ctx, to)
+}

@@ -10,7 +10,6 @@ import (
 
 	"gongzhi/internal/module"
 	"gongzhi/internal/personal"
-	"gongzhi/procedure"
 )
 
 // periods are how long the people on rolls and the private fields of forms are kept. The least ones are ours: whoever writes 6 for six years loses nothing.
@@ -41,15 +40,4 @@ func (c *services) eraseOnce(ctx context.Context) {
 	if err != nil && ctx.Err() == nil {
 		c.log.Error("people on rolls are not erased", "error", err)
 	}
-}
-
-// erasingClock is the demo's clock. It applies the retention periods after each jump, without waiting for clearEvery.
-type erasingClock struct {
-	*clock
-	erase func(context.Context)
-}
-
-func (k erasingClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
-	defer k.erase(ctx)
-	return k.clock.Jump(ctx, to)
 }

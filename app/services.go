@@ -9,6 +9,7 @@ import (
 
 	"go.temporal.io/sdk/client"
 
+	"gongzhi/activities"
 	"gongzhi/internal/access"
 	"gongzhi/internal/calls"
 	"gongzhi/internal/cases"
@@ -30,12 +31,13 @@ import (
 
 // services is what the modules are built from, and once assemble has run, the modules.
 type services struct {
-	cfg     Config
-	demo    *Demo
-	log     *slog.Logger
-	clock   platformclock.Clock
-	proxies rest.Proxies
-	site    rest.Site
+	notifier *activities.Notifier // nil in a program without a worker
+	cfg      Config
+	demo     *Demo
+	log      *slog.Logger
+	clock    platformclock.Clock
+	proxies  rest.Proxies
+	site     rest.Site
 
 	store     *store.Store
 	reader    reads
@@ -145,7 +147,7 @@ func (a *App) api(c *services) (*server.Server, error) {
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}
 	if c.demo != nil {
-		o.DemoClock, o.DemoFaults = erasingClock{c.caseClock, c.eraseOnce}, a.faults
+		o.DemoClock, o.DemoFaults = demoClock{c}, a.faults
 	}
 	return server.New(o)
 }

@@ -45,6 +45,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	if built.workplace != nil {
 		notifier.Senders[notify.Workplace] = built.workplace
 	}
+	built.notifier = notifier
 	messagesDue := func(ctx context.Context) (bool, error) {
 		f, err := notifier.FanOutMessages(ctx)
 		return f.More || f.Due, err

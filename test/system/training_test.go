@@ -2,6 +2,7 @@ package system
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 )
 
 func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
@@ -60,4 +63,20 @@ func TestATrainingDistrictBeginsNow(t *testing.T) {
 	p := up(t, nil, t.TempDir(), "--demo", "--empty")
 	p.stop(t)
 	require.Regexp(t, "培训的时间是 ("+before.String()+"|"+calendar.DateOf(time.Now()).String()+")", p.out.String())
+}
+
+func TestAJumpDeliversTheRemindersThatItMakesOutdated(t *testing.T) {
+	t.Parallel()
+	_, w := demonstration(t)
+	number := w.file(t, "tjj.sun", admission.Kind, application("协助网点登记"))
+	due := *w.task(t, number, "formal-review", "office.qian").Due
+	w.jump(t, due.Add(-time.Hour))
+	eventually(t, "the last day's reminder is recorded", settleLimit, func() bool {
+		return slices.ContainsFunc(w.events(t, number), func(e procedure.Event) bool { return strings.Contains(string(e.Data), `"rung":"due"`) })
+	})
+	w.jump(t, due.Add(time.Hour))
+
+	var messages record.Page[struct{ Kind string }]
+	w.as(t, "office.qian").get(t, "/me/messages", &messages)
+	require.Contains(t, messages.Items, struct{ Kind string }{"due"})
 }

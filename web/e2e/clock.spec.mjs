@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { enter, serving, told } from "./browser.mjs";
+import { Play, sample } from "./play.mjs";
 
 const at = serving();
 
@@ -27,6 +28,16 @@ it("stops on the way to a mistyped year", () =>
     await page.getByRole("textbox", { name: "快进到哪一天" }).fill("2027-09-14");
     await page.getByRole("button", { name: "快进 366 天" }).click();
     await page.getByRole("button", { name: "停止快进" }).click();
-    await page.getByRole("button", { name: /^快进到下一个期限/ }).waitFor();
+    await page.getByRole("button", { name: /^快进一天/ }).waitFor();
     assert.match(await page.locator(".demo-time").innerText(), /演练 (9|10)月/);
+  }));
+
+it("goes to the morning after the next deadline", () =>
+  at.visit("wide", async (page) => {
+    const play = new Play(at.url);
+    await play.ask("tjj.sun", "POST", "/cases", { kind: "admission", form: { ...sample, start: "2027-01-11", end: "2027-01-29" } });
+    await enter(page, "office.qian");
+    await page.reload(); // the page knows the new deadline at once
+    await page.getByRole("button", { name: /^快进到下一个期限/ }).click();
+    await told(page, "09:05");
   }));

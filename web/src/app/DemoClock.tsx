@@ -1,7 +1,7 @@
 import { StepForwardOutlined } from "@ant-design/icons";
 import { Button, Input, Popover, Tooltip } from "antd";
 import { useState } from "react";
-import { type Day, dayOf, daysBetween, moment } from "../lib/dates";
+import { addDays, type Day, dayOf, daysBetween, moment } from "../lib/dates";
 import { nextMorningDay, useFastForward } from "./fastForward";
 import { useClock, useNow } from "./now";
 
@@ -15,13 +15,14 @@ export function DemoClock() {
     return null;
   }
   const next = clock.next;
-  const why = next ? `下一个：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "没有等待到期的期限；点左边的时间，可以选一天快进";
+  const why = next ? `下一个：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "没有等待到期的期限";
+  const label = next ? "快进到下一个期限" : "快进一天";
   const choose = (day: Day) => {
     setChoosing(false);
     forward.start(day);
   };
   return (
-    <section className="demo-clock" aria-label="演示时间">
+    <section className="demo-clock" aria-label="演练时间">
       <Popover
         trigger="click"
         title="快进到哪一天"
@@ -35,19 +36,19 @@ export function DemoClock() {
         </button>
       </Popover>
       {forward.running ? (
-        <Button size="small" onClick={forward.stop}>
-          停止快进
+        <Button size="small" onClick={forward.stop} aria-label="停止快进">
+          <span className="demo-long">停止快进</span>
+          <span className="demo-short">停止</span>
         </Button>
       ) : (
         <Tooltip title={why} onOpenChange={(open) => open && refetch()}>
           <Button
             size="small"
             icon={<StepForwardOutlined aria-hidden />}
-            disabled={!next}
-            onClick={() => forward.start(undefined)}
-            aria-label={`快进到下一个期限。${why}`}
+            onClick={() => forward.start(next ? undefined : addDays(dayOf(now), 1))}
+            aria-label={`${label}。${why}`}
           >
-            <span className="demo-long">快进到下一个期限</span>
+            <span className="demo-long">{label}</span>
             <span className="demo-short">快进</span>
           </Button>
         </Tooltip>
@@ -69,7 +70,15 @@ function DayForm({ now, onChoose }: { now: Date; onChoose: (day: Day) => void })
         onChoose(day);
       }}
     >
-      <Input type="date" aria-label="快进到哪一天" required min={first} value={day} onChange={(event) => setDay(event.target.value)} />
+      <Input
+        type="date"
+        aria-label="快进到哪一天"
+        required
+        min={first}
+        max={addDays(first, 400)}
+        value={day}
+        onChange={(event) => setDay(event.target.value)}
+      />
       <span className="muted">所有人的时间一起到这天上午，不能退回。</span>
       <Button type="primary" htmlType="submit">
         {days > 0 ? `快进 ${days} 天` : "快进"}

@@ -4,7 +4,7 @@ import { useRef } from "react";
 import { api, data, once } from "../api/client";
 import { ApiError, errorMessage } from "../api/errors";
 import { keys } from "../api/keys";
-import { addDays, type Day, dayOf, moment } from "../lib/dates";
+import { addDays, clockTime, type Day, dayOf, moment } from "../lib/dates";
 
 /** The morning of a day, just after its reminders have been sent. */
 export function morningOf(day: Day): string {
@@ -24,6 +24,11 @@ export function stopsUntil(now: string, target: string): string[] {
     stops.push(morningOf(day));
   }
   return [...stops, target];
+}
+
+/** Where the clock stops for a deadline. One that passes at midnight is met on the next morning, when people are at work. */
+export function stopFor(deadline: string): string {
+  return clockTime(deadline) === "00:00" ? morningOf(dayOf(deadline)) : deadline;
 }
 
 /** How long the cases get to act on each stop, in milliseconds. */
@@ -50,7 +55,7 @@ export function useFastForward() {
     mutationFn: async (day?: Day) => {
       stopped.current = false;
       const clock = await data(api.GET("/api/v1/clock"));
-      const target = day ? morningOf(day) : clock.next?.at;
+      const target = day ? morningOf(day) : clock.next && stopFor(clock.next.at);
       for (const stop of target ? stopsUntil(clock.now, target) : []) {
         if (stopped.current) {
           break;

@@ -49,7 +49,7 @@ export function DemoClock() {
             aria-label={`${label}。${why}`}
           >
             <span className="demo-long">{label}</span>
-            <span className="demo-short">快进</span>
+            <span className="demo-short">{next ? "期限" : "一天"}</span>
           </Button>
         </Tooltip>
       )}

@@ -18,7 +18,12 @@ func demoCommand() *cobra.Command {
 	var base string
 	c := &cobra.Command{Use: "demo", Short: "在运行中的演示里演一遍"}
 	c.PersistentFlags().StringVar(&base, "url", "http://127.0.0.1:8080", "运行中的 gongzhi up --demo 的地址")
-	c.PersistentPreRunE = func(c *cobra.Command, _ []string) error { return requireDemoAccounts(c.Context(), base) }
+	c.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
+		if c.HasSubCommands() { // it only prints its help
+			return nil
+		}
+		return requireDemoAccounts(c.Context(), base)
+	}
 	var to string
 	jump := &cobra.Command{Use: "jump", Short: "把演示时间快进到下一个期限", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -225,6 +225,8 @@ func (p *Notifier) parcel(d notify.Delivery) notify.Parcel {
 func (p *Notifier) linkOf(d notify.Delivery) string {
 	switch {
 	case p.PublicURL == "":
+	case d.Message.Page != "":
+		return p.PublicURL + d.Message.Page
 	case d.Kind == notify.TermEnds:
 		return p.PublicURL + "/elections"
 	case d.Kind == notify.Feedback:

@@ -59,9 +59,6 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			if err := f.write(c); err != nil {
 				return err
 			}
-			if err := s.markObsolete(c, casesOf(messages)); err != nil { // a case may have closed before its messages were fanned out
-				return err
-			}
 		}
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
@@ -77,14 +74,6 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	}
 	out.Due, err = s.due(ctx, t)
 	return out, err
-}
-
-func casesOf(messages []notify.Message) (numbers []string) {
-	for _, m := range messages {
-		numbers = append(numbers, m.Case)
-	}
-	slices.Sort(numbers)
-	return slices.Compact(numbers)
 }
 
 // lockOutbox keeps every other fan-out waiting until this transaction ends, and returns the number of the newest delivery.
@@ -128,6 +117,7 @@ type fanOut struct {
 	choices map[string]notify.Choice
 	plans   map[string]notify.Plan // by unit
 	words   map[notify.Kind]notify.Words
+	ended   map[string]bool // tasks that have closed, by id
 
 	last   int64
 	made   map[string]bool
@@ -172,6 +162,9 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 		return err
 	}
 	if f.plans, err = readRoutes(tx, messages); err != nil {
+		return err
+	}
+	if f.ended, err = readEnded(tx, messages); err != nil {
 		return err
 	}
 	f.words, err = allWords(tx)
@@ -300,7 +293,14 @@ func (f *fanOut) fan(m notify.Message) error {
 	if len(people) == 0 {
 		f.nobody++
 	}
+	f.settle(m, len(people))
+	if f.ended[m.Task] {
+		return nil
+	}
 	for _, p := range people {
+		if slices.Contains(m.Except, p.User) {
+			continue
+		}
 		letter, err := f.words[m.Kind].Write(notify.FieldsOf(m, p))
 		if err != nil {
 			return fmt.Errorf("template %s: %w", m.Kind, err)
@@ -311,7 +311,6 @@ func (f *fanOut) fan(m notify.Message) error {
 			}
 		}
 	}
-	f.settle(m, len(people))
 	return nil
 }
 

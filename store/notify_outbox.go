@@ -1,8 +1,10 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"gorm.io/gorm"
@@ -50,6 +52,7 @@ type outbox struct {
 	rows   []outboxRow
 	public func(caseDoc) (bool, error) // whether residents file the case's procedure
 	cases  func(numbers []string) ([]caseDoc, error)
+	state  func(*fold, procedure.Event) (notify.CaseState, error)
 }
 
 func (r *Reader) newOutbox(tx *gorm.DB) outbox {
@@ -62,7 +65,60 @@ func (r *Reader) newOutbox(tx *gorm.DB) outbox {
 			return nil, fmt.Errorf("read the joined cases: %w", err)
 		}
 		return db.Convert(bodies, db.Decode[caseDoc])
+	}, state: func(f *fold, e procedure.Event) (notify.CaseState, error) {
+		return r.caseState(tx, f, e)
 	}}
+}
+
+// caseState returns what the messages to those who wait for a case are derived from, after an event has been folded.
+func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
+	state := notify.CaseState{Case: f.c.Case}
+	p, err := r.procedureOf(tx, f.c)
+	if err != nil {
+		return state, err
+	}
+	if p != nil {
+		state.Procedure = *p
+	}
+	tasks, err := f.tasks.all()
+	if err != nil {
+		return state, err
+	}
+	bySeq := func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) }
+	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
+		state.Tasks = append(state.Tasks, it.value.Task)
+	}
+	state.Complaints = func() ([]procedure.Event, error) {
+		var rows []eventRow
+		err := fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(procedure.CaseComplained)).
+			Order("seq").Find(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("read the complaints: %w", err)
+		}
+		return events(rows)
+	}
+	return state, nil
+}
+
+// addNews takes the messages of an event to those who wait for its case.
+func (o *outbox) addNews(f *fold, e procedure.Event) error {
+	if !notify.MayBeNews(e.Type) {
+		return nil
+	}
+	state, err := o.state(f, e)
+	if err != nil {
+		return err
+	}
+	list, err := state.News(e)
+	if err != nil {
+		return fmt.Errorf("news of event %d: %w", e.Seq, err)
+	}
+	for _, m := range list {
+		if err := o.put(m); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // add takes the messages of an event, if somebody is told of it.
@@ -93,6 +149,9 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 		if err := o.put(m); err != nil {
 			return err
 		}
+	}
+	if err := o.addNews(f, e); err != nil {
+		return err
 	}
 	m, told, err := notify.ResidentMessage(e, f.c.Case, task)
 	if told {

@@ -209,7 +209,7 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		if !fannedEarly {
 			fanOut(t, b, now)
 		}
-		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), min(i+1, 2))
+		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), 1, "a task that closed first has no message")
 	}
 	require.Equal(t, 1, countUnread(t, b, "li"))
 }

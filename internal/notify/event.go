@@ -28,7 +28,7 @@ var rungs = map[procedure.Rung]Kind{
 // Of returns the message for an event for which Told is true. task looks up a task of the case, in its state after
 // the event.
 func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
-	m := Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
+	m := newMessage(e, c)
 	from := e.Actor.Title()
 	if strings.HasPrefix(from, "系统·") {
 		from = "系统"
@@ -40,10 +40,9 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		m.Kind, m.To, m.From, m.Remark = Copied, p.To, from, copyRemark(e, p)
 		return m, err
 	case procedure.CaseClosed:
-		m.Kind, m.State = Closed, c.State
-		m.To = procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
-		if c.Initiator == "" { // a schedule has filed it for a post
-			m.To.Role, m.To.UserName = c.InitiatorRole, ""
+		m.Kind, m.State, m.To = Closed, c.State, applicantOf(c)
+		if c.Result != c.State.Ending() {
+			m.Remark = strings.TrimSuffix(c.Result, "。")
 		}
 		return m, nil
 	}
@@ -88,6 +87,19 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		}
 	}
 	return m, nil
+}
+
+// newMessage returns what all messages about an event have in common.
+func newMessage(e procedure.Event, c record.Case) Message {
+	return Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind}
+}
+
+// applicantOf returns who has filed a case: a person, or the post for which a schedule did.
+func applicantOf(c record.Case) procedure.Holder {
+	if c.Initiator == "" {
+		return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: c.InitiatorRole}
+	}
+	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
 // HandedOver returns the message to a person who has got an open task with its post. source identifies the handover.

@@ -46,11 +46,18 @@ const (
 
 	Feedback       Kind = "feedback"        // 投诉建议等答复
 	FeedbackAnswer Kind = "feedback_answer" // 投诉建议已答复
+
+	Lapsed   Kind = "lapsed"    // 待办到期结束，记为逾期未反馈
+	Accepted Kind = "accepted"  // 告知申请人：已受理
+	Delayed  Kind = "delayed"   // 告知申请人：超期、逾期未反馈、延期、暂停
+	Decided  Kind = "decided"   // 告知申请人和提过不同意见的人：已有结果
+	VoteNews Kind = "vote_news" // 告知表决的组织者和入户的人：参与情况、要办的事
 )
 
 // Kinds lists all kinds in the order of the page of templates.
 func Kinds() []Kind {
-	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Escalated, Urged, Copied, Closed, Vote, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
+	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Accepted, Delayed, Decided, Closed,
+		Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
 		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Digest}
 }
 
@@ -59,6 +66,7 @@ var titles = map[Kind]string{
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
+	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
 }
 
 // Title returns the display name of the kind.
@@ -135,12 +143,14 @@ type Message struct {
 	Day       string              `json:"day,omitempty"`     // the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
 	Who       string              `json:"who,omitempty"`     // the holder of the task, when somebody else is told
 	From      string              `json:"from,omitempty"`    // who urged, moved or copied
-	Remark    string              `json:"remark,omitempty"`  // why a copy is sent
+	Remark    string              `json:"remark,omitempty"`  // why a copy is sent, or what has happened
 	State     procedure.CaseState `json:"state,omitempty"`   // of a case that has ended
 	Silent    int64               `json:"silent,omitempty"`  // voters without a ballot
 	Building  string              `json:"building,omitempty"`
 	Ending    []Ending            `json:"ending,omitempty"`   // of a reminder before terms end
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
+	Page      string              `json:"page,omitempty"`     // path in the console to which it leads instead of the case
+	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
 }
 
 // Ending is a community whose committee's term ends.

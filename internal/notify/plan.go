@@ -32,7 +32,7 @@ func DefaultRoute(k Kind) Route {
 	switch k {
 	case Red, Escalated:
 		r.SMS = SMSAlways
-	case Early, Yellow, Copied, Closed, Vote:
+	case Early, Yellow, Lapsed, Copied, Accepted, Delayed, Decided, Closed, Vote:
 		r.SMS = SMSNever
 	}
 	return r

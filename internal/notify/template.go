@@ -41,7 +41,7 @@ type Fields struct {
 	Day      string // the last day of the period
 	Who      string // the holder who is late
 	From     string // who urged, moved or copied
-	Remark   string // why a copy is sent
+	Remark   string // why a copy is sent, or what has happened
 	State    string // 已办结
 	Silent   int64  // voters without a ballot
 	Building string
@@ -52,7 +52,7 @@ type Fields struct {
 func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"}, {"For", "代谁办理（没有则空）"}, {"Case", "办件编号"}, {"Title", "办件标题"}, {"Task", "环节"}, {"Subject", "待办的期间"},
-		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "抄送的说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
+		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
 		{"Items", "各条（每日汇总、届满提醒）"},
 	}
 }
@@ -83,7 +83,7 @@ var defaults = map[Kind][2]string{
 	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，{{.Who}}没有按期办理，现向您上报。" + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
 	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
-	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。"},
+	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。{{with .Remark}}{{.}}。{{end}}"},
 	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
 	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
 	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」的{{.Task}}到 {{.Day}} 为止，请安排办理。" + onBehalf},
@@ -100,6 +100,12 @@ var defaults = map[Kind][2]string{
 
 	Feedback:       {"有投诉建议等您答复", "{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。"},
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
+
+	Lapsed:   {"逾期未反馈：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf},
+	Accepted: {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已通过「{{.Task}}」：{{.Remark}}。有了结果会再告诉您。" + onBehalf},
+	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。详情请打开办件查看。" + onBehalf},
+	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
 }
 
 // Default returns the built-in template of a kind.

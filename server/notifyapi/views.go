@@ -23,6 +23,7 @@ type MessageView struct {
 	// Communities are those with an election due soon; the message has an action to start it.
 	Communities []string   `json:"communities,omitempty" doc:"codes of the communities whose terms end, of a reminder before that"`
 	Contract    string     `json:"contract,omitempty" doc:"id of the contract on services that it is about"`
+	Page        string     `json:"page,omitempty" doc:"path in the console to which it leads instead of the case"`
 	Unread      bool       `json:"unread"`
 	ReadAt      *time.Time `json:"read_at,omitempty"`
 }

@@ -109,6 +109,7 @@ const targets: Partial<Record<Message["kind"], string>> = {
 
 function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void; onClose: () => void }) {
   const target =
+    of.page ??
     targets[of.kind] ??
     features.map((f) => f.messageTarget?.(of)).find(Boolean) ??
     (of.case && `/cases/${encodeURIComponent(of.case)}`);

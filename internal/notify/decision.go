@@ -1,0 +1,185 @@
+package notify
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A review is a stage whose holder can turn the case down. A case is accepted when it passes its first review. It is decided when it
+// passes the last one, goes into execution or closes, whichever comes first.
+
+// decisionSource is the source that those three messages share, so that each recipient gets only the first.
+func decisionSource(number string) string { return number + ".decision" }
+
+func isReview(options []procedure.Option) bool {
+	return slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Effect == procedure.Stop && o.Answer != procedure.Abandon })
+}
+
+// chosenOption returns the option with which a task was answered.
+func chosenOption(t record.Task) procedure.Option {
+	o, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
+	return o
+}
+
+// passes reports whether a task is a review whose answer lets the case go on, and does not send it back for correction.
+func (s CaseState) passes(t record.Task) bool {
+	o := chosenOption(t)
+	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
+		return false
+	}
+	returns := func(o procedure.Option) bool { return slices.Contains(o.Then, t.Stage) }
+	return !slices.ContainsFunc(o.Then, func(name string) bool {
+		next, _ := s.Procedure.Stage(name)
+		return next.Corrects && slices.ContainsFunc(next.Options, returns)
+	})
+}
+
+// leadsToReview reports whether a review or a vote may still follow an answer.
+func (s CaseState) leadsToReview(o procedure.Option) bool {
+	if s.Procedure.Voters != "" {
+		return true
+	}
+	names := slices.Clone(o.Then)
+	for i := 0; i < len(names); i++ {
+		stage, _ := s.Procedure.Stage(names[i])
+		if isReview(stage.Options) {
+			return true
+		}
+		for _, next := range stage.Options {
+			for _, name := range next.Then {
+				names = appendOnce(names, name)
+			}
+		}
+	}
+	return false
+}
+
+// reportStage tells of the first and of the last review that a case passes.
+func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
+	var p procedure.Left
+	if err := json.Unmarshal(e.Data, &p); err != nil {
+		return nil, err
+	}
+	t, found := s.lastAnswered(func(t record.Task) bool {
+		return t.Stage == p.Stage && t.Round == p.Round && t.Added == "" && t.Answer == p.Answer
+	})
+	if !found || !isReview(t.Options) {
+		return nil, nil
+	}
+	m := newMessage(e, s.Case)
+	m.Kind, m.Except = Decided, []string{t.ActorUser}
+	m.TaskTitle = t.Title
+	m.Remark = t.Label + "（" + t.Title + "）"
+	if s.Case.State == procedure.Executing {
+		return s.toComplainant(m, p.Round)
+	}
+	o := chosenOption(t)
+	if !s.passes(t) || o.Last { // the case closes, and that is reported
+		return nil, nil
+	}
+	if !s.leadsToReview(o) {
+		if p.Round == 1 { // a later round may have another result
+			m.Source = decisionSource(e.Case)
+		}
+		return s.toApplicantAndObjectors(m), nil
+	}
+	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passes(earlier) }) {
+		return nil, nil
+	}
+	m.Kind, m.Remark = Accepted, t.Label
+	return toApplicant(m, s.Case), nil
+}
+
+// toComplainant addresses the result of a review during the execution to the unit whose complaint (反映加码) it has examined. Complaints are
+// examined in their order, one in each round.
+func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
+	complaints, err := s.Complaints()
+	if err != nil || round < 1 || round > len(complaints) {
+		return nil, err
+	}
+	by := complaints[round-1].Actor
+	m.To = procedure.Holder{Unit: by.Unit, Role: by.Role}
+	m.Subject = "您反映过加码"
+	return []Message{m}, nil
+}
+
+// reportExecution tells of a case that goes into execution.
+func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
+	var p procedure.Phased
+	if err := json.Unmarshal(e.Data, &p); err != nil || p.State != procedure.Executing {
+		return nil, err
+	}
+	m := newMessage(e, s.Case)
+	m.Source = decisionSource(e.Case)
+	m.Kind, m.Except = Decided, s.lastActors(e)
+	m.Remark = strings.TrimSuffix(p.Text, "。")
+	return s.toApplicantAndObjectors(m), nil
+}
+
+// reportEnd tells the objectors of a case that closes. The applicant gets the message Closed.
+func (s CaseState) reportEnd(e procedure.Event) []Message {
+	m := newMessage(e, s.Case)
+	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
+		m.Source = decisionSource(e.Case)
+	}
+	m.Kind, m.Except = Decided, append(s.lastActors(e), s.Case.Initiator)
+	m.Remark = strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
+	return s.toObjectors(m)
+}
+
+// lastActors returns the user whose act has caused an event. For an event of the system, that is who gave the last answer of that day.
+func (s CaseState) lastActors(e procedure.Event) []string {
+	if !e.Actor.System() {
+		return []string{e.Actor.User}
+	}
+	t, found := s.lastAnswered(func(t record.Task) bool { return calendar.DateOf(*t.ClosedAt) == calendar.DateOf(e.At) })
+	if !found || e.Actor != procedure.SystemEngine {
+		return nil
+	}
+	return []string{t.ActorUser}
+}
+
+func (s CaseState) toApplicantAndObjectors(m Message) []Message {
+	own := m
+	own.Subject = "您发起"
+	return append(toApplicant(own, s.Case), s.toObjectors(m)...)
+}
+
+// toObjectors addresses a message to each holder whose last opinion at a stage was an objection or had conditions.
+func (s CaseState) toObjectors(m Message) []Message {
+	type opinion struct {
+		stage  string
+		holder procedure.Holder
+	}
+	var list []Message
+	seen := map[opinion]bool{}
+	for _, t := range slices.Backward(s.Tasks) {
+		key := opinion{t.Stage, t.Post()}
+		if t.State != record.TaskDone || seen[key] {
+			continue
+		}
+		seen[key] = true
+		if (t.Answer == procedure.Object || t.Answer == procedure.AgreeIf) && isOpinion(t) {
+			m.To = t.Holder
+			m.Subject = "您在「" + t.Title + "」提过意见"
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// isOpinion reports whether a task gives an opinion and decides nothing alone: it is one of several, or all its answers lead to the same stage.
+func isOpinion(t record.Task) bool {
+	if t.Sign != procedure.Single && t.Sign != procedure.Any || t.Added != "" {
+		return true
+	}
+	next := chosenOption(t).Then
+	differs := func(o procedure.Option) bool { return o.Effect != procedure.Back && !slices.Equal(o.Then, next) }
+	return len(next) > 0 && !slices.ContainsFunc(t.Options, differs)
+}

@@ -1,0 +1,173 @@
+package notify
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// CaseState is a case after an event. The news for those who wait for the case, the applicant and the objectors, are derived from it by
+// rules that hold for every procedure.
+type CaseState struct {
+	Case      record.Case
+	Procedure procedure.Procedure
+	Tasks     []record.Task // in the order in which they were opened
+	// Complaints reads the case's earlier CaseComplained events.
+	Complaints func() ([]procedure.Event, error)
+}
+
+// MayBeNews reports whether News can return a message for an event of a type.
+func MayBeNews(t procedure.EventType) bool {
+	switch t {
+	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed,
+		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended:
+		return true
+	}
+	return false
+}
+
+// News returns the messages about an event for those who wait for the case.
+func (s CaseState) News(e procedure.Event) ([]Message, error) {
+	switch e.Type {
+	case procedure.StageLeft:
+		return s.reportStage(e)
+	case procedure.CasePhased:
+		return s.reportExecution(e)
+	case procedure.CaseClosed:
+		return s.reportEnd(e), nil
+	case procedure.TaskClosed:
+		return s.reportLapse(e)
+	case procedure.ClockPaused, procedure.ClockRedated:
+		return s.reportClock(e)
+	case procedure.CaseSuspended:
+		m := newMessage(e, s.Case)
+		m.Kind, m.Except = Delayed, []string{e.Actor.User}
+		m.Remark = "已被运行监控挂起，解除以前不能办理。原因请打开办件查看"
+		return toApplicant(m, s.Case), nil
+	}
+	return nil, nil
+}
+
+// toApplicant addresses a message to the applicant. It returns none for a resident or a service account, who have their own channels,
+// and for the applicant's own act.
+func toApplicant(m Message, c record.Case) []Message {
+	if c.InitiatorRole == procedure.Resident || c.InitiatorRole == procedure.Service {
+		return nil
+	}
+	if c.Initiator != "" && slices.Contains(m.Except, c.Initiator) {
+		return nil
+	}
+	m.To = applicantOf(c)
+	return []Message{m}
+}
+
+// isApplicant reports whether a holder is the applicant, or the post in which the case was filed.
+func isApplicant(h procedure.Holder, c record.Case) bool {
+	return h.Competent(c.Filer())
+}
+
+// reportLapse tells the holder of a task that has ended without his answer, and the applicant once of all that end at that moment.
+func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
+	var p procedure.Dropped
+	if err := json.Unmarshal(e.Data, &p); err != nil || p.Why != procedure.WhySilent {
+		return nil, err
+	}
+	i := slices.IndexFunc(s.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	if i < 0 {
+		return nil, fmt.Errorf("task %s is unknown", p.Task)
+	}
+	lapsed := s.Tasks[i]
+	own := newMessage(e, s.Case) // without Task, because nothing is sent about a closed one
+	own.Kind, own.To = Lapsed, lapsed.Holder
+	own.TaskTitle = lapsed.Title
+	own.Subject = lapsed.Subject
+	own.Day = lastOf(lapsed)
+
+	var steps, silent []string
+	for _, t := range s.Tasks {
+		if lastOf(t) != own.Day {
+			continue
+		}
+		if t.ID != lapsed.ID && t.WhyClosed == procedure.WhySilent { // the applicant was told with that one
+			return []Message{own}, nil
+		}
+		stage, _ := s.Procedure.Stage(t.Stage)
+		follows := t.ClosedAt == nil && (t.Stage == lapsed.Stage || stage.Silence == procedure.Noted)
+		if (t.ID == lapsed.ID || follows) && !isApplicant(t.Holder, s.Case) {
+			steps = appendOnce(steps, "「"+t.Title+"」")
+			silent = appendOnce(silent, t.Holder.Title())
+		}
+	}
+	if len(silent) == 0 {
+		return []Message{own}, nil
+	}
+	m := newMessage(e, s.Case)
+	m.Source += ".applicant"
+	m.Kind = Delayed
+	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈。不用您处理",
+		strings.Join(steps, ""), written(own.Day), listNames(silent))
+	return append(toApplicant(m, s.Case), own), nil
+}
+
+// reportClock tells the applicant that a period was extended or paused. He is not told of a pause that waits for himself, of one that a
+// definition makes as part of its order, or of a day that moves because new holidays were loaded.
+func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
+	var p procedure.Clocked
+	if err := json.Unmarshal(e.Data, &p); err != nil {
+		return nil, err
+	}
+	m := newMessage(e, s.Case)
+	m.Kind, m.Except = Delayed, []string{e.Actor.User}
+	if e.Command != "" { // one command may change several clocks
+		m.Source = e.Case + ".clocks." + e.Command
+	}
+	day := p.Deadline.Day.String()
+	switch {
+	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.System()):
+		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看", p.Title, procedure.GroundTitle(p.Ground))
+	case e.Type == procedure.ClockRedated && p.Was != "" && day > p.Was && e.Actor != procedure.SystemSchedule:
+		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看", p.Title, written(p.Was), written(day))
+	default:
+		return nil, nil
+	}
+	if e.Actor.System() {
+		m.Except = s.lastActors(e)
+	}
+	return toApplicant(m, s.Case), nil
+}
+
+// maxNames is how many of several holders a message names.
+const maxNames = 3
+
+// listNames joins the first names of a list, and counts them all if some are left out.
+func listNames(names []string) string {
+	if len(names) <= maxNames {
+		return strings.Join(names, "、")
+	}
+	return fmt.Sprintf("%s等 %d 家", strings.Join(names[:maxNames], "、"), len(names))
+}
+
+func appendOnce(list []string, s string) []string {
+	if slices.Contains(list, s) {
+		return list
+	}
+	return append(list, s)
+}
+
+// lastAnswered returns the task that was answered last among those that match.
+func (s CaseState) lastAnswered(match func(record.Task) bool) (last record.Task, found bool) {
+	for _, t := range s.Tasks {
+		if t.State != record.TaskDone || !match(t) {
+			continue
+		}
+		if !found || cmp.Or(t.ClosedAt.Compare(*last.ClosedAt), cmp.Compare(t.Seq, last.Seq)) > 0 {
+			last, found = t, true
+		}
+	}
+	return last, found
+}

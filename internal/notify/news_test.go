@@ -1,0 +1,195 @@
+package notify_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+	"gongzhi/procedure/consent"
+)
+
+// story is a case whose tasks a test answers, and that delivers its news as the store does: one source once to each recipient.
+type story struct {
+	t *testing.T
+	notify.CaseState
+	now  time.Time
+	seq  int64
+	told map[string]bool
+}
+
+func newStory(t *testing.T, p procedure.Procedure) *story {
+	s := &story{t: t, now: time.Date(2026, 9, 1, 10, 0, 0, 0, calendar.Zone), told: map[string]bool{}}
+	s.Procedure = p
+	s.Case = record.Case{Number: "N", Title: "摸底", State: procedure.Running, Unit: "统计局", Initiator: "sun", InitiatorRole: p.Initiator}
+	s.Complaints = func() ([]procedure.Event, error) { return nil, nil }
+	return s
+}
+
+func (s *story) open(stage procedure.Stage, unit string, round int) *record.Task {
+	s.Tasks = append(s.Tasks, record.Task{
+		ID: fmt.Sprint("N.", len(s.Tasks)), Stage: stage.Name, Title: stage.Title, Round: round, Sign: stage.Sign, Options: stage.Options,
+		State: record.TaskOpen, Day: "2026-09-08", Holder: procedure.Holder{Unit: unit, UnitName: unit, Role: stage.Seat.Role},
+	})
+	return &s.Tasks[len(s.Tasks)-1]
+}
+
+// answer has a unit answer a stage. Its user has the unit's name.
+func (s *story) answer(stage procedure.Stage, unit string, round int, a procedure.Answer) {
+	option, offered := stage.Option(a)
+	require.True(s.t, offered)
+	s.now = s.now.Add(time.Minute)
+	task := s.open(stage, unit, round)
+	task.State, task.ClosedAt = record.TaskDone, new(s.now)
+	task.Answer, task.Label, task.ActorUser = a, option.Label, unit
+}
+
+// decide answers a stage, leaves it and returns the news.
+func (s *story) decide(stage procedure.Stage, unit string, round int, a procedure.Answer) []string {
+	s.answer(stage, unit, round, a)
+	return s.news(procedure.StageLeft, procedure.SystemEngine, procedure.Left{Stage: stage.Name, Round: round, Answer: a})
+}
+
+func (s *story) execute(text string) []string {
+	s.Case.State = procedure.Executing
+	return s.news(procedure.CasePhased, procedure.SystemEngine, procedure.Phased{State: procedure.Executing, Text: text})
+}
+
+func (s *story) close(state procedure.CaseState, result string) []string {
+	s.Case.State, s.Case.Result = state, result
+	return s.news(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{})
+}
+
+// news returns the texts of an event's messages, each beginning with its recipient's unit.
+func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) (texts []string) {
+	s.seq++
+	e := procedure.NewEvent(kind, s.now, by, "", payload)
+	e.Case, e.Seq = s.Case.Number, s.seq
+	require.True(s.t, notify.MayBeNews(kind))
+	list, err := s.News(e)
+	require.NoError(s.t, err)
+	for _, m := range list {
+		key := m.Source + m.To.Unit
+		if s.told[key] || len(m.Except) > 0 && m.Except[0] == m.To.Unit {
+			continue
+		}
+		s.told[key] = true
+		texts = append(texts, render(s.t, m, m.To.Unit).Text)
+	}
+	return texts
+}
+
+func render(t *testing.T, m notify.Message, name string) notify.Letter {
+	t.Helper()
+	words, err := notify.Default(m.Kind).Parse()
+	require.NoError(t, err)
+	letter, err := words.Write(notify.FieldsOf(m, notify.Person{Name: name}))
+	require.NoError(t, err)
+	return letter
+}
+
+func TestNewsOfAnAdmission(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	require.Empty(t, s.decide(admission.FormalReview, "准入办", 1, procedure.Supplement), "the applicant gets a task")
+	require.Equal(t, []string{"统计局，您发起的 N「摸底」已通过「形式审查」：受理并听取街道社区意见。有了结果会再告诉您。"},
+		s.decide(admission.FormalReview, "准入办", 2, procedure.Accept))
+	s.answer(admission.CommunityHearing, "甲社区", 1, procedure.Object)
+	s.answer(admission.CommunityHearing, "乙社区", 1, procedure.Agree)
+	s.answer(admission.CommunityHearing, "丙社区", 1, procedure.Object)
+	s.answer(admission.CommunityHearing, "丙社区", 2, procedure.Agree)
+	require.Empty(t, s.decide(admission.JointReview, "财政局", 1, procedure.AgreeIf), "co-signers only advise")
+
+	decided, _ := admission.Decision.Option(procedure.AgreeIf)
+	result := "N「摸底」已有结果：" + decided.Label + "（联席会议审定）。详情请打开办件查看。"
+	require.Equal(t, []string{"统计局，您发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result},
+		s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
+	require.Empty(t, s.execute("进入执行"), "they have heard the decision")
+
+	s.Complaints = func() ([]procedure.Event, error) {
+		return []procedure.Event{{Actor: procedure.Actor{Unit: "乙社区"}}, {Actor: procedure.Actor{Unit: "丙社区"}}}, nil
+	}
+	require.Equal(t, []string{"丙社区，您反映过加码的 N「摸底」已有结果：未发现加码，继续执行（核查加码）。详情请打开办件查看。"},
+		s.decide(admission.Inquiry, "准入办", 2, procedure.Keep))
+	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
+}
+
+func TestObjectorsHearOfARefusal(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
+	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
+	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
+	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。详情请打开办件查看。"},
+		s.close(procedure.Rejected, "联席会议不予准入"), "but not who has refused it himself")
+}
+
+func TestAVoteIsTheDecision(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, consent.Procedure())
+	s.answer(consent.CommitteeAdvice, "居委会", 1, procedure.Object)
+	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1, "only the applicant hears of the first review")
+	s.answer(consent.Settle, "sun", 1, procedure.Submit)
+	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。详情请打开办件查看。"},
+		s.execute("表决通过"), "the applicant has published the result himself")
+}
+
+func TestSilentUnitsAreOneMessage(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.open(admission.StreetHearing, "街道", 1)
+	for i := range 30 {
+		s.open(admission.CommunityHearing, fmt.Sprintf("社区%d", i), 1)
+	}
+	s.answer(admission.CommunityHearing, "答复了的社区", 1, procedure.Agree)
+	var texts []string
+	for i := range 31 {
+		task := &s.Tasks[i]
+		task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
+		texts = append(texts, s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})...)
+	}
+	require.Len(t, texts, 32)
+	require.Equal(t, "统计局，您发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
+		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。不用您处理。", texts[0])
+	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，不用再办。", texts[1])
+	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))
+}
+
+func TestNewsOfClocks(t *testing.T) {
+	t.Parallel()
+	office, applicant := procedure.Actor{User: "li"}, procedure.Actor{User: "sun"}
+	later := procedure.Clocked{Title: "审批时限", Was: "2026-09-08", Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}}}
+	earlier := later
+	earlier.Was = "2026-09-16"
+	for name, c := range map[string]struct {
+		kind    procedure.EventType
+		by      procedure.Actor
+		payload any
+		want    string
+	}{
+		"extended":      {procedure.ClockRedated, office, later, "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
+		"shortened":     {procedure.ClockRedated, office, earlier, ""},
+		"new holidays":  {procedure.ClockRedated, procedure.SystemSchedule, later, ""},
+		"own extension": {procedure.ClockRedated, applicant, later, ""},
+		"paused":        {procedure.ClockPaused, office, procedure.Clocked{Title: "审批时限", Ground: "hearing"}, "「审批时限」暂停计时"},
+		"correction":    {procedure.ClockPaused, procedure.SystemEngine, procedure.Clocked{Wait: procedure.Applicant}, ""},
+		"suspended":     {procedure.CaseSuspended, office, procedure.Suspended{}, "挂起"},
+	} {
+		texts := newStory(t, admission.Procedure()).news(c.kind, c.by, c.payload)
+		if c.want == "" {
+			require.Empty(t, texts, name)
+			continue
+		}
+		require.Len(t, texts, 1, name)
+		require.Contains(t, texts[0], c.want, name)
+	}
+	s := newStory(t, admission.Procedure())
+	s.Case.InitiatorRole = procedure.Resident
+	require.Empty(t, s.news(procedure.ClockRedated, office, later), "a resident has no account")
+}

@@ -1,0 +1,56 @@
+package store_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+// testLapsedTask: the holder of a task that ends at its deadline is told so, and gets no red card.
+func testLapsedTask(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	task := s.Task(storetest.StreetA, 3)
+	storetest.AppendAll(t, b, s)
+	fanOut(t, b, tick())
+	s.Remind(task, procedure.RungRed)
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
+	storetest.AppendAll(t, b, s)
+	require.Zero(t, fanOut(t, b, tick()).Nobody)
+	require.Equal(t, []string{"lapsed", "opened"}, messagesOf(t, b, "zhou"))
+	require.Equal(t, []string{"delayed"}, messagesOf(t, b, "sun"))
+}
+
+// testOwnAct: a message to a post skips the colleague whose act it reports.
+func testOwnAct(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	m := notify.Message{Source: "1", Kind: notify.Decided, At: storetest.Now, To: storetest.Office, Except: []string{"li"}}
+	require.NoError(t, b.Tell(t.Context(), []notify.Message{m}))
+	fanOut(t, b, tick())
+	require.Empty(t, messagesOf(t, b, "li"))
+	require.Equal(t, []string{"decided"}, messagesOf(t, b, "wang"))
+}
+
+// testComplaintAnswered: a community that has complained hears the result of the inquiry.
+func testComplaintAnswered(t *testing.T, b storetest.Bundle) {
+	staff(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	s.Add(procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
+	complainant := procedure.Actor{User: "zhou", Unit: storetest.StreetA.Unit, Role: storetest.StreetA.Role}
+	s.Add(procedure.CaseComplained, complainant, "", procedure.Complained{Unit: complainant.Unit})
+	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "inquiry", Round: 1})
+	options := []procedure.Option{{Answer: procedure.Keep, Effect: procedure.Forward}, {Answer: procedure.Revoke, Effect: procedure.Stop}}
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
+		procedure.Opened{Task: "inquiry", Stage: "inquiry", Round: 1, Holder: storetest.Office, Options: options})
+	storetest.AppendAll(t, b, s)
+	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: "inquiry", Stage: "inquiry", Round: 1, Answer: procedure.Keep})
+	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: "inquiry", Round: 1, Answer: procedure.Keep})
+	storetest.AppendAll(t, b, s)
+	fanOut(t, b, tick())
+	require.Equal(t, []string{"decided"}, messagesOf(t, b, "zhou"))
+	require.Equal(t, []string{"decided"}, messagesOf(t, b, "sun"), "only of the execution")
+}

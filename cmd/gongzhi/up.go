@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -171,8 +172,9 @@ func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger)
 	return cfg, parts, err
 }
 
-// announce tells a newcomer where to go.
-func (u *up) announce(ctx context.Context, out io.Writer, a *app.App, took time.Duration) {
+// announce tells a newcomer where to go. The text is written at once, so that whoever has read the address has the rest too.
+func (u *up) announce(ctx context.Context, to io.Writer, a *app.App, took time.Duration) {
+	out := &strings.Builder{}
 	fmt.Fprintf(out, "共治已启动（%d 毫秒）：http://%s%s\n", took.Milliseconds(), a.Addr, a.Base)
 	if a.Metrics != "" {
 		fmt.Fprintf(out, "指标：http://%s/metrics\n", a.Metrics)
@@ -183,4 +185,5 @@ func (u *up) announce(ctx context.Context, out io.Writer, a *app.App, took time.
 	case demo.Training:
 		u.announceTraining(ctx, out, a.Store)
 	}
+	fmt.Fprint(to, out)
 }

@@ -16,21 +16,29 @@ import (
 const (
 	leastCompared = 10   // whenever they changed
 	usualCompared = 100  // of those that changed since the last sweep
-	mostCompared  = 1000 // when one differs, and every half hour
+	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
 // outOfStep says what the engine shows of a workflow that runs and differs from its record.
 var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史损坏"}
+
+// sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
+// more comparisons would delay the reminders, and make the detector run out of time.
+const sampleTime = 3 * time.Second
 
 // behind returns the open cases whose running workflows differ from their records. suspected says that one is known to.
 func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected bool) (found []record.Opened, err error) {
 	if d.Compare == nil {
 		return nil, nil
 	}
-	suspected = suspected || lastOK.Before(now.Truncate(thoroughEvery))
+	sample, cancel := context.WithTimeout(ctx, sampleTime)
+	defer cancel()
+	thorough := thoroughDue(now, lastOK)
 	recent, err := d.LastChanged(ctx, mostCompared)
 	for i := 0; i < len(recent) && err == nil; i++ {
-		if !suspected && (i >= usualCompared || i >= leastCompared && recent[i].Since.Before(lastOK.Add(-time.Minute))) {
+		usual := i < usualCompared && !recent[i].Since.Before(lastOK.Add(-time.Minute))
+		sampled := (usual || thorough) && sample.Err() == nil
+		if !suspected && !sampled && i >= leastCompared {
 			break
 		}
 		var drift record.Drift

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -39,6 +40,21 @@ func TestDiffering_ComparesFewCasesWhileAllAgree(t *testing.T) {
 	_, d := restored(func(int) bool { return false }, &compared)
 	require.Empty(t, detect(t, d, morning.Add(time.Minute)))
 	require.Equal(t, leastCompared, compared)
+}
+
+func TestDiffering_ComparesFewCasesWhileTheEngineIsBusy(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var compared int
+		_, d := restored(func(int) bool { return false }, &compared)
+		compare := d.Compare
+		d.Compare = func(ctx context.Context, number string) (record.Drift, error) {
+			<-time.After(time.Second) // of the test's own clock
+			return compare(ctx, number)
+		}
+		require.Empty(t, detect(t, d, morning.Add(20*time.Minute)), "a thorough comparison is due")
+		require.Equal(t, leastCompared, compared)
+	})
 }
 
 func TestDiffering_AnOlderEngine(t *testing.T) {

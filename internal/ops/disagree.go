@@ -158,11 +158,15 @@ func (d Differing) follow(ctx context.Context, known []string) (found []Finding,
 	return found, explained, nil
 }
 
-// Up to so many cases are compared in every sweep; more of them in the first sweep of each half hour.
-const (
-	fewOpen       = 2000
-	thoroughEvery = 30 * time.Minute
-)
+// fewOpen is how many cases are compared in every sweep. More are compared when thoroughDue says so.
+const fewOpen = 2000
+
+// thoroughDue reports whether a sweep is the first since a quarter past or a quarter to the hour. Reminders come on the hour, and the
+// engine is busy then.
+func thoroughDue(now, lastOK time.Time) bool {
+	const every, offset = 30 * time.Minute, 15 * time.Minute
+	return lastOK.Before(now.Add(-offset).Truncate(every).Add(offset))
+}
 
 // thorough reports whether the cases are compared although nothing says that they differ.
 func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (bool, error) {
@@ -170,7 +174,7 @@ func (d Differing) thorough(ctx context.Context, open int64, now time.Time) (boo
 		return true, nil
 	}
 	lastOK, err := d.lastOK(ctx)
-	return lastOK.Before(now.Truncate(thoroughEvery)), err
+	return thoroughDue(now, lastOK), err
 }
 
 // FactCase is the key of Finding.Facts that holds the case number. If the case's row is lost, nothing else in the

@@ -236,8 +236,8 @@ func TestDiffering_Unborn(t *testing.T) {
 func TestDiffering_OfMany(t *testing.T) {
 	t.Parallel()
 	running := record.Inside{Status: "Running"}
-	half := morning.Add(30 * time.Minute)
-	before, after := half.Add(-time.Second), half
+	quarter := morning.Add(45 * time.Minute)
+	before, after := quarter.Add(-time.Second), quarter
 	for _, c := range []struct {
 		name   string
 		more   int64
@@ -249,13 +249,13 @@ func TestDiffering_OfMany(t *testing.T) {
 	}{
 		{"few", 0, &after, nil, "", []string{"a", "b"}, 1},
 		{"many", fewOpen, &after, nil, "", nil, 0},
-		{"many, first of the half hour", fewOpen, &before, nil, "", []string{"a", "b"}, 1},
+		{"many, first since the quarter", fewOpen, &before, nil, "", []string{"a", "b"}, 1},
 		{"many, never looked", fewOpen, nil, nil, "", []string{"a", "b"}, 1},
 		{"many, known already", fewOpen, &after, []string{"a", "b"}, "", []string{"a", "b"}, 0},
 		{"many, half of it known", fewOpen, &after, []string{"a"}, "", []string{"a", "b"}, 1},
 		{"many, known already, and one more", fewOpen, &after, []string{"a", "b"}, "c", []string{"a", "b", "c"}, 1},
 		{"many, what was known is mended", fewOpen, &after, []string{"a", "b", "e"}, "", []string{"a", "b"}, 0},
-		{"many, known already, first of the half hour", fewOpen, &before, []string{"b"}, "", []string{"a", "b"}, 1},
+		{"many, known already, first since the quarter", fewOpen, &before, []string{"b"}, "", []string{"a", "b"}, 1},
 	} {
 		w := &world{engine: map[string]record.Inside{"a": running, "e": running},
 			record: map[string]procedure.CaseState{"b": procedure.Running, "e": procedure.Running}, more: c.more, known: c.known,
@@ -263,7 +263,7 @@ func TestDiffering_OfMany(t *testing.T) {
 		if c.lost != "" {
 			w.record[c.lost] = procedure.Running
 		}
-		found := detect(t, Differing{Inspector: w, Record: w, Titles: w, Case: same}, half.Add(10*time.Minute))
+		found := detect(t, Differing{Inspector: w, Record: w, Titles: w, Case: same}, quarter.Add(20*time.Minute)) // past the hour
 		var causes []string
 		for _, f := range found {
 			causes = append(causes, f.Cause)

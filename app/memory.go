@@ -85,7 +85,7 @@ func (l limit) watch(ctx context.Context) {
 			continue
 		}
 		if now.rests(before) {
-			debug.SetMemoryLimit(l.least)
+			debug.SetMemoryLimit(l.resting(now.live))
 			if now.spare > restWorth {
 				debug.FreeOSMemory()
 			}
@@ -97,9 +97,14 @@ func (l limit) watch(ctx context.Context) {
 // looser is the limit one half further on.
 func (l limit) looser(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
+// resting is the limit of an idle program. It leaves room for as much garbage as there is live data: a worker with thousands of cached
+// cases would otherwise begin the morning's reminders by collecting all the time.
+func (l limit) resting(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
+
 // heap is what the runtime says of its memory, in bytes, and of its work, in seconds of a processor.
 type heap struct {
 	allocs uint64 // asked for since the start
+	live   uint64 // heap and stacks in use after the last collection
 	spare  uint64 // garbage since the last sweep, and what is free and not given back
 	swept  float64
 	worked float64 // sweeping not counted
@@ -110,12 +115,16 @@ func heapNow() heap {
 		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
 		{Name: "/cpu/classes/gc/total:cpu-seconds"}, {Name: "/cpu/classes/gc/mark/idle:cpu-seconds"}, {Name: "/cpu/classes/user:cpu-seconds"},
+		{Name: "/memory/classes/heap/stacks:bytes"},
 	}
 	metrics.Read(s)
 	held := s[2].Value.Uint64() + s[3].Value.Uint64()
 	return heap{
-		allocs: s[0].Value.Uint64(), spare: held - min(held, s[1].Value.Uint64()),
-		swept: s[4].Value.Float64() - s[5].Value.Float64(), worked: s[6].Value.Float64(),
+		allocs: s[0].Value.Uint64(),
+		live:   s[1].Value.Uint64() + s[7].Value.Uint64(),
+		spare:  held - min(held, s[1].Value.Uint64()),
+		swept:  s[4].Value.Float64() - s[5].Value.Float64(),
+		worked: s[6].Value.Float64(),
 	}
 }
 

@@ -23,8 +23,12 @@ func TestHeap(t *testing.T) {
 	require.Equal(t, int64(1152<<20), l.looser(SoftMemory))
 	require.Equal(t, int64(MaxMemory), l.looser(MaxMemory-1))
 	require.Equal(t, int64(4<<30), l.looser(4<<30), "never tighter than it is")
+	require.Equal(t, int64(SoftMemory), l.resting(100<<20))
+	require.Equal(t, int64(2<<30), l.resting(1<<30), "many cached cases")
+	require.Equal(t, int64(MaxMemory), l.resting(2<<30))
 	fixed := limit{least: SoftMemory, most: SoftMemory}
 	require.Equal(t, int64(SoftMemory), fixed.looser(SoftMemory), "whoever sets one has it")
+	require.Equal(t, int64(SoftMemory), fixed.resting(1<<30))
 }
 
 func TestGCPercent(t *testing.T) {

@@ -61,8 +61,8 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 		ops.UnmannedDetector{Tasks: r},
 		ops.ChildDetector{Tasks: r},
 		ops.ClockDetector{Displays: shown, Procedures: own.all},
-		ops.OverdueDetector{Tasks: r, Stages: own.stage},
-		ops.SilentDetector{Waits: r},
+		ops.OverdueDetector{Items: r, Stages: own.stage},
+		ops.SilentDetector{Items: r},
 		ops.CirclingDetector{Cases: r, Stages: own.stage},
 		ops.UndeliveredDetector{Deliveries: failures{r}},
 	}

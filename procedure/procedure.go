@@ -124,6 +124,9 @@ type Procedure struct {
 	// Investigations are the stages that reply to objections to its notices.
 	Investigations []string `json:"-"`
 
+	// Awaits names the party that acts during a wait for time, by Waiting.What.
+	Awaits map[string]AwaitedParty `json:"-"`
+
 	Retired bool `json:"-"` // it takes no new cases
 }
 
@@ -131,6 +134,9 @@ type Procedure struct {
 func (p Procedure) Offered(district string) bool {
 	return !p.Retired && (p.District == "" || p.District == district)
 }
+
+// AwaitedParty is the party that acts during a wait, and what it does: 供应商 提交响应文件.
+type AwaitedParty struct{ Who, Does string }
 
 // Bears identifies an answer to a stage: see Procedure.Bears.
 type Bears struct {
@@ -247,6 +253,10 @@ type Stage struct {
 	Silence    Silence `json:"silence,omitempty"`
 	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
 	Undated string `json:"undated,omitempty"`
+	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
+	Lengthy bool `json:"-"`
+	// ExpectedBy names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
+	ExpectedBy string `json:"-"`
 	// Optional: it is done only when something happens, and nobody waits for it.
 	Optional bool `json:"optional,omitempty"`
 	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage outside of a Chain.
@@ -289,6 +299,9 @@ type Stage struct {
 	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
 	Screens bool `json:"-"`
 }
+
+// MayBeOptional reports whether the stage is optional, always or during a wait.
+func (s Stage) MayBeOptional() bool { return s.Optional || s.OptionalDuring != "" }
 
 // Option is one answer open to the holder of a task.
 type Option struct {

@@ -47,7 +47,7 @@ type Situation struct {
 	Ending string      // the words of the procedure for how a case has ended; empty: the common ones
 	Result string      // of a case that has ended
 	Closed *time.Time  // of a case that has ended
-	Open   []Pending   // open tasks, the nearest deadline first
+	Open   []Pending   // open tasks that the case waits for, the nearest deadline first
 	Waits  []Waiting   // waits that have no task
 	Pause  *Standing   // a paused clock of the case
 	Still  *Suspension // the whole case is suspended
@@ -77,6 +77,8 @@ type Pending struct {
 	Does        string // 填报意见
 	Due         *time.Time
 	Left        *calendar.Left // nil: no period
+	Expected    calendar.Date  // without a period: the day by which it is expected
+	Optional    bool           // its holder may act, and nobody waits for it
 	Card        string
 	Escalated   string     // the superior who was told
 	EscalatedAt *time.Time // nil: not known
@@ -122,6 +124,9 @@ func (s Situation) Say() Sentence {
 
 // Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
+	if p.Optional && p.Still == nil {
+		return words{}.strong(p.Holder.Title()).plain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").done(ToneNormal)
+	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Still: p.Still}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.late() { // the case is late, he is not
 		said.Tone = ToneYellow
@@ -273,7 +278,7 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 		return w.plain("，须等加签或者受委派的人先办")
 	}
 	if first.Due == nil || first.Left == nil {
-		return w.plain("（未设期限）")
+		return w.expected(first.Expected, s.Now)
 	}
 	// The due moment is the end of a day: 24:00 is 00:00 of the next.
 	last := first.Due.Add(-time.Nanosecond)
@@ -293,7 +298,7 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 func (s Situation) waiting(x Waiting) Sentence {
 	w := words{}.plain("现在等 ").strong(awaited(x.For))
 	if x.Court != "" && x.Court != Time {
-		w = words{}.plain("现在等 ").strong(x.Court).plain(" " + x.For)
+		w = words{}.plain("现在等 ").strong(x.Court).plain(" " + WaitSubject(x.For))
 	}
 	if x.Until != nil {
 		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), s.Now))
@@ -301,8 +306,19 @@ func (s Situation) waiting(x Waiting) Sentence {
 	return w.plain("。").done(ToneNormal)
 }
 
+// WaitSubject returns what a wait is for without a leading 「等待」, so that it can follow 「等」 or 「等待」.
+func WaitSubject(what string) string {
+	for _, verb := range []string{"等待", "等候"} {
+		if rest, found := strings.CutPrefix(what, verb); found && rest != "" && !strings.HasPrefix(rest, "期") { // 等待期 is a noun
+			return strings.TrimSpace(rest)
+		}
+	}
+	return what
+}
+
 // awaited rewords what a wait is for where it was formed from the title of a notice: a period 届满, but a notice does not.
 func awaited(what string) string {
+	what = WaitSubject(what)
 	if title, ends := strings.CutSuffix(what, "届满"); ends && title != "" && !strings.HasSuffix(title, "期") {
 		return "「" + title + "」期满"
 	}
@@ -314,6 +330,17 @@ type words []Phrase
 
 func (w words) plain(text string) words  { return append(w, Phrase{Text: text}) }
 func (w words) strong(text string) words { return append(w, Phrase{Text: text, Strong: true}) }
+
+// expected adds the day by which a task without a deadline is expected.
+func (w words) expected(day calendar.Date, now time.Time) words {
+	switch {
+	case day.IsZero():
+		return w.plain("（未设期限）")
+	case calendar.DateOf(now).After(day):
+		return w.plain("，原预计 ").strong(day.Seen(now)).plain(" 前，至今未办")
+	}
+	return w.plain("，预计 ").strong(day.Seen(now)).plain(" 前")
+}
 
 // holders names at most two of those who must act.
 func (w words) holders(all []Pending) words {

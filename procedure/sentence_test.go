@@ -97,6 +97,12 @@ func TestSituationSay(t *testing.T) {
 			"现在等 **梧桐里街道办事处** 填报意见，暂定 **2027年1月5日（周二）** 前，还剩 **3 个工作日**。", ToneNormal},
 		{"a wait", Situation{State: Executing, Waits: []Waiting{{For: "执行期届满", Court: "时间", Until: end(t, "2026-12-20")}}},
 			"现在等 **执行期届满**，至 **12月20日（周日）**。", ToneNormal},
+		{"a wait that says 等待 itself", Situation{State: Executing, Waits: []Waiting{{For: "等待事项开始", Court: "时间"}}},
+			"现在等 **事项开始**。", ToneNormal},
+		{"no deadline", Situation{State: Running, Open: []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now)}}},
+			"现在等 **" + street.Title() + "** 确认，预计 **" + dayOf(now, now) + "** 前。", ToneNormal},
+		{"past the expected day", Situation{State: Running, Open: []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now).AddDays(-1)}}},
+			"现在等 **" + street.Title() + "** 确认，原预计 **" + dayOf(now.AddDate(0, 0, -1), now) + "** 前，至今未办。", ToneNormal},
 		{"done", Situation{State: Completed, Closed: &closed, Result: "到期退出。"},
 			"**已办结**，12月21日（周一）：到期退出。", ToneDone},
 	} {

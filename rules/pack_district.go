@@ -27,7 +27,8 @@ type Setting struct {
 // DistrictPacks returns the ids of the packs that procedures run on, in the order in which people look for them. The other embedded packs
 // are their bases.
 func DistrictPacks() []string {
-	return []string{"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party", "purchase", "grant"}
+	return []string{"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party", "purchase", "grant",
+		"general"}
 }
 
 // Inherited returns a pack as it applies in the district before its own settings.

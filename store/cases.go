@@ -103,6 +103,9 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	if err != nil {
 		return nil, err
 	}
+	if err := r.skipOptional(ctx, list); err != nil {
+		return nil, err
+	}
 	return list, r.renameAwaited(ctx, list)
 }
 

@@ -52,7 +52,9 @@ func soon(now time.Time) (from, to int64) {
 	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
 }
 
-func suspended() condition { return where(`cases.body LIKE '%"suspended":{%'`) }
+const suspendedCase = `cases.body LIKE '%"suspended":{%'`
+
+func suspended() condition { return where(suspendedCase) }
 
 func inIncident(kinds []ops.Kind) condition {
 	return where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id

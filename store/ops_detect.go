@@ -5,9 +5,7 @@ import (
 	"database/sql"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
-	"time"
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -18,9 +16,8 @@ import (
 // What detectors ask for. Each question is one statement whose cost follows from what is open, never from what is closed.
 
 var (
-	_ ops.LateTasks     = (*Reader)(nil)
+	_ ops.AwaitedItems  = (*Reader)(nil)
 	_ ops.UnmannedTasks = (*Reader)(nil)
-	_ ops.HeldWaits     = (*Reader)(nil)
 	_ ops.Circles       = (*Reader)(nil)
 	_ ops.Displays      = (*Reader)(nil)
 )
@@ -37,15 +34,6 @@ func gatherRows[V any](ctx context.Context, r *Reader, what string, scan func(*s
 		return nil, fmt.Errorf("read %s: %w", what, err)
 	}
 	return list, nil
-}
-
-// LateTasks implements ops.LateTasks. The card is named so that the index of open tasks is a range for each.
-func (r *Reader) LateTasks(ctx context.Context, now time.Time) ([]record.Task, error) {
-	const listed = `FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`
-	return gatherRows(ctx, r, "late tasks", scanBody[record.Task], `SELECT body FROM tasks
-		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'
-		AND case_number NOT IN (SELECT held.case_number `+listed+`) AND (id NOT IN (SELECT held.task `+listed+`) OR id IN (SELECT held.task `+listed+`))
-		ORDER BY due, id`, db.Micros(now), stuckKinds[record.FocusFault], []ops.Kind{ops.Unmanned}, []ops.Kind{ops.Overdue})
 }
 
 func scanBody[V any](rows *sql.Rows) (v V, err error) {
@@ -100,49 +88,6 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		tasks[i].Disabled = titles[t.Disabled]
 	}
 	return tasks, nil
-}
-
-// HeldWaits implements ops.HeldWaits.
-func (r *Reader) HeldWaits(ctx context.Context) ([]ops.CaseWait, error) {
-	scan := func(rows *sql.Rows) (w ops.CaseWait, err error) {
-		var body, kase string
-		if err := rows.Scan(&body, &kase, &w.Unit); err != nil {
-			return w, err
-		}
-		c, err := db.Decode[record.Case](kase)
-		if err != nil {
-			return w, err
-		}
-		w.Title = c.Title
-		w.Wait, err = db.Decode[record.Wait](body)
-		w.Wait = codedWait(w.Wait)
-		return w, err
-	}
-	// Most waits are for time itself: those that say so are left out before they are decoded.
-	list, err := gatherRows(ctx, r, "waits", scan, `SELECT waits.body, cases.body, cases.unit FROM waits
-		JOIN cases ON cases.number = waits.case_number
-		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%' ORDER BY waits.case_number, waits.seq`)
-	return slices.DeleteFunc(list, func(w ops.CaseWait) bool { return w.Outside }), err
-}
-
-// PausedClocks implements ops.HeldWaits.
-func (r *Reader) PausedClocks(ctx context.Context) ([]ops.CaseClock, error) {
-	scan := func(rows *sql.Rows) (d ops.CaseClock, err error) {
-		var body, kase string
-		if err := rows.Scan(&body, &kase, &d.Unit, &d.UnitName); err != nil {
-			return d, err
-		}
-		c, err := db.Decode[record.Case](kase)
-		if err != nil {
-			return d, err
-		}
-		d.Title = c.Title
-		d.Deadline, err = db.Decode[record.Deadline](body)
-		return d, err
-	}
-	return gatherRows(ctx, r, "paused clocks", scan, `SELECT deadlines.body, cases.body, cases.unit, coalesce(units.name, cases.unit)
-		FROM deadlines JOIN cases ON cases.number = deadlines.case_number LEFT JOIN units ON units.code = cases.unit
-		WHERE deadlines.paused AND cases.open = TRUE`)
 }
 
 // Circles implements ops.Circles.

@@ -150,44 +150,19 @@ func (f *fold) summarize() error {
 	if err != nil {
 		return err
 	}
-	c.NextDue = nil
-	c.NextDay = ""
-	c.NextTitle = ""
-	c.NextWho = ""
-	c.OpenTasks = 0
-	c.Card = ""
-	c.Unmanned = false
-	c.Paused = false
 	var open []*item[taskDoc]
 	for _, it := range tasks {
 		if taskIsOpen(it.value.Task) {
 			open = append(open, it)
 		}
 	}
-	if len(open) == 0 {
-		return nil
+	slices.SortFunc(open, func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) })
+	inOrder := make([]record.Task, len(open))
+	for i, it := range open {
+		inOrder[i] = it.value.Task
 	}
-	for _, it := range open {
-		c.OpenTasks++
-		if c.Card = worse(c.Card, it.value.Card); it.value.Overdue != nil {
-			c.Card = red
-		}
-		c.Unmanned = c.Unmanned || it.value.Unmanned
-		c.Paused = c.Paused || it.value.Paused
-	}
-	next := slices.MinFunc(open, func(a, b *item[taskDoc]) int {
-		return cmp.Or(cmp.Compare(db.MicrosOr(a.value.Due, db.Never), db.MicrosOr(b.value.Due, db.Never)), cmp.Compare(a.seq, b.seq))
-	}).value
-	c.NextDue = next.Due
-	c.NextDay = next.Day
-	c.NextTitle = next.Title
-	c.NextWho = next.Holder.Title()
-	if o := next.Overdue; o != nil { // the case is late, whoever has it now
-		if c.NextDue, c.NextDay = ptr(db.Clean(o.Due)), o.Day; next.Card != red || o.By == nil || *o.By != next.Holder {
-			c.NextWho += lateOnArrival
-		}
-	}
-	if c.Paused || c.NextDue != nil {
+	summarizeTasks(&c.Case, inOrder)
+	if len(open) == 0 || c.Paused || c.NextDue != nil {
 		return nil
 	}
 	clocks, err := f.deadlines.all()
@@ -195,6 +170,43 @@ func (f *fold) summarize() error {
 		c.Paused = c.Paused || it.value.State == "paused"
 	}
 	return err
+}
+
+// summarizeTasks sets what a case shows of some open tasks, which are in the order in which they were opened.
+func summarizeTasks(c *record.Case, open []record.Task) {
+	c.NextDue = nil
+	c.NextDay = ""
+	c.NextTitle = ""
+	c.NextWho = ""
+	c.OpenTasks = len(open)
+	c.Card = ""
+	c.Unmanned = false
+	c.Paused = false
+	if len(open) == 0 {
+		return
+	}
+	for _, t := range open {
+		c.Card = worse(c.Card, t.Card)
+		if t.Overdue != nil {
+			c.Card = red
+		}
+		c.Unmanned = c.Unmanned || t.Unmanned
+		c.Paused = c.Paused || t.Paused
+	}
+	next := slices.MinFunc(open, func(a, b record.Task) int {
+		return cmp.Compare(db.MicrosOr(a.Due, db.Never), db.MicrosOr(b.Due, db.Never))
+	})
+	c.NextDue = next.Due
+	c.NextDay = next.Day
+	c.NextTitle = next.Title
+	c.NextWho = next.Holder.Title()
+	if o := next.Overdue; o != nil { // the case is late, whoever has it now
+		c.NextDue = ptr(db.Clean(o.Due))
+		c.NextDay = o.Day
+		if next.Card != red || o.By == nil || *o.By != next.Holder {
+			c.NextWho += lateOnArrival
+		}
+	}
 }
 
 // The cards a task can show.

@@ -17,13 +17,35 @@ func taskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	if version == 1 { // left out, as in the tasks that were stored before there were others
 		version = 0
 	}
+	lapsed, err := f.countLapses(p)
+	if err != nil {
+		return err
+	}
 	return f.tasks.put(p.Task, e.Seq, taskDoc{Task: record.Task{
 		ID: p.Task, Case: f.number, CaseTitle: f.c.Title, Kind: f.c.Kind, Version: version, Stage: p.Stage, Title: p.Title, Does: p.Does,
 		Round: p.Round, Subject: p.Subject, Set: p.Set, State: record.TaskOpen, Holder: p.Holder, Sign: p.Sign, Added: p.Added,
 		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
 		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,
 		Handed: handed(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue, Basis: p.Basis,
+		Lapsed: lapsed,
 	}})
+}
+
+// countLapses counts the rounds just before a new task that its post has let end by silence.
+func (f *fold) countLapses(p procedure.Opened) (int, error) {
+	if p.Round < 2 || p.Added != "" {
+		return 0, nil
+	}
+	tasks, err := f.tasks.all()
+	post := *cmp.Or(p.Seat, &p.Holder)
+	lapsed := 0
+	for _, it := range tasks {
+		t := &it.value
+		if t.WhyClosed == procedure.WhySilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().Same(post) {
+			lapsed = max(lapsed, t.Lapsed+1)
+		}
+	}
+	return lapsed, err
 }
 
 // handed is what a person said when he gave a task to another.

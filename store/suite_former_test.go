@@ -63,7 +63,7 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return found
 	}
-	silent, err := ops.SilentDetector{Waits: b.Reader()}.Detect(t.Context(), s.Next.AddDate(1, 0, 0))
+	silent, err := ops.SilentDetector{Items: b.Reader()}.Detect(t.Context(), s.Next.AddDate(1, 0, 0))
 	require.NoError(t, err)
 	require.Empty(t, silent)
 	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: consent.Scheme.Name, Title: "方案", Round: 1})

@@ -16,7 +16,7 @@ import (
 // Nobody of ours is late, and still nothing moves: an outside body does not answer, or a clock stands.
 func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	detector := ops.SilentDetector{Waits: b.Reader()}
+	detector := ops.SilentDetector{Items: b.Reader()}
 	basis := procedure.Basis{Text: "准入办法第九条", Tag: "X"}
 	engine := procedure.SystemEngine
 	s := storetest.NewScript(storetest.CaseOwn)
@@ -26,13 +26,13 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	until := storetest.Now.AddDate(0, 1, 0)
 	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "term", For: "批复", Court: "省民政厅", Basis: basis, Until: &until})
 	storetest.AppendAll(t, b, s)
-	tenth := time.Date(2026, 9, 15, 9, 0, 0, 0, calendar.Zone) // the tenth working day after 1 September
+	tenth := time.Date(2026, 9, 16, 0, 0, 0, 0, calendar.Zone) // the end of the tenth working day after 1 September
 
-	storetest.Sweep(t, b, tenth.AddDate(0, 0, -1), detector)
+	storetest.Sweep(t, b, tenth.Add(-time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b), "patience first")
 	storetest.Sweep(t, b, tenth, detector)
 	i := one(t, b)
-	require.Equal(t, "等 区鉴定机构 回复「鉴定意见」已 10 个工作日。", i.Sentence.Text)
+	require.Equal(t, "等 区鉴定机构 回复「鉴定意见」已 11 个工作日。", i.Sentence.Text)
 	require.Equal(t, "区鉴定机构", i.Court)
 	require.Equal(t, "XW-CZ", i.Unit, "whoever filed the case may ask")
 	require.Equal(t, basis, i.Basis)
@@ -63,8 +63,8 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, at, detector)
 	list := storetest.Live(t, b)
 	require.Len(t, list, 2)
-	require.Equal(t, "等 专家评审 的结果已 21 个工作日，「审批时限」一直暂停计时（由 示例-李四 暂停）。", list[0].Sentence.Text)
-	require.Equal(t, "等 示例区财政局 补正材料已 21 个工作日，「受理时限」一直暂停计时。", list[1].Sentence.Text)
+	require.Equal(t, "「审批时限」因专家评审暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[0].Sentence.Text)
+	require.Equal(t, "「受理时限」因补正材料暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[1].Sentence.Text)
 	require.Contains(t, list[1].Basis.Text, "暂停计时", "not the article of the paused period")
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: storetest.Now, To: &at}}

@@ -34,7 +34,7 @@ func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 			other.found = []ops.Finding{{Cause: "other", Cases: cases}}
 		}
 		now = now.Add(time.Hour)
-		storetest.Sweep(t, b, now, other, ops.OverdueDetector{Tasks: b.Reader(), Stages: stage})
+		storetest.Sweep(t, b, now, other, ops.OverdueDetector{Items: b.Reader(), Stages: stage})
 		for _, i := range storetest.Incidents(t, b, ops.Filter{Kind: ops.Overdue}) {
 			tasks = append(tasks, i.Cause)
 		}
@@ -52,7 +52,7 @@ func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 // A person is late from the moment of the deadline on, whether or not a card was recorded, until the task is done.
 func testOpsOverdue(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	detector := ops.OverdueDetector{Tasks: b.Reader(), Stages: stage}
+	detector := ops.OverdueDetector{Items: b.Reader(), Stages: stage}
 	s, closed := storetest.NewScript(storetest.CaseOwn), storetest.NewScript(storetest.CaseOther)
 	task := s.Task(storetest.Office, 2) // due on Thursday, 3 September 10:00
 	blocked := s.Task(storetest.StreetA, 2)

@@ -120,8 +120,8 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err := cmp.Or(s.fitStaffed(ctx, m, a.action, c.Target), s.fitJoin(ctx, m, a.action, b.Join)); err != nil {
 		return a, err
 	}
-	if stage, _ := m.proc.Stage(t.Stage); b.Action == procedure.ActEscalate {
-		c.Target = m.superiors[stage.EscalateTo.Role]
+	if superior := m.superiors[t.ID]; b.Action == procedure.ActEscalate && superior.Unit != "" {
+		c.Target = &superior
 	}
 	if b.All {
 		c.Others = m.alsoUrged(t)

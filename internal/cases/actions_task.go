@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -18,34 +19,20 @@ func (m Loaded) operate(t record.Task, action procedure.Action, next string) Act
 func (m Loaded) escalate(t record.Task) Action {
 	o := m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
 	stage, _ := m.proc.Stage(t.Stage)
-	if h, read := m.superiors[stage.EscalateTo.Role]; read && h == nil {
-		return o.refuse(rest.Conflict("escalate.none", "本区还没有单位设「%s」岗位，无处上报。请管理员任职以后再上报。", stage.EscalateTo.Role.Title()))
+	inKnownUnit := stage.EscalateTo.Role != "" && stage.EscalateTo.Where != procedure.AtDistrict // it is told even while vacant
+	if h, read := m.superiors[t.ID]; read && h.Unit == "" && !inKnownUnit {
+		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
+		return o.refuse(rest.Conflict("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}
 	return o
 }
 
-// superiors finds the units with the posts to which an operator could report the open tasks. Only a post that is looked for in the whole
-// district can be in no unit.
-func (s *Service) superiors(ctx context.Context, m Loaded) (map[procedure.Role]*procedure.Holder, error) {
+// superiors finds the posts to which an operator could report the open tasks.
+func (s *Service) superiors(ctx context.Context, m Loaded) (map[string]procedure.Holder, error) {
 	if !m.who.Has(procedure.Operator) {
 		return nil, nil
 	}
-	found := map[procedure.Role]*procedure.Holder{}
-	for _, t := range m.Tasks {
-		stage, _ := m.proc.Stage(t.Stage)
-		seat := stage.EscalateTo
-		if _, read := found[seat.Role]; read || !t.Unfinished() || seat.Where != procedure.AtDistrict {
-			continue
-		}
-		holders, err := s.Reader.Holders(ctx, procedure.HolderQuery{District: m.Case.District, Seat: seat, Day: s.Clock.Today()})
-		if err != nil {
-			return nil, err
-		}
-		if found[seat.Role] = nil; len(holders) > 0 {
-			found[seat.Role] = &holders[0]
-		}
-	}
-	return found, nil
+	return s.Reader.Superiors(ctx, m.proc, record.Desk{Case: m.Case, Tasks: m.Tasks}, s.Clock.Today())
 }
 
 func (m Loaded) extend(t record.Task) Action {

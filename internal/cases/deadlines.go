@@ -97,6 +97,19 @@ type WaitView struct {
 	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it has an end"`
 }
 
+// wordWait returns an open wait as readers are told it: with the party that acts meanwhile, if the procedure names one.
+func wordWait(p procedure.Procedure, w record.Wait) record.Wait {
+	if w.Closed != nil {
+		return w
+	}
+	w.For = procedure.WaitSubject(w.For)
+	if party, named := p.Awaits[w.What]; named {
+		w.Court = party.Who
+		w.For = party.Does
+	}
+	return w
+}
+
 func waitViews(waits []record.Wait, now time.Time) []WaitView {
 	views := make([]WaitView, len(waits))
 	for i, w := range waits {
@@ -204,7 +217,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		c.StateName = kind.StateName(c.State)
 		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
-			row.wait(waits[i], s.Clock.Now())
+			row.wait(wordWait(kind, waits[i]), s.Clock.Now())
 		}
 		row.Stuck = stuckTitles(c, stuck[c.Number])
 		rows = append(rows, row)

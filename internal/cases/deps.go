@@ -73,6 +73,8 @@ type Reader interface {
 	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	// Expect sets Optional and Expected on the unfinished tasks of a list.
+	Expect(ctx context.Context, tasks []record.Task) error
 	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
 	// Filers returns who filed each of the cases.
@@ -88,6 +90,8 @@ type Reader interface {
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero if there is none.
+	Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error)
 	// StuckCauses returns, by case number, the causes of the incidents that hold the cases.
 	StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)

@@ -25,6 +25,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if m.superiors, err = s.superiors(ctx, m); err != nil {
 		return nil, err
 	}
+	if err := s.Reader.Expect(ctx, m.Tasks); err != nil {
+		return nil, err
+	}
 	m.Case.StateName = m.proc.StateName(m.Case.State)
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(m),
@@ -52,6 +55,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	}
 	if err := s.countChildren(ctx, waits); err != nil {
 		return nil, err
+	}
+	for i, w := range waits {
+		waits[i] = wordWait(m.proc, w)
 	}
 	d.Waits = waitViews(waits, s.Clock.Now())
 	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
@@ -232,9 +238,7 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.Result, Closed: m.Case.ClosedAt, Still: m.Case.Suspended,
 		AtOnce: m.proc.AtOnce}
 	for _, t := range m.Tasks {
-		stage, _ := m.proc.Stage(t.Stage)
-		during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
-		if !t.Unfinished() || stage.Optional || slices.ContainsFunc(waits, during) {
+		if !t.Unfinished() || t.Optional {
 			continue
 		}
 		p := s.pending(t, cal)
@@ -267,7 +271,7 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 func byDue(a, b procedure.Pending) int {
 	switch {
 	case a.Due == nil && b.Due == nil:
-		return 0
+		return b.Expected.DaysUntil(a.Expected)
 	case a.Due == nil:
 		return 1
 	case b.Due == nil:
@@ -278,10 +282,11 @@ func byDue(a, b procedure.Pending) int {
 
 // pending is an open task as the sentence needs it.
 func (s *Service) pending(t record.Task, cal *calendar.Calendar) procedure.Pending {
+	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
 	return procedure.Pending{
 		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
 		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Still: t.Suspended, Left: s.TaskLeft(t, cal),
-		Recused: t.AllRecused, Delay: s.delay(t, cal),
+		Recused: t.AllRecused, Delay: s.delay(t, cal), Expected: expected, Optional: t.Optional,
 	}
 }
 

@@ -69,8 +69,8 @@ type Loaded struct {
 	parties   []procedure.Party // whom its form names
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
-	// superiors hold the posts of the district to which open tasks are reported; nil: no unit has the post. Read for operators only.
-	superiors map[procedure.Role]*procedure.Holder
+	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
+	superiors map[string]procedure.Holder
 	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
 }
 
@@ -80,6 +80,9 @@ func (m Loaded) withSnapshot() Loaded {
 		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Snapshot(m.proc, m.deadlines, m.now)
 		d.Figures, d.Units = m.windows.figures, m.windows.units
 		d.Displayed = slices.ContainsFunc(m.Notices, displayed)
+		for i := range d.Tasks { // the command names a superior where the stage has none: see escalate
+			d.Tasks[i].Alone = false
+		}
 		m.snapshot = &d
 	}
 	return m

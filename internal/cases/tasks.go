@@ -24,6 +24,9 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
+	if err := s.Reader.Expect(ctx, page.Items); err != nil {
+		return nil, err
+	}
 	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
 	var numbers []string
 	for _, t := range page.Items {
@@ -155,6 +158,11 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if m.superiors, err = s.superiors(ctx, m); err != nil {
 		return nil, err
 	}
+	one := []record.Task{t}
+	if err := s.Reader.Expect(ctx, one); err != nil {
+		return nil, err
+	}
+	t = one[0]
 	v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
 	if err != nil {
 		return nil, err

@@ -47,8 +47,8 @@ func (s *stuck) makeSlow() error {
 	s.add("silent", silent, func(t *trouble) error {
 		return s.remedy(t, map[string]any{"remedy": "resume", "reason": "专家意见已收到，登记在案"})
 	})
-	// Ten working days of silence; where holidays lie between, the weeks of the vote were not enough.
-	for range 10 {
+	// Over ten working days of silence; where holidays lie between, the weeks of the vote were not enough.
+	for range 12 {
 		if err := s.sweep(); err != nil {
 			return err
 		}

@@ -27,7 +27,7 @@ const (
 	Clock       Kind = "clock"        // a statutory period was not kept: a notice not published, or too short
 	Lost        Kind = "lost"         // a vote cannot pass any more
 	Overdue     Kind = "overdue"      // a person is late
-	Silent      Kind = "silent"       // an outside body does not answer
+	Silent      Kind = "silent"       // something without a deadline is past its expected day
 	Circling    Kind = "circling"     // returned again and again
 	Undelivered Kind = "undelivered"  // a notice did not reach its person
 	Workplace   Kind = "workplace"    // 企业微信 or 钉钉 refuses, or its quota runs out
@@ -41,7 +41,7 @@ func Kinds() []Kind {
 
 var titles = map[Kind]string{
 	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
-	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "外部未回复", Circling: "反复退回", Undelivered: "提醒未送达",
+	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "久无回音", Circling: "反复退回", Undelivered: "提醒未送达",
 	Workplace: "企业微信或钉钉", Systems: "对接系统",
 }
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/record"
+	"gongzhi/internal/awaited"
 	"gongzhi/procedure"
 )
 
@@ -17,13 +17,13 @@ type Calendars interface {
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 }
 
-// LateTasks reads what OverdueDetector needs.
-type LateTasks interface {
+// AwaitedItems reads what open cases wait for.
+type AwaitedItems interface {
 	Calendars
-	// LateTasks returns the open tasks whose deadline has passed, except those that wait for an added signer or a
-	// helper, and those whose delay another incident explains: a technical failure of the case, or a vacancy that was
-	// found before the task was found late.
-	LateTasks(ctx context.Context, now time.Time) ([]record.Task, error)
+	// DueBy returns the items whose deadline has passed at a moment.
+	DueBy(ctx context.Context, by time.Time) ([]awaited.Item, error)
+	// ExpectedBy returns the items without a deadline whose expected day has passed at a moment.
+	ExpectedBy(ctx context.Context, by time.Time) ([]awaited.Item, error)
 }
 
 // Stages finds a stage of a procedure by its stable name.
@@ -32,7 +32,7 @@ type Stages func(kind procedure.Kind, name string) (procedure.Stage, bool)
 // OverdueDetector finds overdue tasks (超期未办). It uses the dates, not the card, because no card is recorded while
 // no worker runs. It must run after the detectors of failures and vacancies.
 type OverdueDetector struct {
-	Tasks  LateTasks
+	Items  AwaitedItems
 	Stages Stages
 }
 
@@ -41,44 +41,53 @@ func (OverdueDetector) Kind() Kind { return Overdue }
 
 // Detect implements Detector.
 func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
-	cal, err := d.Tasks.Calendar(ctx, "")
+	cal, err := d.Items.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	tasks, err := d.Tasks.LateTasks(ctx, now)
+	items, err := d.Items.DueBy(ctx, now)
 	if err != nil {
 		return nil, err
 	}
 	late := workdays(cal, now)
-	found := make([]Finding, 0, len(tasks))
-	for _, t := range tasks {
-		if t.Due == nil {
-			return nil, fmt.Errorf("the task %s is late and has no deadline", t.ID)
-		}
-		if t.Holder.Role == procedure.Service { // the post that follows it up is late too, and can be urged
+	found := make([]Finding, 0, len(items))
+	for _, item := range items {
+		if item.Obstacle != "" && item.Obstacle != awaited.Suspended { // a suspension moves no deadline
 			continue
 		}
-		stage, _ := d.Stages(t.Kind, t.Stage)
-		court := courtOf(t.Holder)
-		looked := "还没有查看过"
-		if t.ReadAt != nil {
-			looked = "最近一次查看：" + clockOf(*t.ReadAt, now)
-		}
+		stage, _ := d.Stages(item.Kind, item.Stage)
 		by := "超期"
-		overdue := calendar.Period{N: late(lastDay(*t.Due)), Unit: calendar.Workday}
+		overdue := calendar.Period{N: late(item.Day), Unit: calendar.Workday}
 		if stage.Unit() != calendar.Workday {
-			overdue = calendar.Period{N: lastDay(*t.Due).DaysUntil(calendar.DateOf(now)), Unit: calendar.Day}
+			overdue = calendar.Period{N: item.Day.DaysUntil(calendar.DateOf(now)), Unit: calendar.Day}
 		}
 		if overdue.N > 0 {
 			by = "超期 " + overdue.String()
 		}
-		found = append(found, Finding{
-			Cause: t.ID, Since: *t.Due, Court: court, Unit: t.Holder.Unit, Basis: cmp.Or(t.Basis, stage.Basis),
-			Sentence: say(procedure.ToneRed, "", court, fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, t.Title, lastDay(*t.Due).Seen(now), looked)),
-			Facts:    map[string]string{"task": t.ID, "stage": t.Stage}, Cases: []Affected{{Number: t.Case, Title: t.CaseTitle, Task: t.ID}},
-		})
+		f := newFinding(item)
+		f.Basis = cmp.Or(item.Basis, stage.Basis)
+		f.Sentence = say(procedure.ToneRed, "", f.Court,
+			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeReading(item, now)))
+		found = append(found, f)
 	}
 	return found, nil
+}
+
+// newFinding returns the finding for an item, without its sentence.
+func newFinding(item awaited.Item) Finding {
+	return Finding{
+		Cause: item.Cause, Since: item.Due, Court: courtOf(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
+		Facts: map[string]string{"task": item.Task, "stage": item.Stage},
+		Cases: []Affected{{Number: item.Case, Title: item.CaseTitle, Task: item.Task}},
+	}
+}
+
+// describeReading says whether the holder has opened the task.
+func describeReading(item awaited.Item, now time.Time) string {
+	if item.ReadAt == nil {
+		return "还没有查看过"
+	}
+	return "最近一次查看：" + clockOf(*item.ReadAt, now)
 }
 
 // workdays counts the working days since a day, remembering them: many tasks are late since the same day.
@@ -93,9 +102,6 @@ func workdays(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 		return n
 	}
 }
-
-// lastDay is the last day that counts before a moment: 24:00 is 00:00 of the next.
-func lastDay(due time.Time) calendar.Date { return calendar.DateOf(due.Add(-time.Nanosecond)) }
 
 // courtOf names a post with its unit, or a person.
 func courtOf(h procedure.Holder) string {

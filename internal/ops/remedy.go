@@ -70,7 +70,7 @@ var remedies = map[Remedy]remedy{
 var remediesByKind = map[Kind][]Remedy{
 	Overdue:  {Urge, Reassign, Escalate, Extend, SendBack, Continue},
 	Unmanned: {Reassign, Escalate, SendBack},
-	Silent:   {Resume, Urge, Escalate},
+	Silent:   {Resume, Urge, Reassign, Escalate, Continue},
 	Clock:    {Republish, Copy, Terminate},
 	Lost:     {Copy, Terminate},
 	Circling: {Copy, Reassign, Escalate, Suspend, Continue},

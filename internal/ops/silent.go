@@ -3,108 +3,67 @@ package ops
 import (
 	"context"
 	"fmt"
-	"strconv"
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/record"
+	"gongzhi/internal/awaited"
 	"gongzhi/procedure"
 )
 
-// CaseWait is an open wait with its case.
-type CaseWait struct {
-	record.Wait
-	Title string
-	Unit  string // that filed the case: who may ask the outside body
-}
-
-// CaseClock is a paused clock with its case.
-type CaseClock struct {
-	record.Deadline
-	Title    string
-	Unit     string
-	UnitName string
-}
-
-// HeldWaits reads what SilentDetector needs, of open cases.
-type HeldWaits interface {
-	Calendars
-	// HeldWaits returns the open waits for which somebody is responsible.
-	HeldWaits(ctx context.Context) ([]CaseWait, error)
-	PausedClocks(ctx context.Context) ([]CaseClock, error)
-}
-
-// SilentDetector finds outside bodies that do not respond and that none of our deadlines binds (外部未回复): waits on
-// an outside body, and clocks paused until it acts (专家评审、勘验检查、听证、调解、补正).
+// SilentDetector finds what has no deadline and is past its expected day (久无回音): tasks, waits for an outside body, paused clocks,
+// suspended cases, and holders who let round after round end by silence. It must run after the detectors of failures and vacancies.
 type SilentDetector struct {
-	Waits HeldWaits
+	Items AwaitedItems
 }
-
-// silentAfter is how many working days of silence are trouble: no law says when a body outside must answer (产品默认).
-const silentAfter = 10
 
 // Kind implements Detector.
 func (SilentDetector) Kind() Kind { return Silent }
 
 // Detect implements Detector.
 func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
-	cal, err := d.Waits.Calendar(ctx, "")
+	cal, err := d.Items.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	waits, err := d.Waits.HeldWaits(ctx)
-	if err != nil {
-		return nil, err
-	}
-	clocks, err := d.Waits.PausedClocks(ctx)
+	items, err := d.Items.ExpectedBy(ctx, now)
 	if err != nil {
 		return nil, err
 	}
 	since := workdays(cal, now)
 	var found []Finding
-	for _, w := range waits {
-		n := since(calendar.DateOf(w.Since))
-		if n < silentAfter || w.Until != nil && now.Before(*w.Until) { // it has been given time until then
-			continue
-		}
-		found = append(found, Finding{
-			Cause: "wait/" + w.Case + "/" + w.Wait.Wait, Since: w.Since, Court: w.Court, Unit: w.Unit, Basis: w.Basis,
-			Sentence: say(procedure.ToneYellow, "等 ", w.Court, fmt.Sprintf(" 回复「%s」已 %d 个工作日。", w.For, n)),
-			Facts:    map[string]string{"wait": w.Wait.Wait}, Cases: []Affected{{Number: w.Case, Title: w.Title}},
-		})
-	}
-	for _, c := range clocks {
-		from := pausedSince(c.Deadline.Deadline)
-		if n := since(calendar.DateOf(from)); n >= silentAfter {
-			found = append(found, standing(c, from, n))
+	for _, item := range items {
+		if item.Obstacle == "" {
+			found = append(found, describeSilence(item, since(calendar.DateOf(item.Since)), now))
 		}
 	}
 	return found, nil
 }
 
-func standing(c CaseClock, from time.Time, n int) Finding {
-	f := Finding{
-		Cause: "clock/" + c.Case + "/" + c.Clock + "/" + strconv.FormatInt(from.Unix(), 10), Since: from, Unit: c.Unit,
-		Basis: procedure.Basis{Text: fmt.Sprintf("暂停计时不宜达到 %d 个工作日，为本平台设定", silentAfter), Tag: "D"},
-		Facts: map[string]string{"clock": c.Clock, "ground": c.Ground}, Cases: []Affected{{Number: c.Case, Title: c.Title}},
+// describeSilence returns the finding for an item that has lasted some working days.
+func describeSilence(item awaited.Item, days int, now time.Time) Finding {
+	f := newFinding(item)
+	f.Since = item.Since
+	lasted := fmt.Sprintf("已 %d 个工作日", days)
+	before, after := "等 ", ""
+	switch item.Reason {
+	case awaited.Task:
+		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。", item.Title, lasted, item.Day.Seen(now), describeReading(item, now))
+	case awaited.Lapses:
+		before = ""
+		after = fmt.Sprintf("的「%s」已连续 %d 次%s，这一次也还没有办。", item.Title, item.Lapsed, procedure.WhySilent)
+	case awaited.Wait:
+		f.Court = item.Party
+		f.Facts = map[string]string{"wait": item.Stage}
+		after = fmt.Sprintf(" 回复「%s」%s。", item.Title, lasted)
+	case awaited.Pause:
+		f.Facts = map[string]string{"clock": item.Stage, "ground": item.Ground}
+		before = fmt.Sprintf("「%s」因%s暂停计时%s，等 ", item.Title, procedure.GroundTitle(item.Ground), lasted)
+		after = " 跟进。"
+	case awaited.Suspension:
+		f.Facts = nil
+		before = "办件挂起" + lasted + "，等 "
+		after = " 解除挂起。"
 	}
-	what := procedure.GroundTitle(c.Ground)
-	if c.WaitFor == procedure.Applicant {
-		f.Court = c.UnitName
-		f.Sentence = say(procedure.ToneYellow, "等 ", c.UnitName, fmt.Sprintf(" %s已 %d 个工作日，「%s」一直暂停计时。", what, n, c.Deadline.Title))
-		return f
-	}
-	f.Court = what
-	f.Sentence = say(procedure.ToneYellow, "等 ", what, fmt.Sprintf(" 的结果已 %d 个工作日，「%s」一直暂停计时（由 %s 暂停）。", n, c.Deadline.Title, c.WaitFor))
+	f.Sentence = say(procedure.ToneYellow, before, f.Court, after)
 	return f
-}
-
-// pausedSince is when the pause began that has not ended.
-func pausedSince(d calendar.Deadline) time.Time {
-	for _, p := range d.Pauses {
-		if p.To == nil {
-			return p.From
-		}
-	}
-	return d.Anchor
 }

@@ -37,7 +37,7 @@ func StuckCauses() []Focus {
 var focusTitles = map[Focus]string{
 	FocusLate: "已超期", FocusSoon: "7 天内到期", FocusEnded: "今年已结束", FocusStuck: "卡住了",
 	FocusUnmanned: "无人可办", FocusFault: "系统故障", FocusChildFailed: "子办件没有办成", FocusClock: "法定时限有误", FocusLost: "表决已不可能通过",
-	FocusSilent: "外部未回复", FocusCircling: "反复退回", FocusSuspended: "已挂起",
+	FocusSilent: "久无回音", FocusCircling: "反复退回", FocusSuspended: "已挂起",
 }
 
 // Title returns the display name.

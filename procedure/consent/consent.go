@@ -120,28 +120,28 @@ var (
 		}}
 	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认", Tag: "D"},
-		Seat:  street, Undated: "条件具备之前项目不得启动",
+		Seat:  street, Undated: "条件具备之前项目不得启动", Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "条件已具备，可以启动", Effect: procedure.Forward, Opinion: true, Then: []string{"permit"}},
 			{Answer: procedure.Object, Label: "条件不具备，终止", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Meeting = procedure.Stage{Name: "meeting", Title: "居民会议决定", Segment: "结果", Does: "召集居民会议或者居民代表会议，登记决定", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定", Tag: "T"},
-		Seat:  committee, EscalateTo: street, Undated: "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限",
+		Seat:  committee, EscalateTo: street, Undated: "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限", Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Permit = procedure.Stage{Name: "permit", Title: "报建许可", Segment: "实施", Does: "办理报建或施工许可并开工", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：表决通过后才报建施工；许可由主管部门办理", Tag: "D"}, Seat: organiser, EscalateTo: street,
-		Undated: "以主管部门的许可时间为准",
+		Undated: "以主管部门的许可时间为准", Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "许可已取得，开工", Effect: procedure.Forward, Attachment: true, Then: []string{"works"}},
 			{Answer: procedure.Abandon, Label: "不再实施", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Works = procedure.Stage{Name: "works", Title: "施工", Segment: "实施", Does: "组织施工，公开进展和资金使用", Binding: true,
 		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
-		Undated: "以施工合同约定的工期为准",
+		Undated: "以施工合同约定的工期为准", Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: Disclose, Label: "公开一次进展和资金使用，继续施工", Said: "已公开进展", Effect: procedure.Forward, Opinion: true, Then: []string{"works"}},
 			{Answer: procedure.Submit, Label: "已竣工，办理验收", Effect: procedure.Forward, Then: []string{"accounts"}},

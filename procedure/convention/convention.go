@@ -64,7 +64,7 @@ var (
 		}}
 	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true, Corrects: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
-		Seat:  committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定",
+		Seat:  committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定", Lengthy: true,
 		Asks: []string{"held", "eligible", "present", "yes"}, Anew: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"report"}},

@@ -137,6 +137,7 @@ func Procedure() procedure.Procedure {
 		Sealed: Result, SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。",
 		SealedToo: Signed, SealedExecuting: true,
 		Displays: []procedure.Display{{What: PaperNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
+		Awaits:   map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},

@@ -93,7 +93,7 @@ func TestIncidents_Runs(t *testing.T) {
 	v := servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil))
 	require.Equal(t, int64(90), v.Lag)
 	require.Equal(t, int64(30), v.Runs[0].TookMS)
-	require.Equal(t, "外部未回复", v.Runs[1].Title)
+	require.Equal(t, "久无回音", v.Runs[1].Title)
 	ran(w, ops.Run{Kind: ops.Circling, Error: "no answer"}, 0) // as ever
 	require.Equal(t, int64(-1), servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil)).Lag)
 }

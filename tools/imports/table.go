@@ -19,7 +19,7 @@ const (
 
 var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
-	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/vacancy"}
+	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/vacancy", "internal/awaited"}
 	// services are what every handler builds on.
 	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
 	// areas are the modules of the core.
@@ -52,6 +52,8 @@ var Table = []Rule{
 	// The API and the command line parse a list's table with the same code.
 	{Folder: "internal/lists", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
 	{Folder: "internal/registers", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
+	// What cases wait for is derived from the rows that it is given.
+	{Folder: "internal/awaited", Ours: pure, Never: join(frameworks, effects)},
 	{Folder: "internal/vacancy", Ours: []string{"procedure", "internal/record"}, Never: join(frameworks, effects)},
 	{Folder: "internal/staff", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 

@@ -90,6 +90,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
 	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里登记合同、验收和支付", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"), Undated: "按合同的期限，合同台账到期提醒", Binding: true,
+		Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已验收并付清，办结", Said: "已付清", Effect: procedure.Forward, Last: true},
 			{Answer: Ended, Label: "合同已解除并结清，办结", Said: "已解除", Effect: procedure.Forward, Last: true},

@@ -20,15 +20,25 @@ interface DueProps {
   left?: TimeLeft;
   card?: string;
   paused?: boolean;
+  /** The day by which a task without a deadline is expected. */
+  expected?: string;
+  /** Nobody waits for the task. */
+  optional?: boolean;
 }
 
 /** Shows the time left until a deadline, as worded by the server, and the due date with its weekday. */
-export function DueTag({ day, due, left, card, paused }: DueProps) {
+export function DueTag({ day, due, left, card, paused, expected, optional }: DueProps) {
   const today = useToday();
   const year = today.slice(0, 4);
   const limit = dueToday(day, due, today) ? "当天" : "前";
   if (paused) {
     return <span className="due due-paused">已暂停计时</span>;
+  }
+  if (optional) {
+    return <span className="due due-none">需要时再办</span>;
+  }
+  if (expected) {
+    return <span className="due due-none">{`${expected < today ? "原预计" : "预计"} ${shortDay(expected, year)}前`}</span>;
   }
   if (!left) {
     return <span className="due due-none">{day ? `${shortDay(day, year)}${limit}` : "无期限"}</span>;

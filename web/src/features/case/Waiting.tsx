@@ -14,7 +14,7 @@ const listed = 7;
 export function Waiting({ detail }: { detail: CaseDetail }) {
   const [all, setAll] = useState(false);
   const open = detail.tasks
-    .filter(isOpen)
+    .filter((t) => isOpen(t) && !t.optional)
     .sort((a, b) => Number(b.card === "red") - Number(a.card === "red") || Number(b.my) - Number(a.my));
   const many = open.length > listed;
   const waits = detail.waits.filter((w) => !w.closed);
@@ -52,14 +52,14 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
               {t.urged ? `，催办 ${t.urged} 次` : ""}
               {t.escalated ? `，已上报 ${t.escalated}` : ""}
             </p>
-            <DueTag day={t.day} left={detail.halted ? undefined : t.left} card={t.card} paused={t.paused} />
+            <DueTag {...t} left={detail.halted ? undefined : t.left} />
           </li>
         ))}
         {waits.map((w) => (
           <li key={w.wait}>
             <div>
-              <span className="holder-name">{w.for}</span>
-              <p className="muted">{w.court !== "时间" ? `由${w.court}决定` : w.until ? "到时自动办理" : "等到以后自动往下办"}</p>
+              <span className="holder-name">{w.court === "时间" ? w.for : `${w.court} ${w.for}`}</span>
+              <p className="muted">{w.until ? "到时自动往下办" : "等到以后自动往下办"}</p>
             </div>
             <p className="muted">{w.basis.text}</p>
             <DueTag day={w.until && lastDay(w.until)} left={w.left} />

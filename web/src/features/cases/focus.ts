@@ -9,7 +9,7 @@ export const focusTitles = {
   child_failed: "子办件没有办成",
   clock: "法定时限有误",
   lost: "表决已不可能通过",
-  silent: "外部未回复",
+  silent: "久无回音",
   circling: "反复退回",
   suspended: "已挂起",
 } as const;

@@ -69,7 +69,7 @@ function Item({ row, onDecide, ticked, onTick }: Props) {
       <Who row={row} />
       <div className="task-due">
         {open ? (
-          <DueTag day={task.day} due={task.due} left={task.left} card={task.card} paused={task.paused} />
+          <DueTag {...task} />
         ) : (
           <span className="due">
             {task.label || task.why_closed || "已办"}
@@ -110,7 +110,7 @@ function Who({ row: { task } }: { row: TaskRow }) {
       ? ["办理人", task.actor_name || task.holder.unit_name]
       : task.my
         ? ["来自", task.applicant]
-        : ["等谁", holderTitle(task.holder)];
+        : [task.optional ? "可办理" : "等谁", holderTitle(task.holder)];
   return (
     <div className="task-who">
       <span className={task.my ? "visually-hidden" : "task-label"}>{label}</span>

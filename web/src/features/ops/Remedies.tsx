@@ -24,11 +24,11 @@ export function Remedies({ detail }: { detail: IncidentDetail }) {
       {result && <Outcome of={settled(result, incident)} />}
       {error && <p className="ops-error">错误信息：{error}</p>}
       <div className="row">
-        {remedies.map((r, i) => (
+        {remedies.map((r) => (
           <RemedyButton
             key={r.remedy}
             of={r}
-            first={i === 0}
+            first={r === remedies.find((usable) => !whyNot(usable))}
             open={chosen === r}
             onClick={() => setOpen(open === r.remedy ? undefined : r.remedy)}
           />

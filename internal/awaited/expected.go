@@ -1,0 +1,112 @@
+package awaited
+
+import (
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// The rule pack with the default periods, and its figures. A case does not pin them: a district's change applies to running cases.
+const (
+	Pack         = "general"
+	PeriodFigure = "expected_period"
+	LongFigure   = "expected_long_period" // for a procedure.Stage that is Lengthy
+)
+
+// Planner gives an expected day to what has no deadline, under the rules of one district.
+type Planner struct {
+	calendar *calendar.Calendar
+	figures  map[string]rules.Figure
+}
+
+// NewPlanner returns the planner of a district.
+func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error) {
+	pack, err := district.Load(Pack)
+	return Planner{calendar: cal, figures: pack.Figures}, err
+}
+
+// plan gives an item the expected day and the basis of a figure.
+func (p Planner) plan(item Item, key string) Item {
+	figure := p.figures[key]
+	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
+	item.Basis = procedure.Basis{Text: figure.Source.Article + "：" + figure.Source.Text, Tag: string(figure.Source.Tag)}
+	return item.expectOn(day)
+}
+
+// TaskItem returns the item of a task that has no deadline. others are tasks of its case, oldest first, among them those of the stage's
+// ExpectedBy. However near their due day is, the holder has until the next working day.
+func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
+	key := PeriodFigure
+	if stage.Lengthy {
+		key = LongFigure
+	}
+	item := p.plan(taskItem(t), key)
+	latest := item.Day
+	for _, other := range others {
+		if other.Stage == stage.ExpectedBy && other.Due != nil {
+			latest = lastDay(*other.Due)
+			if other.Overdue != nil { // Due is then the holder's own
+				latest = lastDay(other.Overdue.Due)
+			}
+		}
+	}
+	if earliest, _ := p.calendar.AddWorkdays(calendar.DateOf(t.OpenedAt), 1); latest.Before(earliest) {
+		latest = earliest
+	}
+	if latest.Before(item.Day) {
+		item.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
+		return item.expectOn(latest)
+	}
+	return item
+}
+
+// WaitItem returns the item of a wait for an outside body, without a holder. A body that was given more time is expected at its end.
+func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
+	item := caseItem(c, Wait, w.Since)
+	item.Cause = "wait/" + c.Number + "/" + w.Wait
+	item.Stage = w.Wait
+	item.Title = procedure.WaitSubject(w.For)
+	item.Party = w.Court
+	item.Does = "向" + w.Court + "催问"
+	item = p.plan(item, PeriodFigure)
+	item.Basis = w.Basis
+	if w.Until != nil && w.Until.After(item.Due) {
+		item.Day = lastDay(*w.Until)
+		item.Due = *w.Until
+	}
+	return item
+}
+
+// PauseItem returns the item of a paused clock, without a holder.
+func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
+	item := caseItem(c, Pause, pausedSince(d.Deadline))
+	item.Cause = fmt.Sprintf("clock/%s/%s/%d", c.Number, d.Clock, item.Since.Unix())
+	item.Stage = d.Clock
+	item.Title = d.Title
+	item.Ground = d.Ground
+	item.Does = "跟进" + procedure.GroundTitle(d.Ground) + "，有了结果就恢复计时"
+	return p.plan(item, PeriodFigure)
+}
+
+// SuspensionItem returns the item of a suspended case, without a holder.
+func (p Planner) SuspensionItem(c record.Case) Item {
+	item := caseItem(c, Suspension, c.Suspended.Since)
+	item.Cause = fmt.Sprintf("suspended/%s/%d", c.Number, item.Since.Unix())
+	item.Title = "挂起"
+	item.Does = "查清原因，解除挂起"
+	return p.plan(item, PeriodFigure)
+}
+
+// pausedSince is when the pause began that has not ended.
+func pausedSince(d calendar.Deadline) time.Time {
+	for _, p := range d.Pauses {
+		if p.To == nil {
+			return p.From
+		}
+	}
+	return d.Anchor
+}

@@ -1,0 +1,121 @@
+// Package awaited says what open cases wait for, who must act, who stands above that holder, and by which day. Pages, detectors and
+// digests share it. It is pure, and derives everything from projections and from the rules in force, so it applies to every running case.
+//
+// A wait for time or for a linked case is no item: its date, or the items of that case, explain it.
+package awaited
+
+import (
+	"fmt"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Reason is the kind of thing that a case waits for.
+type Reason string
+
+// The reasons.
+const (
+	Task       Reason = "task"       // an answer to a task
+	Lapses     Reason = "lapses"     // an answer from a holder whose last rounds all ended by silence
+	Wait       Reason = "wait"       // the reply of an outside body
+	Pause      Reason = "pause"      // the resumption of a paused clock
+	Suspension Reason = "suspension" // the end of a suspension (挂起)
+)
+
+// Obstacle is why the holder of an item cannot act. It is empty if the holder can.
+type Obstacle string
+
+// The obstacles. Each has an item or an incident of its own.
+const (
+	Suspended Obstacle = "suspended"
+	Vacancy   Obstacle = "vacancy" // nobody holds the post, and that was found before the item was late
+	Failure   Obstacle = "failure" // a technical failure has stopped the case
+)
+
+// Item is one thing that an open case waits for.
+type Item struct {
+	Cause     string // stable key, and the cause of its incident
+	Reason    Reason
+	Case      string
+	CaseTitle string
+	Kind      procedure.Kind
+	Task      string // id; empty for Wait, Pause and Suspension
+	Stage     string // name of the task's stage, of the wait or of the clock
+	Title     string // 经费到位确认
+	Does      string // what the holder has to do
+	Subject   string // 2026年10月
+	Party     string // of Wait: the outside body
+	Ground    string // of Pause: see procedure.GroundTitle
+	Lapsed    int    // of Lapses: how many rounds
+
+	Holder   procedure.Holder // who must act, or follow the matter up
+	Superior procedure.Holder // a post above the holder in which somebody can act; zero if the district has none
+	Obstacle Obstacle
+	ReadAt   *time.Time // when the holder opened the task
+
+	Since    time.Time
+	Day      calendar.Date // the last day
+	Due      time.Time     // from when it is late
+	Deadline bool          // false: Day is only expected, and missing it brings no card
+	Basis    procedure.Basis
+}
+
+// Late reports whether the item's deadline or expected day has passed.
+func (i Item) Late(now time.Time) bool { return !now.Before(i.Due) }
+
+func (i Item) expectOn(day calendar.Date) Item {
+	i.Day = day
+	i.Due = day.End()
+	return i
+}
+
+func taskItem(t record.Task) Item {
+	item := Item{
+		Cause: t.ID, Reason: Task, Case: t.Case, CaseTitle: t.CaseTitle, Kind: t.Kind, Task: t.ID, Stage: t.Stage, Title: t.Title,
+		Does: t.Asks(), Subject: t.Subject, Holder: t.Holder, ReadAt: t.ReadAt, Since: t.OpenedAt, Basis: t.Basis,
+	}
+	if t.Suspended != nil {
+		item.Obstacle = Suspended
+	}
+	return item
+}
+
+func caseItem(c record.Case, reason Reason, since time.Time) Item {
+	item := Item{Reason: reason, Case: c.Number, CaseTitle: c.Title, Kind: c.Kind, Since: since}
+	if c.Suspended != nil && reason != Suspension {
+		item.Obstacle = Suspended
+	}
+	return item
+}
+
+// DeadlineItem returns the item of a task that has a deadline.
+func DeadlineItem(t record.Task) Item {
+	item := taskItem(t)
+	item.Deadline = true
+	item.Due = *t.Due
+	item.Day = lastDay(*t.Due)
+	return item
+}
+
+// MinLapses is how many rounds in a row must end by silence before their holder is raised. It is a product default [D].
+const MinLapses = 2
+
+// LapsesItem returns the item of a task whose holder let the rounds before it end by silence. It is late from the start, and its cause
+// stays the same over the rounds.
+func LapsesItem(t record.Task) Item {
+	item := taskItem(t)
+	post := t.Post()
+	item.Reason = Lapses
+	item.Cause = fmt.Sprintf("lapses/%s/%s/%s/%s/%s", t.Case, t.Stage, post.Unit, post.Role, post.User)
+	item.Lapsed = t.Lapsed
+	item.Due = t.OpenedAt
+	item.Day = lastDay(t.OpenedAt)
+	item.Basis = procedure.Basis{Text: fmt.Sprintf("本平台设定：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent), Tag: "D"}
+	return item
+}
+
+// lastDay is the last day that counts before a moment: 24:00 is 00:00 of the next.
+func lastDay(due time.Time) calendar.Date { return calendar.DateOf(due.Add(-time.Nanosecond)) }

@@ -1,0 +1,46 @@
+package awaited
+
+import (
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Open is what one case has open. Tasks that have ended and waits that are closed may be among them, and are ignored.
+type Open struct {
+	Tasks []record.Task
+	Waits []record.Wait
+}
+
+// Optional reports whether a task is an action that its holder may take, and not something that the case waits for. An optional stage
+// is awaited after all when the case has nothing else open, because then nothing else can move the case.
+func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
+	if !o.markedOptional(p, t) {
+		return false
+	}
+	required := func(other record.Task) bool { return other.Unfinished() && !o.markedOptional(p, other) }
+	return o.waiting() || slices.ContainsFunc(o.Tasks, required)
+}
+
+func (o Open) markedOptional(p procedure.Procedure, t record.Task) bool {
+	stage, _ := p.Stage(t.Stage)
+	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
+	return stage.Optional || slices.ContainsFunc(o.Waits, during)
+}
+
+func (o Open) waiting() bool {
+	return slices.ContainsFunc(o.Waits, func(w record.Wait) bool { return w.Closed == nil })
+}
+
+// ExplainsPause reports whether a paused clock needs no item of its own: the procedure has paused it for a task or a wait that is open,
+// such as 补正. A pause that an official has ordered ends only when an official says so.
+func (o Open) ExplainsPause(d record.Deadline) bool {
+	if PausedByHand(d) {
+		return false
+	}
+	return o.waiting() || slices.ContainsFunc(o.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Paused })
+}
+
+// PausedByHand reports whether an official has paused the clock.
+func PausedByHand(d record.Deadline) bool { return slices.Contains(procedure.PauseGrounds(), d.Ground) }

@@ -1,0 +1,320 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/awaited"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// What open cases wait for. The cost of each query follows what is open, never what is closed.
+
+// AwaitedBy returns every item whose last day is on or before a day, the earliest first. No task is listed twice.
+func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
+	items, err := r.ExpectedBy(ctx, day.End())
+	if err != nil {
+		return nil, err
+	}
+	listed := map[string]bool{}
+	for _, item := range items {
+		listed[item.Task] = true
+	}
+	due, err := r.DueBy(ctx, day.End())
+	due = slices.DeleteFunc(due, func(item awaited.Item) bool { return listed[item.Task] })
+	return sortItems(append(items, due...)), err
+}
+
+// DueBy implements ops.AwaitedItems. The card is named so that the index of open tasks is a range for each.
+func (r *Reader) DueBy(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+	tasks, err := gatherRows(ctx, r, "due tasks", scanFiledTask, selectFiledTasks+`
+		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
+	if err != nil || len(tasks) == 0 {
+		return nil, err
+	}
+	list, err := r.newItemList(ctx, by)
+	if err != nil {
+		return nil, err
+	}
+	if err := list.addTasks(ctx, tasks); err != nil {
+		return nil, err
+	}
+	return list.finish(ctx)
+}
+
+// ExpectedBy implements ops.AwaitedItems.
+func (r *Reader) ExpectedBy(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+	tasks, err := gatherRows(ctx, r, "tasks without a deadline", scanFiledTask, selectFiledTasks+`
+		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = ? OR body LIKE '%"lapsed":%')`,
+		db.Micros(by), db.Never)
+	if err != nil {
+		return nil, err
+	}
+	list, err := r.newItemList(ctx, by)
+	if err != nil {
+		return nil, err
+	}
+	list.expected = true
+	if err := errors.Join(list.addTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx)); err != nil {
+		return nil, err
+	}
+	return list.finish(ctx)
+}
+
+// filedTask is a task with the unit that filed its case.
+type filedTask struct {
+	record.Task
+	filer string
+}
+
+const selectFiledTasks = `SELECT body, ` + holderName + `, (SELECT unit FROM cases WHERE number = tasks.case_number) FROM tasks`
+
+func scanFiledTask(rows *sql.Rows) (t filedTask, err error) {
+	var body, name string
+	if err := rows.Scan(&body, &name, &t.filer); err != nil {
+		return t, err
+	}
+	t.Task, err = db.Decode[record.Task](body)
+	t.Holder = renamed(t.Holder, name)
+	return t, err
+}
+
+// ofCase is a wait or a clock with its case.
+type ofCase[V any] struct {
+	value V
+	kase  record.Case
+}
+
+func scanOfCase[V any](rows *sql.Rows) (v ofCase[V], err error) {
+	var body, kase string
+	if err := rows.Scan(&body, &kase); err != nil {
+		return v, err
+	}
+	if v.kase, err = db.Decode[record.Case](kase); err != nil {
+		return v, err
+	}
+	v.value, err = db.Decode[V](body)
+	return v, err
+}
+
+// itemList collects the items that are late at a moment.
+type itemList struct {
+	*expectations
+	by       time.Time
+	expected bool // it collects items with an expected day, and not deadlines
+	posts    awaited.Posts
+	items    []awaited.Item
+}
+
+func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, error) {
+	posts, err := r.heldPosts(ctx, calendar.DateOf(by.Add(-time.Nanosecond)).String())
+	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
+}
+
+// add keeps an item if it is late. post is whose superior is told.
+func (l *itemList) add(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
+	if item.Late(l.by) {
+		item.Superior = l.posts.Superior(post, escalateTo, filer)
+		l.items = append(l.items, item)
+	}
+}
+
+// addFollowed adds an item that is nobody's task.
+func (l *itemList) addFollowed(item awaited.Item, c record.Case, duty procedure.Role) {
+	item.Holder = l.posts.Follower(c, duty)
+	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
+}
+
+func (l *itemList) addTasks(ctx context.Context, filed []filedTask) error {
+	tasks := make([]record.Task, len(filed))
+	for i, t := range filed {
+		tasks[i] = t.Task
+	}
+	if err := l.readCasesOf(ctx, tasks); err != nil {
+		return err
+	}
+	for _, t := range filed {
+		p, err := l.procedureOf(ctx, t.Kind, t.Version)
+		if err != nil {
+			return err
+		}
+		// The post that follows a service account up has a task of its own.
+		if t.Holder.Role == procedure.Service || l.open[t.Case].Optional(p, t.Task) {
+			continue
+		}
+		stage, _ := p.Stage(t.Stage)
+		var item awaited.Item
+		switch {
+		case !l.expected:
+			item = awaited.DeadlineItem(t.Task)
+		case t.Due == nil:
+			if item, err = l.undatedItem(ctx, t.Task, stage); err != nil {
+				return err
+			}
+		case t.Lapsed >= awaited.MinLapses:
+			item = awaited.LapsesItem(t.Task)
+		default:
+			continue
+		}
+		l.add(item, t.Post(), stage.EscalateTo, t.filer)
+	}
+	return nil
+}
+
+func (l *itemList) addWaits(ctx context.Context) error {
+	// Most waits are for time itself: those that say so are left out before they are decoded.
+	waits, err := gatherRows(ctx, l.reader, "waits", scanOfCase[record.Wait], `SELECT waits.body, cases.body FROM waits
+		JOIN cases ON cases.number = waits.case_number
+		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%'`)
+	if err != nil {
+		return err
+	}
+	for _, w := range waits {
+		if codedWait(w.value).Outside {
+			continue
+		}
+		planner, err := l.plannerOf(ctx, w.kase.Unit)
+		if err != nil {
+			return err
+		}
+		l.addFollowed(planner.WaitItem(w.kase, w.value), w.kase, "")
+	}
+	return nil
+}
+
+func (l *itemList) addPauses(ctx context.Context) error {
+	clocks, err := gatherRows(ctx, l.reader, "paused clocks", scanOfCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
+		JOIN cases ON cases.number = deadlines.case_number WHERE deadlines.paused AND cases.open = TRUE`)
+	if err != nil {
+		return err
+	}
+	numbers := make([]string, len(clocks))
+	for i, k := range clocks {
+		numbers[i] = k.kase.Number
+	}
+	if err := l.readCases(ctx, numbers, nil); err != nil {
+		return err
+	}
+	for _, k := range clocks {
+		if l.open[k.kase.Number].ExplainsPause(k.value) {
+			continue
+		}
+		planner, err := l.plannerOf(ctx, k.kase.Unit)
+		if err != nil {
+			return err
+		}
+		p, err := l.procedureOf(ctx, k.kase.Kind, k.kase.Version)
+		if err != nil {
+			return err
+		}
+		var duty procedure.Role
+		if awaited.PausedByHand(k.value) {
+			duty = p.Pauses
+		}
+		l.addFollowed(planner.PauseItem(k.kase, k.value), k.kase, duty)
+	}
+	return nil
+}
+
+func (l *itemList) addSuspensions(ctx context.Context) error {
+	cases, err := gatherRows(ctx, l.reader, "suspended cases", scanBody[record.Case],
+		`SELECT body FROM cases WHERE cases.open = TRUE AND `+suspendedCase)
+	if err != nil {
+		return err
+	}
+	for _, c := range cases {
+		planner, err := l.plannerOf(ctx, c.Unit)
+		if err != nil {
+			return err
+		}
+		l.addFollowed(planner.SuspensionItem(c), c, procedure.Operator)
+	}
+	return nil
+}
+
+// finish marks the items whose delay a live incident explains, and sorts the list.
+func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
+	if len(l.items) == 0 {
+		return nil, nil
+	}
+	type held struct {
+		kind         ops.Kind
+		number, task string
+	}
+	scan := func(rows *sql.Rows) (h held, err error) {
+		err = rows.Scan(&h.kind, &h.number, &h.task)
+		return h, err
+	}
+	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, stuckKinds[record.FocusFault]...)
+	rows, err := gatherRows(ctx, l.reader, "the cases of incidents", scan, `SELECT incidents.kind, held.case_number, held.task FROM incidents
+		JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`, kinds)
+	if err != nil {
+		return nil, err
+	}
+	failed := map[string]bool{}
+	vacant := map[string]bool{}
+	late := map[string]bool{}
+	for _, h := range rows {
+		switch h.kind {
+		case ops.Unmanned:
+			vacant[h.task] = true
+		case ops.Overdue, ops.Silent:
+			late[h.task] = true
+		default:
+			failed[h.number] = true
+		}
+	}
+	for i, item := range l.items {
+		switch {
+		case failed[item.Case]:
+			l.items[i].Obstacle = awaited.Failure
+		case item.Task != "" && vacant[item.Task] && !late[item.Task]:
+			l.items[i].Obstacle = awaited.Vacancy
+		}
+	}
+	return sortItems(l.items), nil
+}
+
+func sortItems(items []awaited.Item) []awaited.Item {
+	slices.SortFunc(items, func(a, b awaited.Item) int { return cmp.Or(a.Due.Compare(b.Due), cmp.Compare(a.Cause, b.Cause)) })
+	return items
+}
+
+// heldPosts reads the units, and the posts that an enabled account holds on a civil day.
+func (r *Reader) heldPosts(ctx context.Context, day string) (awaited.Posts, error) {
+	units, err := r.Units(ctx)
+	if err != nil {
+		return awaited.Posts{}, err
+	}
+	scan := func(rows *sql.Rows) (h procedure.Holder, err error) {
+		err = rows.Scan(&h.Unit, &h.Role)
+		return h, err
+	}
+	held, err := gatherRows(ctx, r, "held posts", scan, `SELECT DISTINCT posts.unit, posts.role FROM posts
+		JOIN users ON users.id = posts.user_id
+		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, day, day)
+	return awaited.NewPosts(units, held), err
+}
+
+// Superiors returns, by task id, the post to which each open task of a case can be reported on a civil day. See awaited.Posts.Superior.
+func (r *Reader) Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error) {
+	posts, err := r.heldPosts(ctx, day)
+	if err != nil {
+		return nil, err
+	}
+	superiors := map[string]procedure.Holder{}
+	for _, t := range desk.Tasks {
+		if stage, _ := p.Stage(t.Stage); t.Unfinished() {
+			superiors[t.ID] = posts.Superior(t.Post(), stage.EscalateTo, desk.Case.Unit)
+		}
+	}
+	return superiors, nil
+}

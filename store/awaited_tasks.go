@@ -1,0 +1,200 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Expect sets Optional and Expected on the unfinished tasks of a list.
+func (r *Reader) Expect(ctx context.Context, tasks []record.Task) error {
+	e := r.newExpectations()
+	if err := e.readCasesOf(ctx, tasks); err != nil {
+		return err
+	}
+	for i, t := range tasks {
+		if !t.Unfinished() {
+			continue
+		}
+		p, err := e.procedureOf(ctx, t.Kind, t.Version)
+		if err != nil {
+			return err
+		}
+		tasks[i].Optional = e.open[t.Case].Optional(p, t)
+		if tasks[i].Optional || t.Due != nil || t.Paused {
+			continue
+		}
+		stage, _ := p.Stage(t.Stage)
+		item, err := e.undatedItem(ctx, t, stage)
+		if err != nil {
+			return err
+		}
+		tasks[i].Expected = item.Day.String()
+	}
+	return nil
+}
+
+// skipOptional corrects what the cases of a list show of their open tasks: the projection counts optional ones, because the record
+// does not say which they are.
+func (r *Reader) skipOptional(ctx context.Context, cases []record.Case) error {
+	e := r.newExpectations()
+	procedures := map[string]procedure.Procedure{}
+	var numbers []string
+	for _, c := range cases {
+		if c.OpenTasks == 0 {
+			continue
+		}
+		p, err := e.procedureOf(ctx, c.Kind, c.Version)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(p.Stages, procedure.Stage.MayBeOptional) {
+			procedures[c.Number] = p
+			numbers = append(numbers, c.Number)
+		}
+	}
+	if err := e.readCases(ctx, numbers, nil); err != nil {
+		return err
+	}
+	for i, c := range cases {
+		open := e.open[c.Number]
+		required := slices.DeleteFunc(slices.Clone(open.Tasks), func(t record.Task) bool { return open.Optional(procedures[c.Number], t) })
+		if len(required) < len(open.Tasks) {
+			summarizeTasks(&cases[i], required)
+		}
+	}
+	return nil
+}
+
+// expectations reads what optional tasks and expected days depend on, each thing once and only if it is needed.
+type expectations struct {
+	reader    *Reader
+	calendar  *calendar.Calendar
+	open      map[string]awaited.Open    // by case number
+	districts map[string]string          // by unit code
+	planners  map[string]awaited.Planner // by district
+}
+
+func (r *Reader) newExpectations() *expectations {
+	return &expectations{reader: r, open: map[string]awaited.Open{}, districts: map[string]string{}, planners: map[string]awaited.Planner{}}
+}
+
+// procedureOf returns a version of a procedure, or the zero value if it is unknown.
+func (e *expectations) procedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
+	compiled := e.reader.published.compiled
+	for i := range compiled {
+		if compiled[i].Kind == kind {
+			return compiled[i], nil
+		}
+	}
+	published, err := e.reader.Published(ctx, kind, max(version, 1))
+	if published == nil {
+		return procedure.Procedure{}, err
+	}
+	return published.Procedure, err
+}
+
+// plannerOf returns the planner of a unit's district.
+func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Planner, error) {
+	district, known := e.districts[unit]
+	if !known {
+		units, err := unitsByCode(e.reader.db.Read(ctx), []string{unit})
+		if err != nil {
+			return awaited.Planner{}, err
+		}
+		district = units[unit].District
+		e.districts[unit] = district
+	}
+	if planner, known := e.planners[district]; known {
+		return planner, nil
+	}
+	own, err := e.reader.DistrictRules(ctx, district)
+	if err != nil {
+		return awaited.Planner{}, err
+	}
+	if e.calendar == nil {
+		if e.calendar, err = e.reader.Calendar(ctx, ""); err != nil {
+			return awaited.Planner{}, err
+		}
+	}
+	e.planners[district], err = awaited.NewPlanner(e.calendar, own)
+	return e.planners[district], err
+}
+
+// undatedItem returns the item of a task without a deadline. readCasesOf must have been called with the task.
+func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage procedure.Stage) (awaited.Item, error) {
+	planner, err := e.plannerOf(ctx, t.Holder.Unit)
+	if err != nil {
+		return awaited.Item{}, err
+	}
+	return planner.TaskItem(t, stage, e.open[t.Case].Tasks), nil
+}
+
+// readCasesOf reads the cases of those unfinished tasks that depend on the rest of their case.
+func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) error {
+	var numbers, stages []string
+	for _, t := range tasks {
+		if !t.Unfinished() {
+			continue
+		}
+		p, err := e.procedureOf(ctx, t.Kind, t.Version)
+		if err != nil {
+			return err
+		}
+		stage, _ := p.Stage(t.Stage)
+		if stage.MayBeOptional() || stage.ExpectedBy != "" {
+			numbers = append(numbers, t.Case)
+		}
+		if stage.ExpectedBy != "" && !slices.Contains(stages, stage.ExpectedBy) {
+			stages = append(stages, stage.ExpectedBy)
+		}
+	}
+	return e.readCases(ctx, numbers, stages)
+}
+
+// casesPerQuery bounds the parameters of one statement.
+const casesPerQuery = 500
+
+// readCases reads the open tasks and waits of some cases, and their ended tasks of some stages.
+func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
+	wanted := where(stillOpen)
+	if len(stages) > 0 {
+		wanted = either([]condition{wanted, where("? IN ?", e.reader.member("stage"), stages)})
+	}
+	numbers = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(numbers))), func(number string) bool {
+		_, read := e.open[number]
+		return read
+	})
+	for some := range slices.Chunk(numbers, casesPerQuery) {
+		var rows []taskRow
+		q := e.reader.db.Read(ctx).Select("body").Where("case_number IN ?", some).Where(wanted.sql, wanted.args...)
+		if err := q.Order("case_number, opened_seq").Find(&rows).Error; err != nil {
+			return fmt.Errorf("read the tasks of the cases: %w", err)
+		}
+		for _, row := range rows {
+			t, err := db.Decode[record.Task](row.Body)
+			if err != nil {
+				return err
+			}
+			open := e.open[t.Case]
+			open.Tasks = append(open.Tasks, t)
+			e.open[t.Case] = open
+		}
+		waits, err := e.reader.OpenWaits(ctx, some)
+		if err != nil {
+			return err
+		}
+		for _, w := range waits {
+			open := e.open[w.Case]
+			open.Waits = append(open.Waits, w)
+			e.open[w.Case] = open
+		}
+	}
+	return nil
+}

@@ -1,0 +1,177 @@
+package store
+
+import (
+	"database/sql"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// audience is the people behind the addresses of some messages on a day.
+type audience struct {
+	day    string
+	posts  map[[2]string][]notify.Person // who holds a post, by unit and role
+	named  map[string]notify.Person      // accounts in use that hold any post
+	deputy map[string][]deputy           // by delegator
+	kept   keptStaff
+}
+
+// deputy is one who looks after the posts of another (代理).
+type deputy struct {
+	notify.Person
+	kinds []procedure.Kind
+}
+
+func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience, error) {
+	a := &audience{day: day}
+	var err error
+	if err = a.readHolders(tx, messages); err != nil {
+		return nil, fmt.Errorf("read who holds the posts: %w", err)
+	}
+	if err = a.readDeputies(tx); err != nil {
+		return nil, fmt.Errorf("read the delegations: %w", err)
+	}
+	if a.kept, err = readKeptStaff(tx, messages, day); err != nil {
+		return nil, fmt.Errorf("read from whom the cases are kept: %w", err)
+	}
+	return a, nil
+}
+
+// users returns everybody in the audience, some more than once.
+func (a *audience) users() (users []string) {
+	for _, people := range a.posts {
+		for _, p := range people {
+			users = append(users, p.User)
+		}
+	}
+	for user := range a.named {
+		users = append(users, user)
+	}
+	for _, list := range a.deputy {
+		for _, d := range list {
+			users = append(users, d.User)
+		}
+	}
+	return users
+}
+
+func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
+	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]notify.Person{}
+	posts, users := db.Tuples{}, []string{}
+	seen := map[[2]string]bool{}
+	for _, m := range messages {
+		if m.To.User != "" {
+			users = append(users, m.To.User)
+			continue
+		}
+		key := [2]string{m.To.Unit, string(m.To.Role)}
+		if !seen[key] {
+			seen[key] = true
+			posts = append(posts, []any{key[0], key[1]})
+		}
+	}
+	if len(posts) > 0 {
+		err := db.Each(tx, func(rows *sql.Rows) error {
+			var key [2]string
+			var p notify.Person
+			err := rows.Scan(&key[0], &key[1], &p.User, &p.Name)
+			a.posts[key] = append(a.posts[key], p)
+			return err
+		}, `SELECT DISTINCT posts.unit, posts.role, users.id, users.name FROM posts JOIN users ON users.id = posts.user_id
+			WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+				AND (posts.unit, posts.role) IN (VALUES ?)
+			ORDER BY posts.unit, posts.role, users.id`, []any{a.day, a.day, posts})
+		if err != nil {
+			return err
+		}
+	}
+	if len(users) == 0 {
+		return nil
+	}
+	return db.Each(tx, func(rows *sql.Rows) error {
+		var p notify.Person
+		err := rows.Scan(&p.User, &p.Name)
+		a.named[p.User] = p
+		return err
+	}, `SELECT id, name FROM users WHERE NOT disabled AND id IN ? AND EXISTS (SELECT 1 FROM posts WHERE posts.user_id = users.id
+		AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?))`, []any{users, a.day, a.day})
+}
+
+func (a *audience) readDeputies(tx *gorm.DB) error {
+	a.deputy = map[string][]deputy{}
+	names := map[string]string{}
+	for _, people := range a.posts {
+		for _, p := range people {
+			names[p.User] = p.Name
+		}
+	}
+	for user, p := range a.named {
+		names[user] = p.Name
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	from := make([]string, 0, len(names))
+	for user := range names {
+		from = append(from, user)
+	}
+	return db.Each(tx, func(rows *sql.Rows) error {
+		var giver, kinds string
+		var d deputy
+		if err := rows.Scan(&giver, &kinds, &d.User, &d.Name); err != nil {
+			return err
+		}
+		d.For = names[giver]
+		var err error
+		d.kinds, err = db.Decode[[]procedure.Kind](kinds)
+		a.deputy[giver] = append(a.deputy[giver], d)
+		return err
+	}, `SELECT delegations.from_user, delegations.kinds, users.id, users.name FROM delegations JOIN users ON users.id = delegations.to_user
+		WHERE NOT users.disabled AND delegations.revoked = ? AND delegations.begin_day <= ? AND delegations.end_day >= ?
+			AND delegations.from_user IN ?
+		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
+}
+
+// of returns those who are told of a message: the holders first, then who looks after them. Everybody once.
+func (a *audience) of(m notify.Message) []notify.Person {
+	holders := a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
+	if m.To.User != "" {
+		holders = nil
+		if p, ok := a.named[m.To.User]; ok {
+			holders = []notify.Person{p}
+		}
+	}
+	var list []notify.Person
+	seen := map[string]bool{}
+	add := func(p notify.Person) {
+		if !seen[p.User] && !a.kept.hides(m, p.User) {
+			seen[p.User] = true
+			list = append(list, p)
+		}
+	}
+	for _, p := range holders {
+		add(p)
+	}
+	for _, p := range holders {
+		for _, d := range a.deputy[p.User] {
+			if covers(d.kinds, m.Procedure) {
+				add(d.Person)
+			}
+		}
+	}
+	return list
+}
+
+// covers tells whether a delegation is for a procedure: an empty list is for every one.
+func covers(kinds []procedure.Kind, kind procedure.Kind) bool {
+	for _, k := range kinds {
+		if k == kind {
+			return true
+		}
+	}
+	return len(kinds) == 0
+}

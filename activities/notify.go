@@ -3,7 +3,6 @@ package activities
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/url"
 	"slices"
 	"sync"
@@ -20,7 +19,6 @@ type Outbox interface {
 	FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error)
 	ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error)
 	SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error
-	NotifyWords(ctx context.Context, k notify.Kind) (notify.Words, error)
 	Robots
 }
 
@@ -77,10 +75,6 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	if err != nil || len(list) == 0 {
 		return Posted{}, err
 	}
-	loads, err := p.load(ctx, list)
-	if err != nil {
-		return Posted{}, err
-	}
 	ctx, cancel := untilWorkerStops(ctx)
 	defer cancel()
 	var (
@@ -91,7 +85,7 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 		work  sync.WaitGroup
 		slots = make(chan struct{}, maxDestinations)
 	)
-	for _, l := range loads {
+	for _, l := range p.groupByStation(list) {
 		slots <- struct{}{}
 		work.Go(func() {
 			defer func() { <-slots }()
@@ -140,19 +134,16 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 	return ctx, cancel
 }
 
-// load is what goes to one destination. The parcel of a digest covers several deliveries.
+// load is what goes to one destination: a parcel for each delivery.
 type load struct {
 	sender     notify.Sender // nil: the channel is not set up any more
 	parcels    []notify.Parcel
-	deliveries [][]notify.Delivery
+	deliveries []notify.Delivery
 }
 
-// load groups deliveries by destination, in their order. Early reminders that wait for the digest become one message for each person and
-// channel.
-func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string]*load, error) {
+// groupByStation groups deliveries by destination, in their order.
+func (p *Notifier) groupByStation(list []notify.Delivery) map[string]*load {
 	loads := map[string]*load{}
-	digests := map[string]int{} // person and channel: the parcel in its load
-	var words *notify.Words
 	for _, d := range list {
 		parcel := p.parcel(d)
 		sender := p.Senders[d.Channel]
@@ -167,41 +158,9 @@ func (p *Notifier) load(ctx context.Context, list []notify.Delivery) (map[string
 			l = &load{sender: sender}
 			loads[station] = l
 		}
-		key := string(d.Channel) + " " + d.Person.User
-		if at, joined := digests[key]; d.Digest && joined {
-			l.deliveries[at] = append(l.deliveries[at], d)
-			continue
-		}
-		if d.Digest {
-			digests[key] = len(l.parcels)
-			if words == nil {
-				w, err := p.Outbox.NotifyWords(ctx, notify.Digest)
-				if err != nil {
-					return nil, err
-				}
-				words = &w
-			}
-		}
-		l.parcels, l.deliveries = append(l.parcels, parcel), append(l.deliveries, []notify.Delivery{d})
+		l.parcels, l.deliveries = append(l.parcels, parcel), append(l.deliveries, d)
 	}
-	for _, l := range loads {
-		for i, ds := range l.deliveries {
-			if !ds[0].Digest {
-				continue
-			}
-			messages := make([]notify.Message, len(ds))
-			for j, d := range ds {
-				messages[j] = d.Message
-			}
-			letter, err := notify.DigestOf(*words, ds[0].Person, messages)
-			if err != nil {
-				return nil, fmt.Errorf("digest: %w", err)
-			}
-			l.parcels[i].Letter, l.parcels[i].Kind = letter, notify.Digest
-			l.parcels[i].Case, l.parcels[i].Task, l.parcels[i].Link = "", "", p.link("")
-		}
-	}
-	return loads, nil
+	return loads
 }
 
 // unaddressed refuses the parcels of a channel whose address was removed or lost after they were queued.
@@ -260,13 +219,13 @@ func (p *Notifier) link(number string) string {
 func (p *Notifier) deliver(ctx context.Context, l *load) (results []notify.Result, failing bool) {
 	var errs []error
 	if l.sender == nil {
-		for _, ds := range l.deliveries {
-			errs = append(errs, &notify.PermanentError{Reason: notify.Unconfigured(ds[0].Channel)})
+		for _, d := range l.deliveries {
+			errs = append(errs, &notify.PermanentError{Reason: notify.Unconfigured(d.Channel)})
 		}
 	} else {
 		sending, cancel := context.WithTimeout(ctx, destinationLimit)
 		defer cancel()
-		switch l.deliveries[0][0].Channel {
+		switch l.deliveries[0].Channel {
 		case notify.Webhook:
 			l.urgentFirst()
 			errs = SendToRobot(sending, p.Outbox, l.sender, l.parcels, p.Now)
@@ -279,12 +238,10 @@ func (p *Notifier) deliver(ctx context.Context, l *load) (results []notify.Resul
 	}
 	now := p.Now()
 	at := p.Clock().Case(now)
-	for i, ds := range l.deliveries {
-		for _, d := range ds {
-			r := notify.Settle(d, errs[i], now, at)
-			failing = failing || r.State == notify.Queued && !full(errs[i])
-			results = append(results, r)
-		}
+	for i, d := range l.deliveries {
+		r := notify.Settle(d, errs[i], now, at)
+		failing = failing || r.State == notify.Queued && !full(errs[i])
+		results = append(results, r)
 	}
 	return results, failing
 }

@@ -67,10 +67,6 @@ func (d *drawer) SettleDeliveries(ctx context.Context, claim string, results []n
 	return ctx.Err()
 }
 
-func (d *drawer) NotifyWords(_ context.Context, k notify.Kind) (notify.Words, error) {
-	return notify.Default(k).Parse()
-}
-
 // bag is a sender that keeps what it was given. A station named in stuck does not answer before the caller gives up.
 type bag struct {
 	mu    sync.Mutex
@@ -133,33 +129,17 @@ func TestTextsToResidents(t *testing.T) {
 	require.Equal(t, sms.sent[0].Text, sms.sent[0].Brief().Text())
 }
 
-// TestDigest: the early reminders of one person over one channel leave as one letter; each of them is settled.
-func TestDigest(t *testing.T) {
+// TestLinks: a message leads to its own page if it has one, and otherwise to its case.
+func TestLinks(t *testing.T) {
 	t.Parallel()
-	d := &drawer{results: map[string]notify.Result{}}
-	for i := range 3 {
-		for _, user := range []string{"li", "wang"} {
-			one := delivery(fmt.Sprintf("%s%d", user, i), user, notify.Mail, mailed)
-			one.Digest = true
-			d.waiting = append(d.waiting, one)
-		}
-	}
-	d.waiting = append(d.waiting, delivery("li9", "li", notify.Mail, mailed))
+	digest := delivery("1", "li", notify.Mail, mailed)
+	digest.Message.Page = "/desk"
+	d := &drawer{results: map[string]notify.Result{}, waiting: []notify.Delivery{digest, delivery("2", "li", notify.Mail, mailed)}}
 	mail := &bag{}
-	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
+	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, Posted{Sent: 7}, posted)
-	require.Len(t, mail.sent, 3)
-	require.Equal(t, "li0", mail.sent[0].ID)
-	require.Equal(t, "今日汇总：3 件即将到期", mail.sent[0].Subject)
-	for i := range 3 {
-		require.Contains(t, mail.sent[0].Text, fmt.Sprintf("XW-ZR-2026-li%d「统计表」的「会审」，2026年9月9日（周三）到期", i))
-	}
-	require.NotContains(t, mail.sent[0].Text, "wang")
 	require.Equal(t, "https://gongzhi.example/desk", mail.sent[0].Link)
-	require.Equal(t, "单条", mail.sent[2].Text, "what is no digest leaves by itself")
-	require.Equal(t, "https://gongzhi.example/cases/XW-ZR-2026-014", mail.sent[2].Link)
-	require.Len(t, d.results, 7)
+	require.Equal(t, "https://gongzhi.example/cases/XW-ZR-2026-014", mail.sent[1].Link)
 }
 
 // TestStations: a robot that hangs holds up neither another robot nor the mail, and what cannot be sent says why.

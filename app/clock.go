@@ -154,7 +154,7 @@ type demoClock struct{ *services }
 // Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
-		if _, err := c.notifier.FanOutMessages(ctx); err != nil {
+		if _, err := c.fanOut(ctx); err != nil {
 			return procedure.Clock{}, err
 		}
 	}

@@ -34,6 +34,8 @@ type InProcess struct {
 	Reseat func(context.Context) error
 	// Detectors are those that a sweep runs.
 	Detectors []ops.Detector
+	// Remind is what a worker does every few seconds: it queues digests and news of incidents, and delivers all messages in-app.
+	Remind func(context.Context) error
 	// Recovery rebuilds cases from their records.
 	Recovery *recovery.Service
 }
@@ -73,5 +75,5 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeeping(eng), built.batches())
 	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors,
-		Recovery: built.machine.recovery}, nil
+		Remind: built.remindInApp, Recovery: built.machine.recovery}, nil
 }

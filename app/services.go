@@ -32,6 +32,7 @@ import (
 // services is what the modules are built from, and once assemble has run, the modules.
 type services struct {
 	notifier *activities.Notifier // nil in a program without a worker
+	digested digestDay
 	cfg      Config
 	demo     *Demo
 	log      *slog.Logger

@@ -47,7 +47,7 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 	}
 	built.notifier = notifier
 	messagesDue := func(ctx context.Context) (bool, error) {
-		f, err := notifier.FanOutMessages(ctx)
+		f, err := built.fanOut(ctx)
 		return f.More || f.Due, err
 	}
 	sdkworker.SetBinaryChecksum(Version()) // histories name the release; the SDK would read the whole program for a digest at each start

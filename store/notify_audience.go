@@ -3,6 +3,7 @@ package store
 import (
 	"database/sql"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -92,6 +93,8 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 	if len(users) == 0 {
 		return nil
 	}
+	slices.Sort(users)
+	users = slices.Compact(users)
 	return db.Each(tx, func(rows *sql.Rows) error {
 		var p notify.Person
 		err := rows.Scan(&p.User, &p.Name)
@@ -137,7 +140,11 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 }
 
 // of returns those who are told of a message: the holders first, then who looks after them. Everybody once.
-func (a *audience) of(m notify.Message) []notify.Person {
+// It leaves out those who are recused, and their deputies.
+func (a *audience) of(m notify.Message, recused []string) []notify.Person {
+	if m.Kind.Personal() {
+		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
+	}
 	holders := a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
 	if m.To.User != "" {
 		holders = nil
@@ -147,6 +154,9 @@ func (a *audience) of(m notify.Message) []notify.Person {
 	}
 	var list []notify.Person
 	seen := map[string]bool{}
+	for _, user := range recused {
+		seen[user] = true
+	}
 	add := func(p notify.Person) {
 		if !seen[p.User] && !a.kept.hides(m, p.User) {
 			seen[p.User] = true
@@ -158,7 +168,7 @@ func (a *audience) of(m notify.Message) []notify.Person {
 	}
 	for _, p := range holders {
 		for _, d := range a.deputy[p.User] {
-			if covers(d.kinds, m.Procedure) {
+			if covers(d.kinds, m.Procedure) && !slices.Contains(recused, p.User) {
 				add(d.Person)
 			}
 		}

@@ -159,10 +159,4 @@ func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	return words, nil
 }
 
-// NotifyWords returns the template of one kind of message.
-func (r *Reader) NotifyWords(ctx context.Context, k notify.Kind) (notify.Words, error) {
-	words, err := allWords(r.db.Read(ctx))
-	return words[k], err
-}
-
 const templateColumns = `notify_templates.kind, notify_templates.subject, notify_templates.text, notify_templates.by_user, notify_templates.at`

@@ -52,7 +52,7 @@ func (r deliveryRow) values() []any {
 	}
 }
 
-// deliveryDoc is the body of a delivery: its words as they were when it was made, and what a digest needs.
+// deliveryDoc is the body of a delivery: its words as they were when it was made, and its message.
 type deliveryDoc struct {
 	notify.Letter
 	Person  notify.Person  `json:"person"`
@@ -180,6 +180,9 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		}
 		d.Choice = choices[r.UserID]
 		list = append(list, d)
+	}
+	if list, err = s.refreshLines(ctx, t, list); err != nil {
+		return nil, err
 	}
 	return list, s.addressResidents(ctx, list)
 }

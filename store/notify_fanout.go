@@ -58,6 +58,9 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			if err := f.write(c); err != nil {
 				return err
 			}
+			if err := supersedeDigests(c, messages); err != nil {
+				return err
+			}
 		}
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
@@ -113,7 +116,7 @@ type fanOut struct {
 	choices map[string]notify.Choice
 	plans   map[string]notify.Plan // by unit
 	words   map[notify.Kind]notify.Words
-	ended   map[string]bool // tasks that have closed, by id
+	ended   map[string]bool // tasks and incidents, by id
 
 	last   int64
 	made   map[string]bool
@@ -129,6 +132,11 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 		return err
 	}
 	users := f.people.users()
+	for _, m := range messages {
+		if m.Kind.Personal() { // a deputy need not hold a post
+			users = append(users, m.To.User)
+		}
+	}
 	if f.choices, err = r.recipients(tx, users); err != nil {
 		return err
 	}
@@ -143,12 +151,13 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 }
 
 func (f *fanOut) fan(m notify.Message) error {
-	people := f.people.of(m)
+	people := f.people.of(m, nil)
 	if len(people) == 0 {
 		f.nobody++
 	}
 	f.settle(m, len(people))
-	if f.ended[m.Task] {
+	m, needed := m.Without(f.ended)
+	if !needed {
 		return nil
 	}
 	for _, p := range people {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"database/sql"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -20,19 +21,31 @@ func (k keptStaff) hides(m notify.Message, user string) bool {
 
 // readKeptStaff finds the staff, on a day, of the communities from which the cases of some messages are kept.
 func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaff, error) {
-	numbers := make([]string, len(messages))
-	for i, m := range messages {
-		numbers[i] = m.Case
-	}
 	kept := keptStaff{}
-	err := db.Each(tx, func(rows *sql.Rows) error {
+	scan := func(rows *sql.Rows) error {
 		var key [2]string
 		var community string
 		err := rows.Scan(&key[0], &key[1], &community)
 		kept[key] = community
 		return err
-	}, `SELECT kept.case_number, posts.user_id, posts.unit FROM `+holdersTable+` AS kept JOIN posts ON kept.role = CAST(? AS TEXT) || posts.unit
-		WHERE kept.case_number IN ? AND kept.unit = '' AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`,
-		[]any{keptFrom(""), numbers, day, day})
-	return kept, err
+	}
+	for numbers := range slices.Chunk(casesOf(messages), fanBatch) {
+		err := db.Each(tx, scan, `SELECT kept.case_number, posts.user_id, posts.unit FROM `+holdersTable+` AS kept
+			JOIN posts ON kept.role = CAST(? AS TEXT) || posts.unit
+			WHERE kept.case_number IN ? AND kept.unit = '' AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`,
+			[]any{keptFrom(""), numbers, day, day})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return kept, nil
+}
+
+// casesOf returns the case numbers of some messages, each once.
+func casesOf(messages []notify.Message) (numbers []string) {
+	for _, m := range messages {
+		numbers = append(numbers, m.Case)
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
 }

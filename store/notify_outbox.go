@@ -60,14 +60,18 @@ func (r *Reader) newOutbox(tx *gorm.DB) outbox {
 		p, err := r.procedureOf(tx, c)
 		return p != nil && p.Public, err
 	}, cases: func(numbers []string) ([]caseDoc, error) {
-		var bodies []string
-		if err := fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number").Pluck("body", &bodies).Error; err != nil {
-			return nil, fmt.Errorf("read the joined cases: %w", err)
-		}
-		return db.Convert(bodies, db.Decode[caseDoc])
+		return readCaseDocs(tx, numbers)
 	}, state: func(f *fold, e procedure.Event) (notify.CaseState, error) {
 		return r.caseState(tx, f, e)
 	}}
+}
+
+func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
+	var bodies []string
+	if err := fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number").Pluck("body", &bodies).Error; err != nil {
+		return nil, fmt.Errorf("read the cases of messages: %w", err)
+	}
+	return db.Convert(bodies, db.Decode[caseDoc])
 }
 
 // caseState returns what the messages to those who wait for a case are derived from, after an event has been folded.
@@ -203,5 +207,8 @@ func (o *outbox) write(c *db.Script) error {
 
 // Tell queues messages that no event causes. It skips those whose source and holder are there already.
 func (s *Store) Tell(ctx context.Context, list []notify.Message) error {
+	if len(list) == 0 {
+		return nil
+	}
 	return s.db.Script(ctx, func(c *db.Script) error { return Enqueue(c, list) })
 }

@@ -50,7 +50,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 		}
 		old, plan := plans.At(area), notify.Plan{}
 		e := record.AuditEntry{Kind: record.AuditTemplate, What: "修改通知渠道", Thing: "channels", Name: "各种消息的渠道", Area: area}
-		for _, k := range notify.Routed() {
+		for _, k := range notify.Kinds() {
 			route, given := routes[k]
 			if !given {
 				route = old.Route(k)

@@ -29,22 +29,21 @@ func testTemplates(t *testing.T, b storetest.Bundle) {
 
 	// A template that a program cannot use any more gives way to the program's own.
 	storetest.Exec(t, b, "UPDATE notify_templates SET text = '{{.Gone}}'")
-	words, err := b.NotifyWords(ctx, notify.Opened)
-	require.NoError(t, err)
-	l, err := words.Write(notify.Samples(notify.Opened)[0])
-	require.NoError(t, err)
-	require.Contains(t, l.Subject, "新待办")
+	subjectOf := func(number string) string {
+		appendOpenCase(t, b, number)
+		fanOut(t, b, tick())
+		page, err := b.Messages(ctx, "li", false, "", 0)
+		require.NoError(t, err)
+		return page.Items[0].Subject
+	}
+	require.Contains(t, subjectOf("XW-ZR-2026-002"), "新待办")
 
 	// One that is put back has no words of its own, but it is known who did it.
 	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Default(notify.Opened), "admin", storetest.Now.Add(time.Hour)))
 	list, err = b.NotifyTemplates(ctx)
 	require.NoError(t, err)
 	require.Equal(t, []notify.Edit{{Template: notify.Template{Kind: notify.Opened}, By: "admin", At: storetest.Now.Add(time.Hour).UTC()}}, list)
-	words, err = b.NotifyWords(ctx, notify.Opened)
-	require.NoError(t, err)
-	l, err = words.Write(notify.Samples(notify.Opened)[0])
-	require.NoError(t, err)
-	require.Contains(t, l.Subject, "新待办")
+	require.Contains(t, subjectOf("XW-ZR-2026-003"), "新待办")
 }
 
 func testChoices(t *testing.T, b storetest.Bundle) {

@@ -42,6 +42,15 @@ func TestAPartyDoesNotActAndHisColleagueDoes(t *testing.T) {
 	require.Equal(t, http.StatusOK, w.As("colleague").Do(http.MethodPost, path, agree).Code)
 }
 
+func TestRecusedUsers(t *testing.T) {
+	t.Parallel()
+	w := withParty(t, procedure.Party{User: "member"})
+	recused, err := w.App.Cases.RecusedUsers(t.Context())
+	require.NoError(t, err)
+	require.Contains(t, recused[w.TaskID], "member")
+	require.NotContains(t, recused[w.TaskID], "colleague")
+}
+
 func TestAnAnswerNamesNoParty(t *testing.T) {
 	t.Parallel()
 	const dispatch = `{"action":"answer","answer":"assign","target":{"unit":"0101"}}`

@@ -89,30 +89,20 @@ func (c Choice) Addressed(ch Channel) bool {
 	return map[Channel]string{Workplace: c.Workplace, Mail: c.Address, Webhook: c.URL, SMS: c.Phone}[ch] != ""
 }
 
-// digestAt is when the daily digest is sent.
-const digestAt = "08:30"
-
 // Wants reports whether the person has chosen a channel.
 func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c.Channels, ch) }
 
-// InDigest reports whether a message is deferred to the daily digest: early reminders are, if the user chose a
-// digest. In-app messages never are.
-func (c Choice) InDigest(k Kind, ch Channel) bool { return c.Digest && k == Early && ch != InApp }
+// InDigest reports whether a message reaches the external channels only in the next daily digest: early reminders do, if the user
+// has chosen so.
+func (c Choice) InDigest(m Message) bool { return c.Digest && m.Kind == Early && !m.Emergency }
 
-// Hold returns the earliest case time at which a message may be sent, given quiet hours and the digest. In-app
-// messages are never delayed.
+// Hold returns the earliest case time at which a message may be sent, given quiet hours. In-app messages are never delayed.
 func (c Choice) Hold(m Message, ch Channel, now time.Time) time.Time {
 	if ch == InApp || c.wakes(m, ch) {
 		return now
 	}
-	at := now
-	if c.InDigest(m.Kind, ch) {
-		at = next(now, digestAt)
-	}
-	if end, quiet := c.quiet(at); quiet {
-		at = end
-	}
-	return at
+	end, _ := c.quiet(now)
+	return end
 }
 
 // wakes reports whether a message ignores quiet hours. One about an emergency does. So does an urgent kind, except as an SMS that the

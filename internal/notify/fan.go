@@ -59,19 +59,22 @@ const standbyDelay = 3 * time.Minute
 // Fan returns the deliveries of a message to one user: in-app, one for each of his ways, and for a case an SMS on standby.
 // An overtaken reminder has none.
 func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
-	if m.overtaken(t.Case) {
+	if m.Overtaken(t.Case) {
 		return nil
 	}
 	var list []Delivery
 	ways := c.Ways(r, t.Channels)
-	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS) && !c.InDigest(m.Kind, SMS)
+	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.Addressed(SMS) && t.Ready(SMS) && !slices.Contains(ways, SMS)
 	if standby {
 		ways = append(ways, SMS)
+	}
+	if c.InDigest(m) {
+		ways = nil
 	}
 	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
 			ID: ID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
-			Held: c.Hold(m, ch, t.Case), Digest: c.InDigest(m.Kind, ch) && !m.Emergency, Letter: l, Message: m,
+			Held: c.Hold(m, ch, t.Case), Digest: c.InDigest(m), Letter: l, Message: m,
 		}
 		switch {
 		case ch == InApp:
@@ -86,9 +89,16 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	return list
 }
 
-// overtaken reports whether a reminder has become untrue before it is told, as after an outage: 即将到期 on the last day, 今天到期 after it.
-func (m Message) overtaken(now time.Time) bool {
-	if m.Kind != Early && m.Kind != Yellow && m.Kind != Due {
+// Overtaken reports whether a reminder has become untrue before it is told, as after an outage: 即将到期 on the last day, 今天到期 after it,
+// a digest after its day or week.
+func (m Message) Overtaken(now time.Time) bool {
+	switch m.Kind {
+	case Digest:
+		return calendar.DateOf(now).After(calendar.DateOf(m.At))
+	case Weekly:
+		return mondayOf(calendar.DateOf(now)).After(calendar.DateOf(m.At))
+	case Early, Yellow, Due:
+	default:
 		return false
 	}
 	if due, err := time.ParseInLocation("2006-01-02 15:04", m.Day, calendar.Zone); err == nil {
@@ -109,7 +119,7 @@ type Backlog struct {
 	Outbox   int        `json:"outbox" doc:"messages without deliveries yet"`
 	Oldest   *time.Time `json:"oldest,omitempty" doc:"case time of the oldest of them"`
 	Queued   int        `json:"queued" doc:"deliveries to be sent now"`
-	Held     int        `json:"held" doc:"deliveries that wait for the morning or the digest"`
+	Held     int        `json:"held" doc:"deliveries that wait for the end of quiet hours"`
 	Retrying int        `json:"retrying" doc:"of the queued: those that failed at least once"`
 	Failed   int        `json:"failed" doc:"given up"`
 	Nobody   int        `json:"nobody" doc:"messages to posts that nobody held"`

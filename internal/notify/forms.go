@@ -56,12 +56,3 @@ func (l Letter) Chat(link string) string {
 
 // Short renders the letter as an SMS.
 func (l Letter) Short() string { return cut(strings.ReplaceAll(l.Text, "\n", " "), 300) }
-
-// DigestOf renders a user's early reminders as one letter. w is the digest's template.
-func DigestOf(w Words, p Person, list []Message) (Letter, error) {
-	f := Fields{Name: p.Name}
-	for _, m := range list {
-		f.Items = append(f.Items, FieldsOf(m, p))
-	}
-	return w.Write(f)
-}

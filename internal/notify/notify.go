@@ -41,7 +41,7 @@ const (
 	Verify    Kind = "verify"    // 两人办理的事被拦下，等核实本人
 	Reset     Kind = "reset"     // 本人的密码或者动态口令被别人重置
 	System    Kind = "system"    // 对接系统的令牌或者推送要负责人处理
-	Digest    Kind = "digest"    // 每日汇总：提前提醒合为一条
+	Digest    Kind = "digest"    // 每日汇总：本人到期、超期的事
 	Trial     Kind = "trial"     // 测试消息：本人试一试自己的机器人；没有模板，不留送达记录
 
 	Feedback       Kind = "feedback"        // 投诉建议等答复
@@ -51,6 +51,8 @@ const (
 	Accepted Kind = "accepted"  // 告知申请人：已受理
 	Delayed  Kind = "delayed"   // 告知申请人：超期、逾期未反馈、延期、暂停
 	Decided  Kind = "decided"   // 告知申请人和提过不同意见的人：已有结果
+	Weekly   Kind = "weekly"    // 每周汇总：告知上级超期未办的事
+	Incident Kind = "incident"  // 告知运行监控、系统管理：岗位空缺、办件出错
 	VoteNews Kind = "vote_news" // 告知表决的组织者和入户的人：参与情况、要办的事
 )
 
@@ -58,7 +60,7 @@ const (
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Accepted, Delayed, Decided, Closed,
 		Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
-		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Digest}
+		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Digest, Weekly}
 }
 
 var titles = map[Kind]string{
@@ -66,7 +68,7 @@ var titles = map[Kind]string{
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
-	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
+	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展", Weekly: "每周汇总", Incident: "运行监控",
 }
 
 // Title returns the display name of the kind.
@@ -77,6 +79,12 @@ func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 
 // Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.
 func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }
+
+// Periodic reports whether a kind is a digest: a newer one replaces the last.
+func (k Kind) Periodic() bool { return k == Digest || k == Weekly }
+
+// Personal reports whether a kind is made for one person, whose deputies get their own.
+func (k Kind) Personal() bool { return k.Periodic() || k == Incident }
 
 // Channel is a way to reach a person.
 type Channel string
@@ -151,6 +159,8 @@ type Message struct {
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
 	Page      string              `json:"page,omitempty"`     // path in the console to which it leads instead of the case
 	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
+	Lines     []Line              `json:"lines,omitempty"`
+	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 }
 
 // Ending is a community whose committee's term ends.
@@ -182,9 +192,9 @@ type Delivery struct {
 	Case     string     `json:"case"`
 	Task     string     `json:"task,omitempty"`
 	State    State      `json:"state"`
-	At       time.Time  `json:"at"`   // case time of the message
-	Held     time.Time  `json:"held"` // case time before which it is not sent
-	Digest   bool       `json:"digest,omitempty"`
+	At       time.Time  `json:"at"`               // case time of the message
+	Held     time.Time  `json:"held"`             // case time before which it is not sent
+	Digest   bool       `json:"digest,omitempty"` // of an in-app delivery: the next digest takes it to the other channels
 	Attempts int        `json:"attempts"`
 	Began    *time.Time `json:"began,omitempty"` // engine time of the first attempt
 	Next     *time.Time `json:"next,omitempty"`  // engine time of the next attempt, after one that failed

@@ -26,14 +26,10 @@ func TestHold(t *testing.T) {
 	usual := notify.Usual()
 	texted := usual
 	texted.Channels = []notify.Channel{notify.SMS}
-	digest := usual
-	digest.Digest = true
 	never := usual
 	never.Quiet = false
 	noon := usual
 	noon.From, noon.To = "12:00", "14:00"
-	late := digest
-	late.To = "09:30"
 	for name, c := range map[string]struct {
 		choice    notify.Choice
 		kind      notify.Kind
@@ -49,14 +45,10 @@ func TestHold(t *testing.T) {
 		"a red card does not wait":         {usual, notify.Red, notify.Mail, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"nor does what goes to a superior": {texted, notify.Escalated, notify.SMS, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"but the district's SMS does":      {notify.Unchosen(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
-		"in the platform":                  {digest, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
+		"in the platform":                  {usual, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
 		"without quiet hours":              {never, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
 		"over noon":                        {noon, notify.Urged, notify.Mail, "2026-09-08 12:30", "2026-09-08 14:00"},
 		"at night, quiet at noon":          {noon, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
-		"the digest of tomorrow":           {digest, notify.Early, notify.Mail, "2026-09-07 09:00", "2026-09-08 08:30"},
-		"the digest of today":              {digest, notify.Early, notify.Mail, "2026-09-07 07:00", "2026-09-07 08:30"},
-		"a digest in quiet hours":          {late, notify.Early, notify.Mail, "2026-09-07 09:00", "2026-09-08 09:30"},
-		"no digest for a yellow card":      {digest, notify.Yellow, notify.Mail, "2026-09-07 09:00", "2026-09-07 09:00"},
 	} {
 		got := c.choice.Hold(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
 		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)

@@ -22,9 +22,6 @@ type Route struct {
 	SMS       SMSRule `json:"sms" enum:"never,fallback,always"`
 }
 
-// Routed lists the kinds that have a route. A digest takes that of the early reminders in it.
-func Routed() []Kind { return slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Digest }) }
-
 // DefaultRoute returns the built-in route of a kind: the free channels for everything, and SMS for a missed deadline, or as the fallback for
 // what asks for an action.
 func DefaultRoute(k Kind) Route {

@@ -20,8 +20,8 @@ type Parcel struct {
 	Choice Choice    // with the recipient's addresses
 }
 
-// ForHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior, and a digest covers many tasks.
-func (p Parcel) ForHolder() bool { return p.Task != "" && p.Kind != Escalated && p.Kind != Digest }
+// ForHolder reports whether a parcel is about a task of its recipient. An escalation goes to a superior.
+func (p Parcel) ForHolder() bool { return p.Task != "" && p.Kind != Escalated }
 
 // DirectLink is the link for a person to follow: to the task if it is the recipient's, otherwise Link.
 func (p Parcel) DirectLink() string {

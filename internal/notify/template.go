@@ -46,6 +46,7 @@ type Fields struct {
 	Silent   int64  // voters without a ballot
 	Building string
 	Items    []Fields // of a digest; the communities of a reminder before terms end
+	More     int      // how many lines a digest does not list
 }
 
 // FieldNames lists the fields for the page of templates, with what they mean.
@@ -53,7 +54,7 @@ func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"}, {"For", "代谁办理（没有则空）"}, {"Case", "办件编号"}, {"Title", "办件标题"}, {"Task", "环节"}, {"Subject", "待办的期间"},
 		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
-		{"Items", "各条（每日汇总、届满提醒）"},
+		{"Items", "各条（汇总、届满提醒）"}, {"More", "汇总里没有列出的件数"},
 	}
 }
 
@@ -70,6 +71,7 @@ const (
 	aboutWhat = "{{with .Subject}}{{.}}。{{end}}"
 	prepared  = "{{with .Case}}办件 {{.}} 的办理意见{{else}}一份申请{{end}}"
 	onBehalf  = "{{with .For}}您是{{.}}的代理人。{{end}}"
+	lineList  = "\n{{range .Items}}· {{.Remark}}。\n{{end}}{{with .More}}另有 {{.}} 件没有列出。\n{{end}}"
 )
 
 var defaults = map[Kind][2]string{
@@ -96,7 +98,6 @@ var defaults = map[Kind][2]string{
 	Verify:    {"请核实本人：{{.Title}}", "{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。"},
 	Reset:     {"您的账号已被{{.Title}}", "{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。"},
 	System:    {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
-	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" + aboutWhat + "\n{{end}}"},
 
 	Feedback:       {"有投诉建议等您答复", "{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。"},
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
@@ -105,6 +106,9 @@ var defaults = map[Kind][2]string{
 	Accepted: {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已通过「{{.Task}}」：{{.Remark}}。有了结果会再告诉您。" + onBehalf},
 	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。详情请打开办件查看。" + onBehalf},
+	Digest:   {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList + "办完以前，每个工作日提醒一次。"},
+	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，您督办的事有 {{.Remark}}：" + lineList + "请打开办件催办。办完以前，每周提醒一次。"},
+	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。请打开「运行监控」查看处置办法。"},
 	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
 }
 
@@ -321,10 +325,12 @@ func FieldsOf(m Message, p Person) Fields {
 	for _, e := range m.Ending {
 		items = append(items, Fields{Title: e.Name, Day: written(e.Day)})
 	}
-	return Fields{
+	f := Fields{
 		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.Title, Task: m.TaskTitle, Subject: strings.TrimSuffix(m.Subject, "。"), Day: written(m.Day), Who: m.Who, From: m.From,
 		Remark: m.Remark, State: m.State.Ending(), Silent: m.Silent, Building: m.Building,
 	}
+	f.fillLines(m)
+	return f
 }
 
 // Samples returns the data that a template of a kind must be able to render: complete, minimal, and with markup in
@@ -343,9 +349,13 @@ func Samples(k Kind) []Fields {
 			list[i].Items = []Fields{{Title: name, Day: full.Day}}
 		}
 	}
-	if k == Digest {
-		for i := range list {
-			list[i].Items = []Fields{full, least, marked}
+	if k.Periodic() {
+		for i, s := range list {
+			m := Message{Kind: k, Lines: []Line{{
+				Urgency: Overdue, Case: s.Case, Title: s.Title, Step: s.Task, Subject: s.Subject, Does: "填报意见", Day: "2026-09-28",
+				Holders: []Holder{{Name: full.Who}},
+			}}}
+			list[i].fillLines(m)
 		}
 	}
 	return list

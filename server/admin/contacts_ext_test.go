@@ -113,7 +113,7 @@ func TestImportedContactsAreUsedWithoutOptingIn(t *testing.T) {
 	require.Equal(t, "clerk@example.cn", servertest.Read[notifyapi.ChoiceView](t, clerk.Do(http.MethodPut, "/me/notify", own)).Contact.Mail)
 	require.Empty(t, why())
 
-	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/notify/channels", `{"routes":[{"kind":"digest","workplace":true,"mail":false,"sms":"never"}]}`), 422, "notify.route")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/notify/channels", `{"routes":[{"kind":"received","workplace":true,"mail":false,"sms":"never"}]}`), 422, "notify.route")
 	servertest.Read[notifyapi.ChannelPlan](t, administrator.Do(http.MethodPut, "/notify/channels", `{"routes":[{"kind":"opened","workplace":true,"mail":false,"sms":"never"}]}`))
 	require.Contains(t, why(), "本区的新待办")
 }

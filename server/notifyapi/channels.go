@@ -42,7 +42,7 @@ func (s *Service) ownPlan(ctx context.Context) (notify.Plan, error) {
 
 func routeViews(p notify.Plan) []RouteView {
 	var list []RouteView
-	for _, k := range notify.Routed() {
+	for _, k := range notify.Kinds() {
 		list = append(list, RouteView{Kind: k, Title: k.Title(), Route: p.Route(k), Default: notify.DefaultRoute(k)})
 	}
 	return list
@@ -56,7 +56,7 @@ func (s *Service) getPlan(ctx context.Context, _ *rest.None) (*rest.Reply[Channe
 func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
-		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Routed(), r.Kind) {
+		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Kinds(), r.Kind) {
 			return nil, rest.Invalid("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
 		}
 		routes[r.Kind] = r.Route

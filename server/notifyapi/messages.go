@@ -22,6 +22,7 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 		}
 		out.Items = append(out.Items, MessageView{
 			Communities: communities, Contract: d.Message.Contract, Page: d.Message.Page,
+			Tasks: d.Message.ListedTasks(), Cases: d.Message.ListedCases(),
 			ID: d.ID, Kind: d.Kind, KindTitle: d.Kind.Title(), Case: d.Case, Task: d.Task, Subject: d.Subject, Text: d.Text, At: d.At,
 			Unread: d.State == notify.Sent, ReadAt: d.ReadAt,
 		})

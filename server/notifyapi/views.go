@@ -24,6 +24,8 @@ type MessageView struct {
 	Communities []string   `json:"communities,omitempty" doc:"codes of the communities whose terms end, of a reminder before that"`
 	Contract    string     `json:"contract,omitempty" doc:"id of the contract on services that it is about"`
 	Page        string     `json:"page,omitempty" doc:"path in the console to which it leads instead of the case"`
+	Tasks       []string   `json:"tasks,omitempty" doc:"ids of the tasks that it lists"`
+	Cases       []string   `json:"cases,omitempty" doc:"numbers of the cases that it lists"`
 	Unread      bool       `json:"unread"`
 	ReadAt      *time.Time `json:"read_at,omitempty"`
 }
@@ -42,7 +44,7 @@ type DeliveryView struct {
 	Subject      string         `json:"subject"`
 	State        notify.State   `json:"state" enum:"queued,sending,sent,failed,read,dropped"`
 	At           time.Time      `json:"at"`
-	Held         *time.Time     `json:"held,omitempty" doc:"not sent before: quiet hours, or the daily digest"`
+	Held         *time.Time     `json:"held,omitempty" doc:"not sent before: quiet hours"`
 	Attempts     int            `json:"attempts"`
 	Next         *time.Time     `json:"next,omitempty" doc:"machine time of the next attempt"`
 	Reason       string         `json:"reason,omitempty" doc:"why the last attempt failed, or why it is not sent any more"`
@@ -72,7 +74,7 @@ type ChoiceView struct {
 	Quiet     bool             `json:"quiet"`
 	From      string           `json:"from" doc:"21:00"`
 	To        string           `json:"to" doc:"08:00"`
-	Digest    bool             `json:"digest" doc:"early reminders in one message at 08:30"`
+	Digest    bool             `json:"digest" doc:"early reminders leave the platform only in the daily digest at 08:30"`
 
 	Follow    bool           `json:"follow" doc:"the channels that the district has set for each kind are used too"`
 	Contact   record.Contact `json:"contact" doc:"what administrators have entered; used where address or phone is empty"`

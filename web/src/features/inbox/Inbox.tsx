@@ -114,6 +114,9 @@ function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void;
     features.map((f) => f.messageTarget?.(of)).find(Boolean) ??
     (of.case && `/cases/${encodeURIComponent(of.case)}`);
   const links = features.flatMap((f) => f.messageLinks?.(of) ?? []);
+  for (const number of of.case ? [] : (of.cases ?? [])) {
+    links.push({ to: `/cases/${encodeURIComponent(number)}`, label: number });
+  }
   const kind = `${of.kind_title}：`; // the tag says it
   const subject = of.subject.startsWith(kind) ? of.subject.slice(kind.length) : of.subject;
   const follow = () => {

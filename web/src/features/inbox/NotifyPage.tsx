@@ -126,7 +126,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
           </div>
         )}
         <Checkbox checked={form.digest} onChange={(e) => change({ digest: e.target.checked })}>
-          每日汇总：还不急的提醒合成一条，每天 08:30 发
+          提前提醒不单独发，并入工作日 08:30 的每日汇总
         </Checkbox>
       </fieldset>
       {refusal && (

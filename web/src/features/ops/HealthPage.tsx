@@ -159,7 +159,7 @@ function Sending({ of }: { of: NotifyHealth }) {
   const lines: [string, number, string][] = [
     ["待分发", of.outbox, "还没有分到人和渠道的提醒"],
     ["待发送", of.queued, "现在就该发的"],
-    ["等时段", of.held, "免打扰时段或每日汇总"],
+    ["等时段", of.held, "免打扰时段"],
     ["重试中", of.retrying, "失败过，仍在重试"],
     ["未送达", of.failed, "不再重试"],
     ["无人可收", of.nobody, "岗位空缺"],

@@ -6,9 +6,10 @@ export type Part = "subject" | "text";
 
 export const partNames: Record<Part, string> = { subject: "标题", text: "正文" };
 
-/** The fields that can be put into a template: a digest and a reminder before terms end have lines. */
+/** The fields that can be put into a template: only digests and a reminder before terms end have lines. */
 export function fieldsFor(kind: MessageTemplate["kind"], fields: TemplateField[]): TemplateField[] {
-  return kind === "digest" || kind === "term_ends" ? fields : fields.filter((f) => f.field !== "Items");
+  const lists = kind === "digest" || kind === "weekly" || kind === "term_ends";
+  return lists ? fields : fields.filter((f) => f.field !== "Items" && f.field !== "More");
 }
 
 /** Puts something in the place of what is chosen in a text, and says where the caret is then. */

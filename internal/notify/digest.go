@@ -1,0 +1,227 @@
+package notify
+
+import (
+	"maps"
+	"net/url"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// digestAt is when the digests of a working day are made, in case time.
+const digestAt = 8*time.Hour + 30*time.Minute
+
+// DigestTime returns when the digests of a working day are made.
+func DigestTime(day calendar.Date) time.Time { return day.Start().Add(digestAt) }
+
+// Morning is what the digests of one working day are made of. They are derived from what is open now, so days that were missed leave
+// nothing to catch up.
+type Morning struct {
+	Now      time.Time // case time
+	Calendar *calendar.Calendar
+	Items    []awaited.Item         // whose day is today or earlier, oldest first
+	Cases    map[string]record.Case // of the items
+	// Reminders are the in-app deliveries about open tasks since Morning.Since: escalations, and early reminders that were kept for the digest.
+	Reminders []Delivery
+	Incidents []OpenIncident
+	// People returns who gets a message that is addressed to a holder or to a superior of an item: see Audience.
+	People func(Message) []Person
+	// Operators returns the people who may act in 运行监控 for a unit.
+	Operators func(unit string) []Person
+}
+
+func toHolder(i awaited.Item) Message {
+	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task}
+}
+
+// toSuperior names no task: who is recused from it may still hear that it is late.
+func toSuperior(i awaited.Item) Message {
+	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind}
+}
+
+// Audience returns the addresses for which People is called.
+func (m Morning) Audience() (list []Message) {
+	for _, i := range m.Items {
+		list = append(list, toHolder(i), toSuperior(i))
+	}
+	return list
+}
+
+// Since returns the time from which reminders bear on today's digests.
+func (m Morning) Since() time.Time {
+	return slices.MinFunc([]time.Time{m.monday().Start(), m.lastDigestTime()}, time.Time.Compare)
+}
+
+func (m Morning) today() calendar.Date { return calendar.DateOf(m.Now) }
+
+func (m Morning) monday() calendar.Date { return mondayOf(m.today()) }
+
+func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday()) + 6) % 7)) }
+
+func (m Morning) lastDigestTime() time.Time {
+	day := m.today().AddDays(-1)
+	for !m.Calendar.IsWorkday(day) {
+		day = day.AddDays(-1)
+	}
+	return DigestTime(day)
+}
+
+// Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Their sources name
+// the day, the week and the step, so that the outbox takes each only once.
+func (m Morning) Messages() []Message {
+	return slices.Concat(m.daily(), m.weekly(), m.delays())
+}
+
+// digests collects the lines of each recipient, by user.
+type digests map[string]*digest
+
+type digest struct {
+	to    procedure.Holder
+	lines []Line
+}
+
+func (all digests) add(p Person, unit string, l Line) {
+	if all[p.User] == nil {
+		all[p.User] = &digest{to: procedure.Holder{Unit: unit, User: p.User, UserName: p.Name}}
+	}
+	l.For = p.For
+	all[p.User].lines = append(all[p.User].lines, l)
+}
+
+func (all digests) messages(k Kind, source string, at time.Time) (list []Message) {
+	for _, user := range slices.Sorted(maps.Keys(all)) {
+		m := Message{Source: source, Kind: k, At: at, To: all[user].to}
+		m.setLines(all[user].lines)
+		m.Page = m.digestPage()
+		list = append(list, m)
+	}
+	return list
+}
+
+// digestPage returns where a digest leads: to the desk for one's own tasks, and otherwise to the page that shows its lines.
+func (m Message) digestPage() string {
+	cases := m.ListedCases()
+	switch {
+	case m.Kind == Digest && len(m.ListedTasks()) > 0:
+		return "/desk"
+	case len(cases) == 0:
+		return "/ops"
+	case len(cases) == 1:
+		return "/cases/" + url.PathEscape(cases[0])
+	}
+	return "/deadlines"
+}
+
+func (m Morning) lineOf(i awaited.Item) Line {
+	l := Line{
+		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
+		Day:     lastOf(record.Task{Day: i.Day.String(), Due: &i.Due}),
+		Holders: []Holder{{Name: i.Holder.Title(), Task: i.Task}},
+	}
+	switch {
+	case i.Reason == awaited.Lapses:
+		l.Urgency = Lapsing
+	case i.Deadline && i.Late(m.Now):
+		l.Urgency = Overdue
+	case i.Deadline:
+		l.Urgency = DueToday
+	}
+	return l
+}
+
+// daily returns a digest for each person who has something due or late, or an incident to look after.
+func (m Morning) daily() []Message {
+	all := digests{}
+	for _, i := range m.Incidents {
+		if i.Opened.Before(m.today().Start()) { // of a newer one he has just been told
+			for _, p := range i.Recipients {
+				all.add(p, i.Unit, i.line())
+			}
+		}
+	}
+	for _, i := range m.Items {
+		if i.Obstacle == "" && i.Reason != awaited.Lapses { // the present round of that one is not due
+			for _, p := range m.People(toHolder(i)) {
+				all.add(p, i.Holder.Unit, m.lineOf(i))
+			}
+		}
+	}
+	for _, d := range m.Reminders {
+		early := d.Message
+		kept := d.Kind == Early && !d.At.Before(m.lastDigestTime()) && d.At.Before(DigestTime(m.today()))
+		if kept && early.Day >= m.today().AddDays(1).String() {
+			all.add(d.Person, early.To.Unit, Line{
+				Urgency: DueSoon, Case: early.Case, Title: early.Title, Step: early.TaskTitle, Subject: early.Subject, Day: early.Day,
+				Holders: []Holder{{Name: early.To.Title(), Task: early.Task}},
+			})
+		}
+	}
+	return all.messages(Digest, "digest."+m.today().String(), m.Now)
+}
+
+// isDelay reports whether an item is late, in a case that is neither suspended nor failing. Those are the operators' to resolve.
+func (m Morning) isDelay(i awaited.Item) bool {
+	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
+}
+
+// weekly returns a digest for each superior of somebody who is late. It leaves out what is reported to him (上报) today or was this week.
+func (m Morning) weekly() []Message {
+	reported := map[[2]string]bool{}
+	for _, d := range m.Reminders {
+		if d.Kind == Escalated && !d.At.Before(m.monday().Start()) {
+			reported[[2]string{d.Task, d.Person.User}] = true
+		}
+	}
+	all := digests{}
+	for _, i := range m.Items {
+		if !m.isDelay(i) || i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1 {
+			continue
+		}
+		for _, p := range m.superiors(i) {
+			if !reported[[2]string{i.Task, p.User}] {
+				all.add(p, i.Holder.Unit, m.lineOf(i))
+			}
+		}
+	}
+	return all.messages(Weekly, "weekly."+m.monday().String(), m.Now)
+}
+
+// superiors returns who hears that an item is late: the people of the post above, or the operators if that would be nobody but its holders.
+func (m Morning) superiors(i awaited.Item) []Person {
+	holders := m.People(toHolder(i))
+	holds := func(p Person) bool {
+		return slices.ContainsFunc(holders, func(h Person) bool { return h.User == p.User && h.For == "" })
+	}
+	if others := slices.DeleteFunc(m.People(toSuperior(i)), holds); len(others) > 0 {
+		return others
+	}
+	return slices.DeleteFunc(m.Operators(i.Holder.Unit), holds)
+}
+
+// delays returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or
+// superior hears of it as such.
+func (m Morning) delays() (list []Message) {
+	places := map[string]int{}
+	for _, i := range m.Items {
+		c := m.Cases[i.Case]
+		if !m.isDelay(i) || i.Reason != awaited.Task || isApplicant(i.Holder, c) || isApplicant(i.Superior, c) {
+			continue
+		}
+		line := m.lineOf(i)
+		source := i.Case + ".late." + i.Title + "." + i.Day.String()
+		if at, known := places[source]; known {
+			list[at].Lines[0].Holders = append(list[at].Lines[0].Holders, line.Holders...)
+			continue
+		}
+		late := Message{Source: source, Kind: Delayed, At: m.Now, Case: i.Case, Title: i.CaseTitle, Procedure: i.Kind, Lines: []Line{line}}
+		for _, addressed := range toApplicant(late, c) {
+			places[source] = len(list)
+			list = append(list, addressed)
+		}
+	}
+	return list
+}

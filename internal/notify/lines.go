@@ -1,0 +1,204 @@
+package notify
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Urgency is why a line is in a message.
+type Urgency string
+
+// The urgencies.
+const (
+	Overdue  Urgency = "overdue"  // its deadline has passed
+	DueToday Urgency = "today"    // its deadline is today
+	Expected Urgency = "expected" // it has no deadline, and its expected day has come
+	Lapsing  Urgency = "lapsing"  // its holder has let several rounds in a row end by silence
+	DueSoon  Urgency = "soon"     // an early reminder, for those who have chosen to get them in the digest
+	Stuck    Urgency = "stuck"    // an incident
+)
+
+// Line is one entry of a message that lists what is open: a step of a case with those who hold it, or an incident. A message with lines
+// is rendered again when it is sent, without what has ended since.
+type Line struct {
+	Urgency  Urgency  `json:"urgency"`
+	Case     string   `json:"case,omitempty"`
+	Title    string   `json:"title"` // of the case; of an incident: what is wrong
+	Step     string   `json:"step,omitempty"`
+	Subject  string   `json:"subject,omitempty"`
+	Does     string   `json:"does,omitempty"` // what its holders have to do
+	Day      string   `json:"day,omitempty"`  // as Message.Day
+	For      string   `json:"for,omitempty"`  // whom the recipient represents (代理)
+	Holders  []Holder `json:"holders,omitempty"`
+	Incident string   `json:"incident,omitempty"` // id
+}
+
+// Holder is one of those for whom a line's step waits.
+type Holder struct {
+	Name string `json:"name"`
+	Task string `json:"task,omitempty"` // id; empty where he only follows up a wait
+}
+
+// maxLines is how many lines a message lists. The others are only counted.
+const maxLines = 10
+
+// setLines fills a message with the first of some lines. The holders of the same step share one.
+func (m *Message) setLines(all []Line) {
+	type step struct {
+		urgency                                       Urgency
+		number, title, subject, day, behalf, incident string
+	}
+	places := map[step]int{}
+	for _, l := range all {
+		key := step{l.Urgency, l.Case, l.Step, l.Subject, l.Day, l.For, l.Incident}
+		i, known := places[key]
+		switch {
+		case known && i < maxLines:
+			m.Lines[i].Holders = slices.Concat(m.Lines[i].Holders, l.Holders)
+		case known:
+		case len(places) < maxLines:
+			places[key] = len(places)
+			m.Lines = append(m.Lines, l)
+		default:
+			places[key] = len(places)
+			if m.Rest == nil {
+				m.Rest = map[Urgency]int{}
+			}
+			m.Rest[l.Urgency]++
+		}
+	}
+}
+
+// ListedTasks returns the ids of the tasks in a message's lines.
+func (m Message) ListedTasks() (ids []string) {
+	for _, l := range m.Lines {
+		for _, h := range l.Holders {
+			if h.Task != "" {
+				ids = append(ids, h.Task)
+			}
+		}
+	}
+	return ids
+}
+
+// ListedCases returns the numbers of the cases in a message's lines.
+func (m Message) ListedCases() (numbers []string) {
+	for _, l := range m.Lines {
+		if l.Case != "" {
+			numbers = appendOnce(numbers, l.Case)
+		}
+	}
+	return numbers
+}
+
+// Without returns a message without the tasks and incidents that have ended, by their ids. needed is false if nothing is left to tell.
+func (m Message) Without(ended map[string]bool) (rest Message, needed bool) {
+	if len(m.Lines) == 0 {
+		return m, !ended[m.Task]
+	}
+	var lines []Line
+	for _, l := range m.Lines {
+		l.Holders = slices.DeleteFunc(slices.Clone(l.Holders), func(h Holder) bool { return ended[h.Task] })
+		if len(l.Holders) > 0 || l.Incident != "" && !ended[l.Incident] {
+			lines = append(lines, l)
+		}
+	}
+	m.Lines = lines
+	return m, len(lines) > 0
+}
+
+// summary counts the lines of a message by their urgency: 2 件已超期，1 件今天到期.
+func (m Message) summary() string {
+	var parts []string
+	for _, u := range []struct {
+		urgency Urgency
+		words   string
+	}{
+		{Overdue, "件已超期"}, {DueToday, "件今天到期"}, {Expected, "件已到预计的日子"}, {Lapsing, "件多次没有反馈"}, {DueSoon, "件即将到期"},
+		{Stuck, "件卡住待处置"},
+	} {
+		n := m.Rest[u.urgency]
+		for _, l := range m.Lines {
+			if l.Urgency == u.urgency {
+				n++
+			}
+		}
+		if n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, u.words))
+		}
+	}
+	return strings.Join(parts, "，")
+}
+
+// when says a line's day in words.
+func (l Line) when() string {
+	switch l.Urgency {
+	case Overdue:
+		return "已于 " + written(l.Day) + " 到期"
+	case DueToday:
+		if _, clock, withinDay := strings.Cut(l.Day, " "); withinDay {
+			return "今天 " + clock + " 到期"
+		}
+		return "今天到期"
+	case Lapsing:
+		return "已连续多次逾期未反馈"
+	case DueSoon:
+		return "将于 " + written(l.Day) + " 到期"
+	}
+	return "预计 " + written(l.Day) + " 前办完"
+}
+
+func (l Line) holderNames() string {
+	var names []string
+	for _, h := range l.Holders {
+		names = appendOnce(names, h.Name)
+	}
+	return listNames(names)
+}
+
+// sentence words a line for a kind of message: the daily digest speaks to the holder, the others about him.
+func (l Line) sentence(k Kind) string {
+	if l.Incident != "" {
+		return strings.TrimSuffix(l.Title, "。")
+	}
+	text := "「" + l.Step + "」" + l.when()
+	if k != Delayed {
+		text = l.Case + "「" + l.Title + "」的" + text
+	}
+	switch {
+	case k != Digest:
+		text += "，还在等" + l.holderNames() + l.Does
+	case l.Does != "":
+		text += "，请" + l.Does
+	}
+	if l.Subject != "" {
+		text += "。" + strings.TrimSuffix(l.Subject, "。")
+	}
+	if l.For != "" {
+		text += "。您是" + l.For + "的代理人"
+	}
+	return text
+}
+
+// fillLines puts a message's lines into the data of its template.
+func (f *Fields) fillLines(m Message) {
+	for _, l := range m.Lines {
+		f.Items = append(f.Items, Fields{
+			Case: l.Case, Title: l.Title, Task: l.Step, Subject: strings.TrimSuffix(l.Subject, "。"), Day: written(l.Day), For: l.For,
+			Who: l.holderNames(), Remark: l.sentence(m.Kind),
+		})
+	}
+	for _, n := range m.Rest {
+		f.More += n
+	}
+	switch {
+	case len(m.Lines) == 0:
+	case m.Kind.Periodic():
+		f.Remark = m.summary()
+	case m.Kind == Delayed:
+		f.Remark = f.Items[0].Remark + "。您可以打开办件催办"
+	default:
+		f.Remark = f.Items[0].Remark
+	}
+}

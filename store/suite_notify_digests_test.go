@@ -1,0 +1,292 @@
+package store_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+var (
+	firstDirector  = procedure.Holder{Unit: "0101", UnitName: "桂花社区", Role: procedure.CommunityDirector}
+	secondDirector = procedure.Holder{Unit: "0102", UnitName: "银杏社区", Role: procedure.CommunityDirector}
+)
+
+// mornings runs the periodic work of a district in September 2026, whose first day is a Tuesday.
+type mornings struct {
+	t *testing.T
+	storetest.Bundle
+	recused map[string][]string
+}
+
+// newMornings adds to staff the directors gui and yin, the operator ops and the administrator root.
+func newMornings(t *testing.T, b storetest.Bundle) *mornings {
+	staff(t, b)
+	m := &mornings{t: t, Bundle: b}
+	storetest.SaveUsers(t, b, "gui", "yin", "ops", "root")
+	m.appoint("gui", firstDirector)
+	m.appoint("yin", secondDirector)
+	m.appoint("ops", procedure.Holder{Unit: "XW-GV", Role: procedure.Operator})
+	m.appoint("root", procedure.Holder{Unit: "XW-GV", Role: procedure.Admin})
+	return m
+}
+
+func (m *mornings) appoint(user string, h procedure.Holder) {
+	require.NoError(m.t, m.SavePost(m.t.Context(), record.Post{ID: user + h.Unit, User: user, Unit: h.Unit, Role: h.Role, From: "2026-01-01"}))
+}
+
+func septemberTick(day, hour int) notify.Tick {
+	at := time.Date(2026, 9, day, hour, 5, 0, 0, calendar.Zone)
+	return notify.Tick{Engine: at, Case: at, Channels: notify.Outside()}
+}
+
+// run does the work of one moment in two processes at once.
+func (m *mornings) run(at notify.Tick) {
+	storetest.RunConcurrently(m.t, 2, func(int) error {
+		if err := m.QueueIncidents(m.t.Context(), at.Case); err != nil {
+			return err
+		}
+		return m.QueueDigests(m.t.Context(), at.Case, func(context.Context) (map[string][]string, error) { return m.recused, nil })
+	})
+	fanOut(m.t, m.Bundle, at)
+}
+
+func (m *mornings) runDays(from, to int) {
+	for day := from; day <= to; day++ {
+		m.run(septemberTick(day, 9))
+	}
+}
+
+// received returns a user's in-app messages of a kind, oldest first, and their days.
+func (m *mornings) received(user string, k notify.Kind) (list []notify.Delivery, days []int) {
+	page, err := m.Messages(m.t.Context(), user, false, "", 100)
+	require.NoError(m.t, err)
+	for i := len(page.Items) - 1; i >= 0; i-- {
+		if d := page.Items[i]; d.Kind == k {
+			list, days = append(list, d), append(days, calendar.DateOf(d.At).Day)
+		}
+	}
+	return list, days
+}
+
+func (m *mornings) days(user string, k notify.Kind) []int {
+	_, days := m.received(user, k)
+	return days
+}
+
+// dueOn opens a task that is due at the end of a day; 0: it has no deadline.
+func dueOn(s *storetest.Script, h procedure.Holder, day int) string {
+	p := procedure.Opened{Task: fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1), Stage: "confirm", Title: "确认", Does: "确认经费", Round: 1, Holder: h}
+	if day > 0 {
+		last := calendar.Date{Year: 2026, Month: 9, Day: day}
+		p.Due, p.Day = new(last.End()), last.String()
+	}
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", p)
+	return p.Task
+}
+
+func testDailyDigest(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	m.appoint("gui", storetest.StreetB)
+	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "yin", To: "gui", Begin: "2026-09-01", End: "2026-09-30"}))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	tasks := []string{dueOn(s, firstDirector, 3), dueOn(s, storetest.StreetB, 4), dueOn(s, secondDirector, 4)}
+	storetest.AppendAll(t, b, s)
+	m.run(septemberTick(3, 8))
+	require.Empty(t, m.days("gui", notify.Digest), "not before 08:30")
+	m.runDays(1, 7)
+	m.runDays(11, 11) // after a stop
+	list, days := m.received("gui", notify.Digest)
+	require.Equal(t, []int{3, 4, 7, 11}, days, "once on each working day, for all posts and delegations")
+	require.Equal(t, "今日汇总：1 件已超期，2 件今天到期", list[1].Subject)
+	require.Contains(t, list[1].Text, "的「确认」已于 2026年9月3日（周四） 到期，请确认经费。")
+	require.Contains(t, list[1].Text, "今天到期，请确认经费。您是示例-yin的代理人。")
+	require.Equal(t, tasks, list[1].Message.ListedTasks())
+	require.Equal(t, "/desk", list[1].Message.Page)
+	require.Equal(t, 3+1, countUnread(t, b, "gui"), "the tasks, and the newest digest")
+
+	for _, task := range tasks {
+		s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
+	}
+	storetest.AppendAll(t, b, s)
+	m.runDays(14, 14)
+	require.Equal(t, days, m.days("gui", notify.Digest))
+}
+
+func testDigestBounded(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	for i := range 13 {
+		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
+		dueOn(s, firstDirector, 14-i)
+		storetest.AppendAll(t, b, s)
+	}
+	m.runDays(15, 15)
+	list, _ := m.received("gui", notify.Digest)
+	require.Equal(t, "今日汇总：13 件已超期", list[0].Subject)
+	require.Len(t, list[0].Message.Lines, 10)
+	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
+	require.Contains(t, list[0].Text, "另有 3 件没有列出")
+}
+
+// testSilentHolders: tasks without a deadline reach their holders, the superior and the applicant.
+func testSilentHolders(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	dueOn(s, firstDirector, 0)
+	dueOn(s, secondDirector, 0)
+	storetest.AppendAll(t, b, s)
+	m.runDays(1, 22)
+	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 22}, m.days("gui", notify.Digest), "Sunday the 20th is a working day")
+	weekly, days := m.received("zhou", notify.Weekly)
+	require.Equal(t, []int{16, 21}, days)
+	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前办完，还在等桂花社区、银杏社区确认经费。")
+	require.Equal(t, "/cases/XW-ZR-2026-001", weekly[0].Message.Page)
+	delayed, days := m.received("sun", notify.Delayed)
+	require.Equal(t, []int{16}, days)
+	require.Contains(t, delayed[0].Text, "还在等桂花社区、银杏社区")
+	require.Empty(t, m.days("ops", notify.Weekly))
+}
+
+// testWeeklyAfterReport: a superior's digest follows a report (上报) in the next week. Without another person above, operators get it.
+func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	m.appoint("zhou", secondDirector)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	reported, own := dueOn(s, firstDirector, 1), dueOn(s, secondDirector, 1)
+	storetest.AppendAll(t, b, s)
+	m.runDays(1, 2)
+	s.SetDay(9, 2, 9).Add(procedure.TaskReminded, procedure.SystemClock, "",
+		procedure.Reminded{Task: reported, Rung: procedure.RungEscalate, To: &storetest.StreetA})
+	storetest.AppendAll(t, b, s)
+	fanOut(t, b, septemberTick(2, 10))
+	m.runDays(3, 8)
+	list, days := m.received("zhou", notify.Weekly)
+	require.Equal(t, []int{7}, days)
+	require.Equal(t, []string{reported}, list[0].Message.ListedTasks())
+	list, days = m.received("ops", notify.Weekly)
+	require.Equal(t, []int{3, 7}, days)
+	require.Equal(t, []string{own}, list[0].Message.ListedTasks())
+}
+
+func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "li", To: "zhao", Begin: "2026-09-01", End: "2026-09-30"}))
+	m.appoint("gui", storetest.Office)
+	filing := procedure.Filing{Kind: storetest.Kind, District: "XW", Initiator: storetest.Initiator, KeptFrom: firstDirector.Unit}
+	s := storetest.Begin("XW-ZR-2026-001", storetest.Initiator, procedure.Started{Filing: filing, Title: "投诉"})
+	m.recused = map[string][]string{dueOn(s, storetest.Office, 2): {"li"}}
+	storetest.AppendAll(t, b, s)
+	suspended := storetest.NewScript("XW-ZR-2026-002")
+	dueOn(suspended, secondDirector, 2)
+	suspended.Add(procedure.CaseSuspended, storetest.Officer, "", procedure.Suspended{Since: storetest.Now})
+	storetest.AppendAll(t, b, suspended)
+	m.runDays(4, 4)
+	require.Len(t, m.days("wang", notify.Digest), 1)
+	for user, why := range map[string]string{"li": "recused", "zhao": "his deputy", "gui": "kept from his community", "yin": "suspended"} {
+		require.Empty(t, m.days(user, notify.Digest), why)
+	}
+	require.Empty(t, m.days("zhou", notify.Weekly))
+}
+
+func (m *mornings) claimMail(at notify.Tick) (list []notify.Delivery) {
+	claimed, err := m.ClaimDeliveries(m.t.Context(), at, at.Engine.AddDate(1, 0, 0), 100)
+	require.NoError(m.t, err)
+	for _, d := range claimed {
+		if d.Kind != notify.Opened {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
+// testHeldDigest: a digest that waits for the end of quiet hours loses the tasks that close meanwhile, and expires with its day.
+func testHeldDigest(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	choice := mailing()
+	choice.To = "11:00"
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "gui", choice))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	first, second := dueOn(s, firstDirector, 1), dueOn(s, firstDirector, 2)
+	storetest.AppendAll(t, b, s)
+	m.runDays(1, 2)
+	require.Empty(t, m.claimMail(septemberTick(2, 10)), "yesterday's is outdated, and today's is held")
+	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(first)))
+	sent := m.claimMail(septemberTick(2, 11))
+	require.Len(t, sent, 1)
+	require.Equal(t, "今日汇总：1 件今天到期", sent[0].Subject)
+
+	m.runDays(3, 3)
+	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(second)))
+	require.Empty(t, m.claimMail(septemberTick(3, 11)))
+	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'digest' AND state = 'dropped'"), 2)
+}
+
+// testEarlyInDigest: for who has chosen so, an early reminder leaves the platform once, in the next digest.
+func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	choice := mailing()
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "wang", choice))
+	choice.Digest = true
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", choice))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	s.Remind(dueOn(s, storetest.Office, 8), procedure.RungEarly)
+	storetest.AppendAll(t, b, s)
+	var sent []string
+	for day := 1; day <= 4; day++ {
+		m.runDays(day, day)
+		for _, d := range m.claimMail(septemberTick(day, 10)) {
+			sent = append(sent, fmt.Sprint(day, " ", d.Person.User, " ", d.Kind))
+			if d.Kind == notify.Digest {
+				require.Equal(t, "今日汇总：1 件即将到期", d.Subject)
+			}
+		}
+	}
+	require.Equal(t, []string{"1 wang early", "2 li digest"}, sent)
+	require.Len(t, m.days("li", notify.Early), 1)
+}
+
+// fixedDetector reports the same findings at every sweep.
+type fixedDetector struct {
+	kind     ops.Kind
+	findings []ops.Finding
+}
+
+func (d fixedDetector) Kind() ops.Kind { return d.kind }
+
+func (d fixedDetector) Detect(context.Context, time.Time) ([]ops.Finding, error) {
+	return d.findings, nil
+}
+
+func testIncidentMessages(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	storetest.SaveUsers(t, b, "far")
+	m.appoint("far", procedure.Holder{Unit: "LH-CZ", Role: procedure.Operator})
+	found := func(kind ops.Kind, unit, text string) fixedDetector {
+		return fixedDetector{kind, []ops.Finding{{Cause: "c", Unit: unit, Sentence: procedure.Sentence{Text: text}}}}
+	}
+	storetest.Sweep(t, b, storetest.Now, found(ops.Unmanned, "0201", "岗位空缺。"), found(ops.Code, "", "程序出错。"), found(ops.Overdue, "0101", "超期。"))
+	m.runDays(1, 2)
+	for user, want := range map[string][]int{"ops": {1, 1}, "root": {1}, "far": {1}, "zhou": nil} {
+		require.Equal(t, want, m.days(user, notify.Incident), user)
+	}
+	vacancy, _ := m.received("root", notify.Incident)
+	require.Equal(t, "示例-root，岗位空缺。请打开「运行监控」查看处置办法。", vacancy[0].Text)
+	require.Regexp(t, "^/ops/.+", vacancy[0].Message.Page)
+
+	storetest.Sweep(t, b, septemberTick(2, 12).Case, fixedDetector{kind: ops.Unmanned})
+	m.runDays(3, 3)
+	list, days := m.received("ops", notify.Digest)
+	require.Equal(t, []int{2, 3}, days)
+	require.Equal(t, []string{"今日汇总：2 件卡住待处置", "今日汇总：1 件卡住待处置"}, []string{list[0].Subject, list[1].Subject})
+	require.Equal(t, "/ops", list[0].Message.Page)
+	require.Equal(t, []int{2}, m.days("root", notify.Digest))
+}

@@ -59,10 +59,15 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
 		a.kinds.carry(w)
-		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) runner {
+		prompter := func(name string, former time.Duration, due func(context.Context) (bool, error)) *worker.Prompter {
 			return &worker.Prompter{Client: c.sweeps, Name: name, Former: former, Rarely: rarely, Every: tellEvery, Due: due, Log: a.log}
 		}
-		return []runner{w, h, prompter(workflows.MessagesWorkflow, tellEvery, messagesDue), prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
+		messages := prompter(workflows.MessagesWorkflow, tellEvery, messagesDue)
+		messages.Fallback = func(ctx context.Context) error { // operators must hear that the engine is down
+			_, err := notifier.SendDeliveries(ctx)
+			return err
+		}
+		return []runner{w, h, messages, prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)

@@ -81,7 +81,9 @@ type Prompter struct {
 	// Former and Rarely are the schedule's interval in earlier releases and now. Every is how often Due is polled.
 	Former, Rarely, Every time.Duration
 	Due                   func(ctx context.Context) (bool, error)
-	Log                   *slog.Logger
+	// Fallback does the work in this process when the engine does not answer; optional.
+	Fallback func(ctx context.Context) error
+	Log      *slog.Logger
 
 	retimed bool
 	stop    context.CancelFunc
@@ -107,8 +109,8 @@ func (p *Prompter) Start() error {
 	return nil
 }
 
-func (p *Prompter) prompt(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+func (p *Prompter) prompt(running context.Context) error {
+	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()
 	due, err := p.Due(ctx)
 	if err != nil || !due && p.retimed {
@@ -120,6 +122,9 @@ func (p *Prompter) prompt(ctx context.Context) error {
 		return err
 	}
 	d, err := p.Client.ScheduleClient().GetHandle(ctx, p.Name).Describe(ctx)
+	if err != nil && p.Fallback != nil && running.Err() == nil {
+		return errors.Join(err, p.Fallback(running))
+	}
 	if err != nil || d.Schedule.State.Paused {
 		return err
 	}

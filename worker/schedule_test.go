@@ -8,8 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/mock"
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/mocks"
 	sdkworker "go.temporal.io/sdk/worker"
 
 	"gongzhi/activities"
@@ -89,4 +91,23 @@ func TestSchedule(t *testing.T) {
 	before := l.count.Load()
 	due.Store(true)
 	require.Eventually(t, func() bool { return l.count.Load() > before+1 }, time.Minute, 10*time.Millisecond, "it runs when there is work")
+}
+
+// TestPrompterFallback: work that is due is done in the process itself when the engine does not answer.
+func TestPrompterFallback(t *testing.T) {
+	t.Parallel()
+	handle := &mocks.ScheduleHandle{}
+	handle.On("Describe", mock.Anything).Return(nil, errors.New("no engine"))
+	schedules := &mocks.ScheduleClient{}
+	schedules.On("GetHandle", mock.Anything, Sweep).Return(handle)
+	c := &mocks.Client{}
+	c.On("ScheduleClient").Return(schedules)
+	done := false
+	p := &Prompter{Client: c, Name: Sweep, Due: func(context.Context) (bool, error) { return true, nil }}
+	p.Fallback = func(context.Context) error {
+		done = true
+		return nil
+	}
+	require.ErrorContains(t, p.prompt(t.Context()), "no engine")
+	require.True(t, done)
 }

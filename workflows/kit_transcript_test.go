@@ -58,6 +58,8 @@ func TestTranscripts(t *testing.T) {
 			c := perform(t, s)
 			golden(t, s.name, c.transcript())
 			require.Empty(t, c.ledger().faults)
+			p, _ := definitionOf(s.filing)
+			require.Empty(t, awaitedFaults(p, c.events))
 			c.lastIsClose(c.events[len(c.events)-1].Actor)
 		})
 	}

@@ -60,6 +60,32 @@ func TestRemedy_OnACase(t *testing.T) {
 	require.Len(t, w.Commands(), n)
 }
 
+// A task without a deadline can be urged, reassigned and reported, also where its stage names no superior.
+func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	task := servertest.SampleNumber + ".99"
+	w.Record(servertest.SampleNumber, procedure.TaskOpened, procedure.Opened{Task: task, Stage: "handover", Title: "接收任务", Does: "接收任务", Round: 1,
+		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}})
+	c := w.As("operator")
+	page := servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, "/tasks/"+task, nil))
+	require.NotEmpty(t, page.Task.Expected)
+	require.Contains(t, page.Sentence.Text, "现在等 槐荫社区 接收任务，预计 ")
+
+	silent := "/incidents/" + w.Stuck(ops.Silent, "0101", task)
+	var allowed []ops.Remedy
+	for _, o := range servertest.Read[opsapi.IncidentPage](t, c.Do(http.MethodGet, silent, nil)).Remedies {
+		if o.Allowed {
+			allowed = append(allowed, o.Remedy)
+		}
+	}
+	require.Equal(t, []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate}, allowed)
+	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, silent+"/remedies", `{"remedy":"escalate","version":1,"reason":"久未确认"}`))
+	require.True(t, r.Results[0].Done, r.Results[0].Text)
+	to := w.Commands()[subKeyOf(t, w)].Target
+	require.Equal(t, []any{"XW-01", procedure.StreetOffice}, []any{to.Unit, to.Role})
+}
+
 // The second person reads what exactly is to be done; where several cases are concerned each is sent back by itself.
 func TestRemedy_SendBackSaysWhere(t *testing.T) {
 	t.Parallel()

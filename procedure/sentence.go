@@ -117,7 +117,7 @@ func (s Situation) Say() Sentence {
 	case len(s.Open) > 0:
 		return s.open()
 	case len(s.Waits) > 0:
-		return s.waiting(s.Waits[0])
+		return words{}.plain("现在等 ").wait(s.Waits[0], s.Now).plain("。").done(ToneNormal)
 	}
 	return words{}.plain("正在流转，暂无待办。").done(ToneNormal)
 }
@@ -231,7 +231,11 @@ func (s Situation) open() Sentence {
 	if d := first.Delay; d != nil && !(first.late() && d.By != nil && *d.By == first.Holder) {
 		w, tone = d.say(w), ToneRed
 	}
-	return w.plain(besides(first, rest) + "。").done(tone)
+	w = w.plain(besides(first, rest))
+	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
+		w = w.plain("；同时等 ").wait(s.Waits[i], s.Now)
+	}
+	return w.plain("。").done(tone)
 }
 
 // besides counts the open tasks that the sentence has not named. Those of one other stage, one to a unit, are named by that stage.
@@ -295,15 +299,20 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 	return w.strong(day).plain(" 前，还剩 ").strong(amount(first.Left.N, first.Left.Unit))
 }
 
-func (s Situation) waiting(x Waiting) Sentence {
-	w := words{}.plain("现在等 ").strong(awaited(x.For))
-	if x.Court != "" && x.Court != Time {
-		w = words{}.plain("现在等 ").strong(x.Court).plain(" " + WaitSubject(x.For))
+// namesParty reports whether the wait is for somebody, and not for time alone.
+func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
+
+// wait adds for whom or what a case waits, and until when.
+func (w words) wait(x Waiting, now time.Time) words {
+	if x.namesParty() {
+		w = w.strong(x.Court).plain(" " + WaitSubject(x.For))
+	} else {
+		w = w.strong(awaited(x.For))
 	}
 	if x.Until != nil {
-		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), s.Now))
+		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), now))
 	}
-	return w.plain("。").done(ToneNormal)
+	return w
 }
 
 // WaitSubject returns what a wait is for without a leading 「等待」, so that it can follow 「等」 or 「等待」.

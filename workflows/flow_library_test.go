@@ -75,8 +75,11 @@ func TestLibrary(t *testing.T) {
 					fmt.Fprintf(&text, "%s  · %s\n", strings.Repeat("  ", p.Depth), a)
 				}
 			}
+			published, err := flow.Publish(d.Text(), "XW", procedure.Kind(name), 1)
+			require.NoError(t, err)
 			for i, way := range proof.Ways {
 				events := rehearse(t, d, way)
+				require.Empty(t, awaitedFaults(published.Procedure, events), d.Told(way))
 				last := events[len(events)-1]
 				if way.Overdue == "" {
 					require.Equal(t, procedure.CaseClosed, last.Type, "%s\n%v", d.Told(way), forecast.Diary(events))

@@ -60,6 +60,10 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"0101"}, units(procedure.AtCommunities, "0101"))
 	require.Equal(t, []string{"XW-CZ"}, units(procedure.AtInitiator))
 	require.Equal(t, []string{"0201"}, units(procedure.AtTarget))
+	inDistrict := func(role procedure.Role) []string { return holderUnits(t, b, "XW", role, procedure.AtDistrict) }
+	require.Equal(t, []string{"XW-01", "XW-02"}, inDistrict(procedure.StreetHead), "also a street that has never had the post")
+	require.Equal(t, []string{"0101", "0102", "0201"}, inDistrict(procedure.CommunityDirector))
+	require.Empty(t, inDistrict(procedure.OwnersCommittee), "a community need not have one")
 	q.Communities = []string{"9999"}
 	q.Seat.Where = procedure.AtStreets
 	_, err = b.Holders(ctx, q)

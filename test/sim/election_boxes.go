@@ -71,9 +71,7 @@ func (p *paperPoll) stepBoxes() {
 		organiser := w.Actor(p.community.code, procedure.ElectionCommittee)
 		by := organiser
 		if stage != stageAddStation && stage != stageSuspend {
-			if !slices.Contains(w.twoLevels, organiser.User) && p.Act(organiser, Object{"action": "amend", "stage": stage}).OK() {
-				p.Failf("box.decider", "the election committee opens %s", stage)
-			}
+			p.tryAsCommittee(organiser, stage)
 			by = w.Actor(w.StreetOf(p.community.code), procedure.StreetOffice)
 		}
 		if p.Act(by, Object{"action": "amend", "stage": stage}).OK() {
@@ -85,6 +83,27 @@ func (p *paperPoll) stepBoxes() {
 			p.opened = ""
 		}
 		return
+	}
+}
+
+// tryAsCommittee has a member of the election committee try an amendment that is the street's. As the deputy of somebody in the street he
+// can open it, and is recused from deciding it.
+func (p *paperPoll) tryAsCommittee(member *Actor, stage string) {
+	w := p.W
+	if slices.Contains(w.twoLevels, member.User) || !p.Act(member, Object{"action": "amend", "stage": stage}).OK() {
+		return
+	}
+	forStreet := func(d delegation) bool {
+		return d.deputy.User == member.User && (d.of.Role.Level() != procedure.Community || slices.Contains(w.twoLevels, d.of.User))
+	}
+	if !slices.ContainsFunc(w.deputies, forStreet) {
+		p.Failf("box.decider", "the election committee opens %s", stage)
+	}
+	w.Observe()
+	for _, t := range p.OpenTasks() {
+		if t.Stage == stage && member.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Abandon}).OK() {
+			p.Failf("box.decider", "the election committee answers %s as a deputy", stage)
+		}
 	}
 }
 

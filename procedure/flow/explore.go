@@ -34,6 +34,8 @@ type Step struct {
 	Form Values // as it is after a stage that fills it in; nil: it does not
 	// Totals are the sums that all units and periods are assumed to have entered when the lists around the stage end.
 	Totals Values
+	// CutOff says that the lanes are left by one that has only waited.
+	CutOff bool
 }
 
 // clockState is the state of a clock; the zero value means not started.

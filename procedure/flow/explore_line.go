@@ -166,9 +166,15 @@ func (e *explorer) within(l Line, t trail) (all []trail) {
 	if len(l.Side) > 1 {
 		for _, list := range lists {
 			for _, inner := range e.through(list, t.state) {
-				if inner.raced = true; left(inner) {
-					all = append(all, t.then(inner).then(trail{state: inner.state, steps: []Step{{Line: l.Name}}}))
+				if !left(inner) {
+					continue
 				}
+				cutOff := inner.takes && len(inner.steps) == 0
+				exit := trail{state: inner.state, steps: []Step{{Line: l.Name, CutOff: cutOff}}, raced: true}
+				if cutOff {
+					exit.marks = []string{mark(l, 1, "cut-off")}
+				}
+				all = append(all, t.then(inner).then(exit))
 			}
 		}
 	}

@@ -18,6 +18,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Ask != nil:
 			c.ownApproval(*l, p)
 			c.rarePost(l.Ask.Who, staff)
+			c.joinedPeriods(*l)
 		case l.Call != nil:
 			c.callWarnings(*l)
 		case l.Enter != nil:
@@ -61,9 +62,22 @@ func (c *checker) ownApproval(l Line, p procedure.Procedure) {
 	}
 }
 
+// joinedPeriods warns of a stage at which one silent unit holds up the next period of all others.
+func (c *checker) joinedPeriods(l Line) {
+	frames := c.d.frames(l.Name)
+	every := slices.IndexFunc(frames, func(f frame) bool { return f.line.Every != nil && f.line.Every.Times > 1 })
+	if every < 0 || l.Ask.Silence != "" {
+		return
+	}
+	inEach := slices.ContainsFunc(frames[every:], func(f frame) bool { return f.line.Each != nil })
+	if inEach || l.Ask.Sign == procedure.Collect && c.d.several(l.Ask.Who) {
+		c.warn("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
+	}
+}
+
 // rarePost warns of a post that at least half of the units lack in which it may be looked for.
 func (c *checker) rarePost(w Who, staff Staffing) {
-	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
+	if c.d.naming(w.At) != nil || procedure.Where(w.At) == procedure.AtDistrict && !w.Role.InEveryUnit() { // only units that have it are asked
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))

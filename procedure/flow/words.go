@@ -305,6 +305,8 @@ func (d *Definition) Told(w Way) string {
 	for _, step := range w.Steps {
 		chosen(step.Form, step.Line)
 		switch s := d.Stage(step.Line); {
+		case step.CutOff:
+			parts = append(parts, "到了最后期限还有没办的")
 		case step.Answer == procedure.NoAnswer, s == nil && step.Answer == Unopposed:
 		case s == nil && step.Answer == Opposed:
 			parts = append(parts, "公示有异议")

@@ -18,39 +18,47 @@ form:
   - {name: day, title: 述职会日期, type: date, ahead: {n: 15, unit: day}, help: 本区设定：提前 15 日，留出写报告和审阅的时间}
   - {name: place, title: 述职会的钟点和地点, type: text}
 order:
-  - name: before
-    each:
-      of: places
-      do:
-        - name: write
-          ask:
-            title: 撰写述职报告
-            segment: 准备
-            does: 本人撰写述职报告
-            who: &secretary {role: party.secretary, at: unit}
-            within: [{n: 10, unit: day}]
-            basis: {text: 本区设定：10 日, tag: D}
-            answers: [{answer: submit, label: 提交报告，请街道审阅, said: 已提交, attachment: true}]
-        - name: read
-          ask:
-            title: 审阅报告
-            segment: 准备
-            does: 审阅述职报告
-            who: &party {role: street.party, at: initiator}
-            within: [{n: 3, unit: workday}]
-            basis: {text: 本区设定：3 个工作日, tag: D}
-            answers: [{answer: agree, label: 报告可用，安排述职, said: 审阅通过}]
-            back: [write]
-        - name: home
-          ask:
-            title: 向党员群众述职
-            segment: 述职
-            does: 向党员和居民代表述职，把无记名测评表封好交街道
-            who: *secretary
-            due: day
-            basis: {text: 本区设定：既向上级述职，也向党员群众述职, tag: D}
-            answers: [{answer: done, label: 已述职，上传签到表, said: 已在社区述职, attachment: true}]
-  - {name: until_meeting, wait: {title: 街道述职会, until: day, basis: {text: 本区设定：按通知的日期, tag: D}}}
+  - name: preparation # the meeting goes on when all have reported, or at the cut-off
+    side:
+      - do:
+          - name: before
+            each:
+              of: places
+              do:
+                - name: write
+                  ask:
+                    title: 撰写述职报告
+                    segment: 准备
+                    does: 本人撰写述职报告
+                    who: &secretary {role: party.secretary, at: unit}
+                    within: [{n: 10, unit: day}]
+                    basis: {text: 本区设定：10 日, tag: D}
+                    answers: [{answer: submit, label: 提交报告，请街道审阅, said: 已提交, attachment: true}]
+                - name: read
+                  ask:
+                    title: 审阅报告
+                    segment: 准备
+                    does: 审阅述职报告
+                    who: &party {role: street.party, at: initiator}
+                    within: [{n: 3, unit: workday}]
+                    basis: {text: 本区设定：3 个工作日, tag: D}
+                    answers: [{answer: agree, label: 报告可用，安排述职, said: 审阅通过}]
+                    back: [write]
+                - name: home
+                  ask:
+                    title: 向党员群众述职
+                    segment: 述职
+                    does: 向党员和居民代表述职，把无记名测评表封好交街道
+                    who: *secretary
+                    due: day
+                    basis: {text: 本区设定：既向上级述职，也向党员群众述职, tag: D}
+                    answers: [{answer: done, label: 已述职，上传签到表, said: 已在社区述职, attachment: true}]
+          - {name: all_reported, go: until_meeting}
+      - do:
+          - {name: until_day, wait: {title: 街道述职会, until: day, basis: &notified {text: 本区设定：按通知的日期, tag: D}}}
+          - {name: cut_off, wait: {title: 各社区述职的最后期限, for: {n: 1, unit: workday}, basis: {text: 本区设定：会后 1 个工作日仍没有述职的不再等, tag: D}}}
+          - {name: too_late, go: until_meeting}
+  - {name: until_meeting, wait: {title: 街道述职会, until: day, basis: *notified}}
   - name: meeting
     ask:
       title: 现场述职和测评

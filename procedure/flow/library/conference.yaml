@@ -102,31 +102,39 @@ order:
   - name: departments_sign
     each: {of: departments, do: [{name: department_signs, ask: {<<: *sign, title: 部门会签, who: *department, sign: ""}}]}
   - {name: agreed, phase: "纪要已会签，任务在{finish}前完成"}
-  - name: work
+  - name: reports # the account is written when all have reported, or at the cut-off
     side:
       - do:
-          - name: departments_work
-            when: [{of: for_departments, is: ["yes"]}]
-            each:
-              of: doing_departments
-              do:
-                - name: department_task
-                  ask: &task
-                    title: 部门落实任务
-                    segment: 落实
-                    does: 完成纪要交办的任务
-                    who: *department
-                    due: finish
-                    basis: {text: 本区设定：按纪要的日期, tag: D}
-                    answers:
-                      - {answer: done, label: 已完成，报告结果, said: 已完成, opinion: true}
-                      - {answer: stuck, label: 完不成，说明困难, said: 没有完成, opinion: true, danger: true}
+          - name: work
+            side:
+              - do:
+                  - name: departments_work
+                    when: [{of: for_departments, is: ["yes"]}]
+                    each:
+                      of: doing_departments
+                      do:
+                        - name: department_task
+                          ask: &task
+                            title: 部门落实任务
+                            segment: 落实
+                            does: 完成纪要交办的任务
+                            who: *department
+                            due: finish
+                            basis: {text: 本区设定：按纪要的日期, tag: D}
+                            answers:
+                              - {answer: done, label: 已完成，报告结果, said: 已完成, opinion: true}
+                              - {answer: stuck, label: 完不成，说明困难, said: 没有完成, opinion: true, danger: true}
+              - do:
+                  - name: places_work
+                    when: [{of: for_places, is: ["yes"]}]
+                    each: {of: doing_places, do: [{name: place_task, ask: {<<: *task, title: 社区落实任务, who: {role: party.secretary, at: unit}}}]}
+              - do:
+                  - {name: street_task, ask: {<<: *task, title: 街道落实任务, does: 完成街道的任务，跟踪驻区单位等的任务, who: *party}}
+          - {name: all_reported, go: account}
       - do:
-          - name: places_work
-            when: [{of: for_places, is: ["yes"]}]
-            each: {of: doing_places, do: [{name: place_task, ask: {<<: *task, title: 社区落实任务, who: {role: party.secretary, at: unit}}}]}
-      - do:
-          - {name: street_task, ask: {<<: *task, title: 街道落实任务, does: 完成街道的任务，跟踪驻区单位等的任务, who: *party}}
+          - {name: until_finish, wait: {title: 任务完成期限, until: finish, basis: {text: 本区设定：按纪要的日期, tag: D}}}
+          - {name: cut_off, wait: {title: 各单位报告的最后期限, for: {n: 10, unit: workday}, basis: {text: 本区设定：到期后 10 个工作日仍不报告的，由街道核实汇总, tag: D}}}
+          - {name: too_late, go: account}
   - name: account
     ask:
       title: 核实汇总

@@ -109,6 +109,7 @@ order:
                 - {answer: satisfied, label: 评为满意, said: 满意}
                 - {answer: fair, label: 评为基本满意, said: 基本满意}
                 - {answer: dissatisfied, label: 评为不满意，写明原因, said: 不满意, opinion: true}
+              silence: next
       - do:
           - name: of_community
             ask:

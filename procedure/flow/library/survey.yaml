@@ -39,36 +39,44 @@ order:
   - name: call
     show: {title: "{theme}满意度调查公告", text: "{begins}至{ends}，在{places}调查居民对{theme}的意见。自愿参加，不记姓名。问卷和抽样办法：{method}"}
   - {name: until_begin, wait: {title: 调查开始, until: begins, basis: &dates {text: 本区设定：按公告的日期, tag: D}}}
-  - name: fieldwork
-    each:
-      of: places
-      do:
-        - name: collect
-          ask:
-            title: 发放回收问卷
-            segment: 调查
-            does: 按抽样办法发放问卷，密封收回；不要上传答卷
-            who: {role: grid.worker, at: unit}
-            due: ends
-            basis: *dates
-            answers: [{answer: submit, label: 已收齐，写明发出和收回的份数, said: 已回收, opinion: true}]
-        - name: seal
-          ask:
-            title: 监督核对
-            segment: 调查
-            does: 核对份数，看有无代填、诱导
-            who: {role: vote.witness, at: unit}
-            within: [{n: 3, unit: workday}]
-            basis: *three
-            answers:
-              - {answer: agree, label: 没有问题，封存交街道, said: 已封存}
-              - {answer: void, label: 有代填或者诱导，这些答卷不计入, said: 部分答卷作废, opinion: true, danger: true}
-            back: [collect]
+  - name: field # the tally begins when all communities have sealed their sheets, or at the cut-off
+    side:
+      - do:
+          - name: fieldwork
+            each:
+              of: places
+              do:
+                - name: collect
+                  ask:
+                    title: 发放回收问卷
+                    segment: 调查
+                    does: 按抽样办法发放问卷，密封收回；不要上传答卷
+                    who: {role: grid.worker, at: unit}
+                    due: ends
+                    basis: *dates
+                    answers: [{answer: submit, label: 已收齐，写明发出和收回的份数, said: 已回收, opinion: true}]
+                - name: seal
+                  ask:
+                    title: 监督核对
+                    segment: 调查
+                    does: 核对份数，看有无代填、诱导
+                    who: {role: vote.witness, at: unit}
+                    within: [{n: 3, unit: workday}]
+                    basis: *three
+                    answers:
+                      - {answer: agree, label: 没有问题，封存交街道, said: 已封存}
+                      - {answer: void, label: 有代填或者诱导，这些答卷不计入, said: 部分答卷作废, opinion: true, danger: true}
+                    back: [collect]
+          - {name: all_sealed, go: tally}
+      - do:
+          - {name: until_end, wait: {title: 调查截止, until: ends, basis: *dates}}
+          - {name: cut_off, wait: {title: 各社区交回问卷的最后期限, for: {n: 10, unit: workday}, basis: {text: 本区设定：截止后 10 个工作日仍没有封存的答卷不计入, tag: D}}}
+          - {name: too_late, go: tally}
   - name: tally
     ask:
       title: 汇总
       segment: 结果
-      does: 拆封统计，归纳居民的意见
+      does: 拆封统计，归纳居民的意见；没有封存的答卷不计入
       who: &street {role: street.office, at: initiator}
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}

@@ -1,0 +1,37 @@
+package flow
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
+	t.Parallel()
+	staff := func(procedure.Seat) (all, vacant int) { return 3, 0 }
+	report := func(at string, sign procedure.Sign, silence string) Line {
+		who := Who{Role: procedure.CommunityDirector, At: at}
+		return Line{Name: "report", Ask: &Stage{Who: who, Sign: sign, Silence: silence, Answers: []Answer{{Label: "已报告"}}}}
+	}
+	each := func(l Line) Line { return Line{Name: "units", Each: &Each{Of: "places", Do: []Line{l}}} }
+	every := func(l Line) Line {
+		return Line{Name: "months", Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Do: []Line{l}}}
+	}
+	for name, c := range map[string]struct {
+		line Line
+		want []string
+	}{
+		"all units in each period":   {every(each(report(Unit, "", ""))), []string{"every.waits report"}},
+		"all are consulted":          {every(report("communities", procedure.Collect, "")), []string{"every.waits report"}},
+		"silence ends the stage":     {every(each(report(Unit, "", Onward))), nil},
+		"each unit has its periods":  {each(every(report(Unit, "", ""))), nil},
+		"all must sign every period": {every(report("communities", procedure.All, "")), nil},
+	} {
+		d := Template("survey")
+		d.insert("tally", c.line)
+		require.Equal(t, c.want, codes(d.Warnings(staff)), name)
+	}
+}

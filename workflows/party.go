@@ -33,10 +33,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	if c.Decide(party.Reply) == procedure.Object {
 		return c.Close(procedure.Rejected, "街道党工委认为暂不换届")
 	}
-	for fit := false; !fit && !c.over(); {
-		c.Decide(party.Recommend)
-		fit = c.vetted(matter.Departments) && c.Decide(party.Approve) == procedure.Agree
-	}
+	c.findPartyCandidates(&matter)
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
 	candidates := matter.Paper(party.PaperCandidates)
 	candidates.Until = c.lastDay("人选公示", span)
@@ -77,13 +74,37 @@ func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 	return matter.Elected
 }
 
-// vetted asks all departments at the same time; one objection is enough for other people.
-func (c Case) vetted(departments []string) bool {
-	fit := true
+// findPartyCandidates has lists recommended until the departments and the street approve one.
+func (c Case) findPartyCandidates(matter *party.Facts) {
+	var fit, replaced bool
+	for !fit && !c.over() {
+		if !replaced {
+			c.Decide(party.Recommend)
+		}
+		fit, replaced = c.vet(matter.Departments)
+		fit = fit && c.Decide(party.Approve) == procedure.Agree
+	}
+}
+
+// vet asks all departments at the same time. The first objection asks for a new list at once; the other departments can answer until
+// that has been submitted. It reports whether all have agreed, and whether the list has been replaced.
+func (c Case) vet(departments []string) (fit, replaced bool) {
+	fit = true
 	c.Each(departments, func(k Case, unit string) {
-		if k.Decide(party.Vetting, For(unit)) != procedure.Agree {
-			fit = false
+		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }))
+		if answer == procedure.Agree || !fit {
+			return
+		}
+		fit = false
+		if !k.since("an objection asks for a new list at once") {
+			return
+		}
+		k.Decide(party.Recommend)
+		replaced = true
+		for _, t := range c.on(c.lane) {
+			t.round.overtaken = "人选已经更换，按新名单重新联审"
+			c.move(t.round.lane) // the secretary's answer returns when these tasks are closed
 		}
 	})
-	return fit
+	return fit, replaced
 }

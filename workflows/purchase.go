@@ -56,7 +56,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if matter.Lots > 0 {
 		return c.divide()
 	}
-	return c.serve()
+	return c.archive()
 }
 
 type purchaseCase struct {
@@ -70,6 +70,7 @@ type progress struct {
 	public  calendar.Date   // on which the intention was published
 	signing bool            // the result is known: a 质疑 can hold it from here on
 	serving bool            // the service has begun: whoever was wronged is paid, and nothing is undone
+	woundUp bool            // a termination has been published and settled, or is being
 	heard   map[string]bool // remedies whose result has been followed
 	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
 	depositHeld bool
@@ -112,8 +113,7 @@ func (c purchaseCase) review() procedure.Answer {
 	return c.Chain(append(steps, One(purchase.General), One(purchase.Focused))...)
 }
 
-// buy goes from the notice to the beginning of the service. When it comes to nothing people decide how to go on. With lots it ends at
-// the notice.
+// buy goes from the notice to the end of the service. When it comes to nothing people decide how to go on. With lots it ends at the notice.
 func (c purchaseCase) buy() bool {
 	c.signing = false
 	if c.asked() != nil && c.since("a ruling between rounds") { // it was about the round that has ended
@@ -223,7 +223,14 @@ func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, tim
 			shut = !moved()
 		}
 	}, func(k Case) {
-		for change.Name != "" && k.Decide(change, DueOn(day()), Until(func() bool { return shut })) == procedure.Publish {
+		for change.Name != "" {
+			how := []Option{Until(func() bool { return shut })}
+			if !k.since("a change of the documents has no deadline") {
+				how = append(how, DueOn(day()))
+			}
+			if k.Decide(change, how...) != procedure.Publish {
+				return
+			}
 			changed(k)
 		}
 	})

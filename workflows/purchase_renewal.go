@@ -71,5 +71,5 @@ func (c purchaseCase) renew() (procedure.Outcome, error) {
 	c.Forbid()
 	c.signing = true
 	c.awaitService() // no remedy cancels a renewal
-	return c.serve()
+	return c.archive()
 }

@@ -8,7 +8,8 @@ import (
 )
 
 // awaitService has a signed contract published and filed, and waits for the first day of service. It reports false when an upheld remedy
-// cancels the contract before that day.
+// cancels the contract before that day. The service runs on the lane that has waited for that day, so that neither these duties nor the
+// return of deposits hold it up: only the archive waits for them.
 func (c purchaseCase) awaitService() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	if purchase.Lawful(c.matter.Channel) {
@@ -17,8 +18,12 @@ func (c purchaseCase) awaitService() bool {
 	if c.matter.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
+	stands := func() bool { return !c.over() && (c.terminated() || c.asked() == nil) }
 	lanes := []func(Case){func(k Case) {
 		c.on(k).pass(purchase.WaitBegin, "服务开始", c.matter.From.Start(), purchase.Signature.Basis, c.terminated)
+		if stands() && k.since("the service begins beside the duties of the signing") {
+			c.on(k).runService()
+		}
 	}}
 	var until []Option
 	if c.since("a ruling ends the duties of the signing") {
@@ -35,23 +40,30 @@ func (c purchaseCase) awaitService() bool {
 		})
 	}
 	c.Together(lanes...)
-	return !c.over() && (c.terminated() || c.asked() == nil)
+	return stands()
 }
 
 // terminated reports whether the contract was ended early.
 func (c purchaseCase) terminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
-// serve takes a purchase from the first day of service to the archive.
-func (c purchaseCase) serve() (procedure.Outcome, error) {
+// runService takes a purchase from the first day of service to the evaluation of its performance.
+func (c purchaseCase) runService() {
 	c.carryOutAndRenew()
-	state, result := procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts))
-	if c.terminated() {
-		c.windUp()
-		state, result = procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档"
-	}
+	c.windUp()
 	c.Decide(purchase.Performance)
+}
+
+// archive has a purchase archived, and closes its case.
+func (c purchaseCase) archive() (procedure.Outcome, error) {
+	if !c.serving { // in histories whose service waited for the duties of the signing
+		c.runService()
+	}
+	c.windUp() // the contract can be terminated as long as a duty of the signing is open
 	c.Decide(purchase.Archive)
-	return c.Close(state, result)
+	if c.terminated() {
+		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
+	}
+	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
 }
 
 // carryOut accepts and pays the service part by part, until the contract is terminated. What those who are served say comes first.
@@ -89,8 +101,13 @@ func (c purchaseCase) perform(s procedure.Stage, opts ...Option) procedure.Answe
 	return procedure.NoAnswer
 }
 
-// windUp has a termination published and reported, and its money settled, within periods that count from its day.
+// windUp has a termination published and reported, and its money settled, within periods that count from its day. It does nothing
+// if there is none, or if that has been done.
 func (c purchaseCase) windUp() {
+	if !c.terminated() || c.woundUp {
+		return
+	}
+	c.woundUp = true
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(k Case, s procedure.Stage) procedure.Answer {
 		return k.Decide(s, c.on(k).countedFrom(c.matter.TerminatedOn, s)...)

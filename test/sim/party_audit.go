@@ -152,7 +152,7 @@ func (a *partyAudit) met(f partyForm) {
 func (a *partyAudit) left(left procedure.Left) {
 	switch agreed := left.Answer == procedure.Agree; left.Stage {
 	case "vetting":
-		a.objected = a.objected || !agreed
+		a.objected = a.objected || left.Answer == procedure.Object
 	case "approve":
 		if a.approved = a.form.People; agreed && a.objected {
 			a.run.Failf("party.unvetted", "candidates are approved to whom a department has objected")

@@ -71,7 +71,9 @@ func (p *purchaseRun) chooseTerms(t *Turn) {
 	if stage == "change" {
 		return
 	}
-	if t.Form["no_consortia"] = w.Chance(15); w.Chance(50) {
+	t.Form["no_consortia"] = w.Chance(15)
+	former := p.form.ConsortiumDeduction // a round that did not use the rate has accepted any
+	if w.Chance(50) || former != 0 && (former < 4 || former > 6) {
 		t.Form["consortium_deduction"] = w.Between(4, 6)
 	}
 	if w.Upset(4) {

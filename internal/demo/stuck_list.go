@@ -22,6 +22,7 @@ type trouble struct {
 // incident is a line of the list.
 type incident struct {
 	ID        string                `json:"id"`
+	Kind      string                `json:"kind"`
 	KindTitle string                `json:"kind_title"`
 	State     string                `json:"state"`
 	Version   int64                 `json:"version"`

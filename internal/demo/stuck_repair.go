@@ -173,6 +173,9 @@ func (s *stuck) empty() error {
 		if err != nil {
 			return err
 		}
+		if t.kind != "silent" { // weeks have passed, and nobody in the story does the next step of this case
+			list = slices.DeleteFunc(list, func(i incident) bool { return i.Kind == "silent" })
+		}
 		for _, i := range list {
 			fmt.Fprintf(s.out, "  ✗ 仍在清单上：【%s】%s\n", i.KindTitle, i.Sentence.Text)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 )
 
@@ -34,7 +35,10 @@ type auditedTask struct {
 	clock     *auditedClock // nil: it has no deadline
 	pending   []expectedReminder
 	redAt     time.Time
-	own       *ownDeadline // nil: the deadline of the stage applies
+	lapsed    bool // it has ended by silence
+	answer    procedure.Answer
+	actor     procedure.Actor // who gave the answer
+	own       *ownDeadline    // nil: the deadline of the stage applies
 }
 
 // ownDeadline is the deadline of a task that reached its holder after that of its stage (超期算谁的 in docs/handbook/cases.md).
@@ -147,7 +151,8 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	a.c.Decode(e.Data, &p)
 	t := &auditedTask{id: p.Task, title: p.Title + " " + p.Task, stage: a.c.stage(p.Stage), seat: assignedSeat(p), added: p.Added != "", live: true}
 	for _, u := range a.c.W.Communities {
-		if u.Code == t.seat.Unit && !t.added {
+		// A person who is asked by name may come from another street, and is reported to that of the case.
+		if u.Code == t.seat.Unit && !t.added && t.seat.User == "" {
 			t.street = u.Parent
 		}
 	}
@@ -225,6 +230,7 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		Holder   procedure.Holder
 		Deadline *procedure.Redated
 		Why      string
+		Answer   procedure.Answer
 	}
 	a.c.Decode(e.Data, &p)
 	t := a.task(p.Task)
@@ -234,13 +240,19 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 	switch e.Type {
 	case procedure.TaskAnswered:
 		t.live = false
+		t.answer, t.actor = p.Answer, e.Actor
 	case procedure.TaskClosed:
 		t.live = false
+		t.lapsed = p.Why == procedure.WhySilent
+		if t.lapsed {
+			a.fresh = append(a.fresh, sentReminder{kind: notify.Lapsed, at: e.At, to: t.holder()})
+		}
 		noted, known := a.silence(t)
 		if p.Why == procedure.WhySilent && (known && !noted || !simultaneous(t.redAt, e.At)) {
 			a.c.Failf("reminder.silence", "%s is closed as unanswered at %s", t.title, formatMoment(e.At))
 		}
 	case procedure.TaskReopened:
+		t.answer = procedure.NoAnswer
 		a.reopenTask(t, e.At)
 	case procedure.TaskBlocked:
 		t.blockedAt = e.At

@@ -15,17 +15,17 @@ import (
 	"gongzhi/server/notifyapi"
 )
 
-// sentReminder is a recorded reminder with the post or person that must hear of it.
+// sentReminder is a recorded reminder, or the lapse of a task, with the post or person that must hear of it.
 type sentReminder struct {
-	task string
-	rung procedure.Rung
+	task string // empty for a lapse
+	kind notify.Kind
 	at   time.Time
 	to   procedure.Holder
 	due  time.Time // zero: the task has no deadline
 }
 
 func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.Time) {
-	sent := sentReminder{task: t.id, rung: p.Rung, at: at, to: t.holder()}
+	sent := sentReminder{task: t.id, kind: reminderMessageKinds[p.Rung], at: at, to: t.holder()}
 	if p.To != nil {
 		sent.to = *p.To
 	}
@@ -66,7 +66,7 @@ func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string
 // check delivers the reminders that are new, as the program does every few seconds, and compares the messages when the case has ended.
 func (m *messageAudit) check() {
 	w := m.c.W
-	for more := len(m.c.reminders.fresh) > 0; more; {
+	for more := len(m.c.reminders.fresh) > 0 || !m.c.Open(); more; {
 		fanned, err := w.program.Store.FanOut(context.Background(), notify.Tick{Engine: w.engineNow, Case: w.Now()})
 		if err != nil {
 			w.Fatalf("message.failed", m.c.Number, "%v", err)
@@ -76,7 +76,7 @@ func (m *messageAudit) check() {
 	for _, r := range m.c.reminders.fresh {
 		m.expect(r)
 	}
-	if !m.c.Open() && len(m.required) > 0 {
+	if !m.c.Open() {
 		m.compare()
 	}
 }
@@ -84,10 +84,17 @@ func (m *messageAudit) check() {
 func (m *messageAudit) expect(r sentReminder) {
 	w := m.c.W
 	// A warning that is delivered after its day, or after the deadline, may be untrue by then.
-	overdue := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate
+	overdue := r.kind == notify.Red || r.kind == notify.Escalated || r.kind == notify.Lapsed
 	must := overdue || calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due)
+	if r.task != "" { // nothing is sent once a task has closed, and a task that lapses closes with its red card
+		t := m.c.reminders.task(r.task)
+		if t.lapsed && r.kind == notify.Red {
+			return
+		}
+		must = must && t.live
+	}
 	add := func(user string, must bool) {
-		key := reminderMessageKey(reminderMessageKinds[r.rung], r.task, r.at, user)
+		key := reminderMessageKey(r.kind, r.task, r.at, user)
 		m.required[key] = m.required[key] || must
 	}
 	dated, _ := w.Memory[datedDelegationsKey].([]datedDelegation)
@@ -113,11 +120,15 @@ func (m *messageAudit) expect(r sentReminder) {
 
 func (m *messageAudit) compare() {
 	delivered := map[string]bool{}
-	kinds := slices.Collect(maps.Values(reminderMessageKinds))
+	knowsResult := map[string]bool{} // by user
+	kinds := append(slices.Collect(maps.Values(reminderMessageKinds)), notify.Lapsed)
 	for after, more := "", true; more; {
 		var page record.Page[notifyapi.DeliveryView]
 		m.c.W.Auditor.Get("/cases/" + m.c.Number + "/deliveries?limit=200&after=" + url.QueryEscape(after)).Into(&page)
 		for _, d := range page.Items {
+			if d.Kind == notify.Decided || d.Kind == notify.Closed {
+				knowsResult[d.User] = true
+			}
 			if d.Channel != notify.InApp || !slices.Contains(kinds, d.Kind) {
 				continue
 			}
@@ -133,6 +144,30 @@ func (m *messageAudit) compare() {
 	for _, key := range slices.Sorted(maps.Keys(m.required)) {
 		if m.required[key] && !delivered[key] {
 			m.c.Failf("message.missing", "the message %s is not delivered", key)
+		}
+	}
+	m.checkObjectors(knowsResult)
+}
+
+// checkObjectors checks that whoever objected in a hearing, or agreed on conditions, has heard the result if he still holds that post.
+func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
+	tasks := m.c.reminders.tasks
+	for i, t := range tasks {
+		objects := t.stage.Sign == procedure.Collect && (t.answer == procedure.Object || t.answer == procedure.AgreeIf)
+		if !objects || knowsResult[t.actor.User] {
+			continue
+		}
+		// He or his post may have changed that opinion since, or have decided the case.
+		actedAgain := func(o *auditedTask) bool {
+			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || o.stage.Name == t.stage.Name && o.seat.Same(t.seat))
+		}
+		if slices.ContainsFunc(tasks[i+1:], actedAgain) {
+			continue
+		}
+		for _, a := range m.c.W.Actors {
+			if a.User == t.actor.User && a.Unit == t.holder().Unit && a.Role == t.holder().Role {
+				m.c.Failf("message.result", "%s has objected in %s, and is not told the result", a.User, t.title)
+			}
 		}
 	}
 }

@@ -135,6 +135,9 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 	require.Len(t, list[0].Message.Lines, 10)
 	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
 	require.Contains(t, list[0].Text, "另有 3 件没有列出")
+	list, _ = m.received("zhou", notify.Weekly)
+	require.Equal(t, "本周汇总：12 件已超期", list[0].Subject, "the newest is reported to him today")
+	require.Equal(t, "/cases?focus=late", list[0].Message.Page)
 }
 
 // testSilentHolders: tasks without a deadline reach their holders, the superior and the applicant.
@@ -175,6 +178,18 @@ func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 	list, days = m.received("ops", notify.Weekly)
 	require.Equal(t, []int{3, 7}, days)
 	require.Equal(t, []string{own}, list[0].Message.ListedTasks())
+}
+
+// testLapsingNotLate: after a stop, a hearing that is about to be closed as unanswered is not called late.
+func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
+	hearing := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}}}
+	m := newMornings(t, b.Reopen(t, storetest.WithCatalog(hearing)))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	dueOn(s, firstDirector, 2)
+	storetest.AppendAll(t, m.Bundle, s)
+	m.runDays(1, 4)
+	require.Equal(t, []int{2}, m.days("gui", notify.Digest))
+	require.Empty(t, m.days("sun", notify.Delayed))
 }
 
 func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {

@@ -120,6 +120,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/HeldDigest":         testHeldDigest,
 		"Notify/EarlyInDigest":      testEarlyInDigest,
 		"Notify/Incidents":          testIncidentMessages,
+		"Notify/Lapsing":            testLapsingNotLate,
 		"Notify/District":           testDistrictChannels,
 		"Notify/Standby":            testStandby,
 		"Notify/Departed":           testDeparted,

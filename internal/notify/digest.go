@@ -105,6 +105,7 @@ func (all digests) messages(k Kind, source string, at time.Time) (list []Message
 // digestPage returns where a digest leads: to the desk for one's own tasks, and otherwise to the page that shows its lines.
 func (m Message) digestPage() string {
 	cases := m.ListedCases()
+	overdue := func(l Line) bool { return l.Urgency == Overdue }
 	switch {
 	case m.Kind == Digest && len(m.ListedTasks()) > 0:
 		return "/desk"
@@ -112,8 +113,12 @@ func (m Message) digestPage() string {
 		return "/ops"
 	case len(cases) == 1:
 		return "/cases/" + url.PathEscape(cases[0])
+	case !slices.ContainsFunc(m.Lines, overdue):
+		return "/cases?focus=" + string(record.FocusSilent)
+	case !slices.ContainsFunc(m.Lines, func(l Line) bool { return !overdue(l) }):
+		return "/cases?focus=" + string(record.FocusLate)
 	}
-	return "/deadlines"
+	return "/cases"
 }
 
 func (m Morning) lineOf(i awaited.Item) Line {
@@ -121,6 +126,9 @@ func (m Morning) lineOf(i awaited.Item) Line {
 		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
 		Day:     lastOf(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []Holder{{Name: i.Holder.Title(), Task: i.Task}},
+	}
+	if i.Obstacle == awaited.Vacancy {
+		l.Holders[0].Name += "（无人可办）"
 	}
 	switch {
 	case i.Reason == awaited.Lapses:
@@ -156,7 +164,7 @@ func (m Morning) daily() []Message {
 		if kept && early.Day >= m.today().AddDays(1).String() {
 			all.add(d.Person, early.To.Unit, Line{
 				Urgency: DueSoon, Case: early.Case, Title: early.Title, Step: early.TaskTitle, Subject: early.Subject, Day: early.Day,
-				Holders: []Holder{{Name: early.To.Title(), Task: early.Task}},
+				Does: "安排办理", Holders: []Holder{{Name: early.To.Title(), Task: early.Task}},
 			})
 		}
 	}

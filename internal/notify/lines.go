@@ -160,17 +160,16 @@ func (l Line) holderNames() string {
 // sentence words a line for a kind of message: the daily digest speaks to the holder, the others about him.
 func (l Line) sentence(k Kind) string {
 	if l.Incident != "" {
-		return strings.TrimSuffix(l.Title, "。")
+		return strings.TrimSuffix(l.Title, "。") + "。请打开「运行监控」查看处置办法"
 	}
 	text := "「" + l.Step + "」" + l.when()
 	if k != Delayed {
 		text = l.Case + "「" + l.Title + "」的" + text
 	}
-	switch {
-	case k != Digest:
-		text += "，还在等" + l.holderNames() + l.Does
-	case l.Does != "":
+	if k == Digest {
 		text += "，请" + l.Does
+	} else {
+		text += "，还在等" + l.holderNames() + l.Does
 	}
 	if l.Subject != "" {
 		text += "。" + strings.TrimSuffix(l.Subject, "。")

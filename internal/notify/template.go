@@ -106,9 +106,9 @@ var defaults = map[Kind][2]string{
 	Accepted: {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已通过「{{.Task}}」：{{.Remark}}。有了结果会再告诉您。" + onBehalf},
 	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。详情请打开办件查看。" + onBehalf},
-	Digest:   {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList + "办完以前，每个工作日提醒一次。"},
-	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，您督办的事有 {{.Remark}}：" + lineList + "请打开办件催办。办完以前，每周提醒一次。"},
-	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。请打开「运行监控」查看处置办法。"},
+	Digest:   {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
+	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，您督办的事有 {{.Remark}}：" + lineList + "请打开办件催办。"},
+	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
 	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
 }
 

@@ -50,8 +50,7 @@ func (f Filing) Carrier() Kind {
 	return f.Kind
 }
 
-// Resume is the state that a case passes to its next run when its history has grown long (continue-as-new). This happens only while no
-// task is open.
+// Resume is the state that a case passes to its next run when its history has grown long (continue-as-new).
 type Resume struct {
 	Seq        int64              `json:"seq"` // last event recorded
 	Rounds     map[string]int     `json:"rounds"`
@@ -63,6 +62,7 @@ type Resume struct {
 	Period     int                `json:"period"`              // the next period of the execution, from 1
 	Published  int                `json:"published"`           // list versions so far
 	Children   []Child            `json:"children,omitempty"`  // cases that it has opened
+	Open       json.RawMessage    `json:"open,omitempty"`      // the rounds that are open, in the format of package workflows
 }
 
 // WorkflowID returns the Temporal workflow id of a case.

@@ -112,7 +112,7 @@ func (d Snapshot) onCase(c Command) *Error {
 		case d.State != Executing:
 			return Errorf(Conflict, "complain.early", "事项执行期间才能反映加码。")
 		default:
-			return Errorf(Forbidden, "complain.not_concerned", "您的社区不在这件事项的范围内。")
+			return Errorf(Forbidden, "complain.not_concerned", "您的社区没有接收这件事项，不能反映加码；没有接收的工作可以拒绝。")
 		}
 	default:
 		return noAction(c.Action)

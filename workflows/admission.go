@@ -3,9 +3,11 @@ package workflows
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -20,17 +22,18 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := admissionCase{openCase(ctx, admission.Procedure(), filing, Facts{Title: facts.Title, Communities: facts.Communities}), facts}
+	c := admissionCase{openCase(ctx, admission.Procedure(), filing, Facts{Title: facts.Title, Communities: facts.Communities}), &facts, &execution{}}
 
 	if filing.Resume != nil { // the execution goes on in a new run
 		c.OnAbort(leaveList)
+		c.resumeHandovers(filing.Resume.Open)
 		return c.carryOut(filing.Resume.Period)
 	}
 
 	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
 		var corrected admission.Facts
 		err := json.Unmarshal(raw, &corrected)
-		c.matter = corrected
+		*c.matter = corrected
 		return Facts{Title: corrected.Title, Communities: corrected.Communities}, err
 	})
 
@@ -40,9 +43,10 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		regularised = c.enterAtOnce()
 	}
 
+	var heard []string
 	decision := c.Chain(
 		Step{[]procedure.Stage{admission.FormalReview}, accept},
-		Side(admission.StreetHearing, admission.CommunityHearing),
+		c.hearings(&heard),
 		One(admission.JointReview),
 		One(admission.Decision),
 	)
@@ -57,11 +61,13 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	}
 
 	c.Approve()
+	c.watchLastDay()
 	c.Decide(admission.Publication)
 	if c.expired("expired-unpublished") {
 		return c.Close(procedure.Lapsed, "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请")
 	}
 	c.publish(decision)
+	c.tellLeftOut(heard)
 	regularised()
 
 	// The money comes first: no community takes the matter on before it has arrived.
@@ -70,22 +76,42 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 		c.cleanUp(leaveList, "到期自动退出")
 		return c.Close(procedure.Lapsed, "拨付经费时已经过了事项的结束日期，没有交给社区执行")
 	}
-	c.Each(c.matter.Communities, func(k Case, unit string) { admissionCase{k, c.matter}.handOver(unit) })
-	c.Phase(procedure.Executing, "经费到位，社区已接收，进入执行")
+	c.startHandovers()
+	c.Phase(procedure.Executing, c.startText())
 	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: ptr(c.matter.Start.Start()),
 		Basis: admission.Handover.Basis}, never)
 	c.Expect(c.term())
-	return c.carryOut(1)
+	return c.carryOut(c.firstPeriod())
 }
 
 type admissionCase struct {
 	Case
-	matter admission.Facts
+	matter *admission.Facts
+	run    *execution
 }
 
-// expired reports whether the matter's last day has passed. Histories from before a change go on regardless.
-func (c admissionCase) expired(change string) bool {
-	return !c.matter.End.IsZero() && c.day().After(c.matter.End) && c.since(change)
+// onLane returns the case as another lane sees it.
+func (c admissionCase) onLane(k Case) admissionCase { return admissionCase{k, c.matter, c.run} }
+
+// pastLastDay reports whether the last day of a temporary matter has passed.
+func (c admissionCase) pastLastDay() bool {
+	return !c.matter.End.IsZero() && c.day().After(c.matter.End)
+}
+
+// expired is pastLastDay for a case in which watchLastDay is not in force. Histories from before a change go on regardless.
+func (c admissionCase) expired(change string) bool { return c.pastLastDay() && c.since(change) }
+
+// hearings returns the step that hears the streets and the communities. It adds the communities to heard.
+func (c admissionCase) hearings(heard *[]string) Step {
+	both := Side(admission.StreetHearing, admission.CommunityHearing)
+	return Step{both.stages, func(k Case, again []Option) *round {
+		for _, unit := range c.matter.Communities {
+			if !slices.Contains(*heard, unit) {
+				*heard = append(*heard, unit)
+			}
+		}
+		return both.run(k, again)
+	}}
 }
 
 // accept is the formal review: the office accepts, refuses, or has the application completed while the clock is paused.
@@ -149,85 +175,19 @@ func (c admissionCase) publish(decision procedure.Answer) {
 	c.PublishList(why+"："+c.matter.Title, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.filing.Case)}})
 }
 
-// handOver gives the matter to one community, which takes it only when the money has arrived.
-func (c admissionCase) handOver(unit string) {
-	for r := c.ask(admission.Handover, ForCommunity(unit)); r != nil && r.answer == procedure.Missing; r = c.ask(admission.Handover, ForCommunity(unit)) {
-		c.Decide(admission.Funding, DueOn(c.matter.Start), About("补拨："+r.tasks[0].seat.UnitName))
-	}
-	if !c.over() {
-		c.executing = append(c.executing, unit)
-	}
-}
-
-// term is the wait that stands for the execution as a whole.
-func (c admissionCase) term() procedure.Waiting {
-	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
-	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
-		w.Until = ptr(c.matter.End.End())
-	}
-	return w
-}
-
-// carryOut is the execution: period by period every community reports, complaints are examined, until the matter's day has come.
-func (c admissionCase) carryOut(period int) (procedure.Outcome, error) {
-	ended, revoked, rest := false, false, false
-	c.Together(func(k Case) {
-		revoked = admissionCase{k, c.matter}.examine(func() bool { return ended || rest })
-	}, func(k Case) {
-		for ; !k.over() && !revoked; period++ {
-			if rest = k.shouldContinueAsNew(); rest {
-				return
-			}
-			if last := (admissionCase{k, c.matter}).carryOutPeriod(period, func() bool { return revoked }); last {
-				break
-			}
-		}
-		ended = true
-	})
-	if rest && !revoked {
-		return c.ContinueAsNew(period)
-	}
-	c.Settle(c.term())
-	if revoked {
-		c.cleanUp(leaveList, "撤销准入")
-		return c.Close(procedure.Revoked, "查实加码，撤销准入")
-	}
-	c.cleanUp(leaveList, "到期自动退出")
-	c.Expire()
-	return c.Close(procedure.Completed, "到期自动退出")
-}
-
-// carryOutPeriod has every community report the progress of one period, and waits for the period's end. It reports whether that
-// was the last one.
-func (c admissionCase) carryOutPeriod(n int, revoked func() bool) (last bool) {
-	months := max(int(c.filing.Figures[admission.ProgressInterval]), 1)
-	first, end := c.matter.Start.AddMonths((n-1)*months), c.matter.Start.AddMonths(n*months).AddDays(-1)
-	if !c.matter.End.IsZero() && !end.Before(c.matter.End) {
-		end, last = c.matter.End, true
-	}
-	subject := fmt.Sprintf("第 %d 期：%s至%s", n, first.Long(), end.Seen(first.Start()))
-	c.Each(c.executing, func(k Case, unit string) {
-		k.Decide(admission.Progress, ForCommunity(unit), DueOn(end), About(subject), Until(revoked))
-	})
-	c.park(ptr(end.End()), "等待下一期", revoked)
-	return last
-}
-
-// examine looks into every report of a community that more is demanded than was admitted (加码). It reports whether the
-// admission must be revoked.
-func (c admissionCase) examine(ended func() bool) (revoked bool) {
-	for !c.over() && !ended() {
-		c.park(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })
-		if c.over() || len(c.complaints) == 0 {
+// tellLeftOut tells the communities that were heard, and for which the matter is not admitted, that they need not do the work.
+func (c admissionCase) tellLeftOut(heard []string) {
+	for _, unit := range heard {
+		if slices.Contains(c.matter.Communities, unit) || !c.since("left-out communities are told") {
 			continue
 		}
-		c.caseState.complaints = c.complaints[1:]
-		c.CopyTo("社区反映加码", admission.Supervisor(), "")
-		if c.Decide(admission.Inquiry, Until(ended)) == procedure.Revoke {
-			return true
+		p, _ := c.plan(activities.PlanRequest{Seat: admission.Target(), Target: unit, People: true}, "抄送")
+		for _, h := range p.Holders {
+			if !c.over() && !slices.Contains(c.matter.Communities, h.Unit) { // it may have been merged into an admitted one
+				c.copyTo(c.ctx, h, "准入的范围不含"+h.UnitName+"，不用承担这项工作", procedure.SystemEngine, "")
+			}
 		}
 	}
-	return false
 }
 
 func ptr[T any](v T) *T { return &v }

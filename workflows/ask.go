@@ -151,6 +151,12 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	if a.round != nil {
 		*a.round = r
 	}
+	return c.finishRound(r, a)
+}
+
+// finishRound waits for the answers of an open round and closes its stage. It returns nil when the case is over.
+func (c Case) finishRound(r *round, a asking) *round {
+	stage := r.stage
 	for !r.settled() && !c.over() && !r.dead() {
 		c.next(r)
 	}

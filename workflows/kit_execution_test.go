@@ -50,13 +50,14 @@ func TestExecution_NoCommunityTakesTheMatterBeforeTheMoney(t *testing.T) {
 	c.say("2026-10-20 10:00", "funding", clerk, procedure.Paid, "")
 	c.say("2026-10-21 10:00", "handover", director("0102"), procedure.Missing, "") // still not
 	c.say("2026-10-28 10:00", "funding", clerk, procedure.Paid, "")
-	c.at("2026-10-28 11:00", func() { require.Zero(t, c.count(procedure.CasePhased), "execution has not begun") })
+	c.at("2026-10-28 11:00", func() { require.Empty(t, c.openedAt("progress", "0102"), "it has no money yet") })
 	c.say("2026-10-29 10:00", "handover", director("0102"), procedure.Received, "")
 
 	o := c.run(two(unchanged))
 
 	require.Equal(t, procedure.Completed, o.State)
-	require.Equal(t, "2026-10-29 10:00", when(c.of(procedure.CasePhased)[0]))
+	require.Equal(t, "2026-10-13 10:00", when(c.of(procedure.CasePhased)[0]))
+	require.Len(t, c.openedAt("progress", "0102"), 2, "it joins the period that is running")
 	require.Len(t, c.openedAt("funding", ""), 3)
 	late := map[int]bool{}
 	for _, a := range all[procedure.Answered](c, procedure.TaskAnswered) {

@@ -103,6 +103,12 @@ func scripts() []script {
 		boxScripts(slices.Concat(electionScripts(), recallScripts(), byElectionScripts())), recallScripts(), departureScripts(), rulingScripts(), byElectionScripts(), partyScripts(), purchaseScripts(), smallScripts(), lotScripts(), grantScripts(), familyScripts(), flowScripts(), []script{trialScript()}), []script{
 		{name: "admission-exit", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
 			scenes: append(admitted(), says("2026-11-20 10:00", "progress", procedure.Report, director("0101"), director("0102")))},
+		{name: "admission-silent", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
+			scenes: append(admitted()[:8], says("2026-11-20 10:00", "progress", procedure.Report, director("0101")))},
+		{name: "admission-late", start: start, filing: two(unchanged), until: "2026-12-21 00:00", state: procedure.Completed,
+			scenes: append(admitted()[:8], says("2026-12-01 10:00", "handover", procedure.Received, director("0102")))},
+		{name: "admission-narrowed", start: start, filing: two(unchanged), until: "2026-11-21 00:00", state: procedure.Lapsed,
+			scenes: slices.Concat(admitted()[:4], []scene{does("2026-09-11 10:00", "decision", narrowing())}, admitted()[5:7])},
 		{name: "admission-correction", start: start, filing: two(unchanged), state: procedure.Refused, scenes: []scene{
 			says("2026-09-08 10:00", "formal-review", procedure.Supplement, office),
 			says("2026-09-14 10:00", "correction", procedure.Submit, clerk),

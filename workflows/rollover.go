@@ -15,17 +15,20 @@ const manyCommands = 1200
 // remembered is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
 const remembered = 300
 
-// shouldContinueAsNew reports whether the history has grown long and nothing is open. It is checked only between two periods of
-// execution: during approval the case's position is its call stack, which a new run cannot restore.
-func (c Case) shouldContinueAsNew() bool {
+// shouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
+// only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
+func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
 	long := workflow.GetInfo(c.ctx).GetContinueAsNewSuggested() || len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
-	return long && !c.player.playing() && len(c.open()) == 0 && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
+	busy := slices.ContainsFunc(c.open(), func(t *task) bool {
+		return !slices.ContainsFunc(resumable, func(r *resumableRound) bool { return r.round == t.round })
+	})
+	return long && !c.player.playing() && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
 }
 
 // ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
 // may arrive while it records: their events are recorded too, since the new run numbers on from there.
-func (c Case) ContinueAsNew(period int) (procedure.Outcome, error) {
+func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
 	for again := true; again && !c.over(); again = c.recorded < c.seq || c.hasNews() {
 		c.move(c.lane)
 		c.takeNews()
@@ -40,6 +43,11 @@ func (c Case) ContinueAsNew(period int) (procedure.Outcome, error) {
 	next.Clock = c.clock
 	next.Resume = &procedure.Resume{Seq: c.recorded, Rounds: c.rounds, Seen: c.latest(),
 		Executing: c.executing, Complaints: c.complaints, Suspended: c.suspended, Period: period, Published: c.published}
+	open, err := saveRounds(resumable)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	next.Resume.Open = open
 	for _, child := range c.children {
 		next.Resume.Children = append(next.Resume.Children, *child)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -60,9 +61,11 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld implements workflows.Source.
+// IsOld implements workflows.Source. A change that a case checks again and again (name@when) is most likely old if it was before.
 func (a *attempt) IsOld(change string) bool {
-	old := a.pick("change "+change, 2, true) == 1
+	name, _, repeated := strings.Cut(change, "@")
+	wasOld := repeated && slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
+	old := (a.pick("change "+change, 2, true) == 1) != wasOld
 	if old {
 		a.script.Old = append(a.script.Old, change)
 	}

@@ -1,0 +1,120 @@
+package workflows
+
+import (
+	"fmt"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// period is one reporting period of an admitted matter.
+type period struct {
+	n          int // from 1
+	first, end calendar.Date
+	last       bool // it ends with the matter
+}
+
+// period returns the nth reporting period. All communities share it, whenever they have started.
+func (c admissionCase) period(n int) period {
+	months := max(int(c.filing.Figures[admission.ProgressInterval]), 1)
+	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
+	if !c.matter.End.IsZero() && !p.end.Before(c.matter.End) {
+		p.end, p.last = c.matter.End, true
+	}
+	return p
+}
+
+// firstPeriod returns the period with which the reports begin: the one that is running.
+func (c admissionCase) firstPeriod() int {
+	p := c.period(1)
+	for c.run.separate && !p.last && c.day().After(p.end) {
+		p = c.period(p.n + 1)
+	}
+	return p.n
+}
+
+// term is the wait that stands for the execution as a whole.
+func (c admissionCase) term() procedure.Waiting {
+	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
+	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
+		w.Until = ptr(c.matter.End.End())
+	}
+	return w
+}
+
+// carryOut is the execution: period by period the communities report, complaints are examined, until the matter's day has come.
+func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
+	run := c.run
+	ended, rest := false, false
+	c.Together(func(k Case) {
+		run.revoked = c.onLane(k).examine(func() bool { return ended || rest })
+	}, func(k Case) {
+		for ; !k.over() && !run.revoked; n++ {
+			if rest = k.shouldContinueAsNew(run.handovers...); rest {
+				return
+			}
+			p := c.period(n)
+			c.onLane(k).carryOutPeriod(p)
+			if p.last {
+				break
+			}
+		}
+		ended = true
+	})
+	if rest && !run.revoked {
+		return c.ContinueAsNew(n, run.handovers...)
+	}
+	c.endHandovers()
+	c.Settle(c.term())
+	if run.revoked {
+		c.cleanUp(leaveList, "撤销准入")
+		return c.Close(procedure.Revoked, "查实加码，撤销准入")
+	}
+	c.cleanUp(leaveList, "到期自动退出")
+	c.Expire()
+	return c.Close(procedure.Completed, c.endText())
+}
+
+// carryOutPeriod has the communities that have started report the progress of one period, and waits for the period's end.
+func (c admissionCase) carryOutPeriod(p period) {
+	c.run.period = &p
+	c.Each(c.executing, func(k Case, unit string) { c.onLane(k).report(unit, p) })
+	c.park(ptr(p.end.End()), "等待下一期", func() bool { return c.run.revoked })
+	c.run.period = nil
+	c.park(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
+}
+
+// joinPeriod has a community that starts during a period report for it.
+func (c admissionCase) joinPeriod(unit string) {
+	p := c.run.period
+	if p == nil || c.day().After(p.end) {
+		return
+	}
+	c.run.lateReports++
+	c.report(unit, *p)
+	c.run.lateReports--
+}
+
+// report asks one community for its progress in a period.
+func (c admissionCase) report(unit string, p period) {
+	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
+	c.Decide(admission.Progress, ForCommunity(unit), DueOn(p.end), About(subject), Until(func() bool { return c.run.revoked }))
+}
+
+// examine looks into every report of a community that more is demanded than was admitted (加码). It reports whether the
+// admission must be revoked.
+func (c admissionCase) examine(ended func() bool) (revoked bool) {
+	for !c.over() && !ended() {
+		c.park(nil, "等待反映", func() bool { return len(c.complaints) > 0 || ended() })
+		if c.over() || len(c.complaints) == 0 {
+			continue
+		}
+		c.caseState.complaints = c.complaints[1:]
+		c.CopyTo("社区反映加码", admission.Supervisor(), "")
+		if c.Decide(admission.Inquiry, Until(ended)) == procedure.Revoke {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,213 @@
+package workflows
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// Each community confirms its money on a lane of its own. The execution begins with the first confirmation, and the other lanes go on beside it.
+
+// execution is the state that the lanes of an admitted matter share.
+type execution struct {
+	// separate: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
+	separate bool
+	funded   bool
+	accepted bool  // a community has confirmed its money
+	waiting  *lane // the case's own lane, while it waits to begin the execution
+	begun    bool
+
+	handovers []*resumableRound
+	lanes     int // of handovers, that have not returned
+
+	period      *period // whose reports are open; nil between two
+	lateReports int     // open reports of communities that have started during the period
+	revoked     bool
+	ended       bool
+}
+
+// watchLastDay lets the matter lapse if its last day passes before any community has accepted it. It returns at once.
+//
+// It holds the version check for execution.separate. That is repeated on each day on which something happens in the case, so a case that
+// already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
+func (c admissionCase) watchLastDay() {
+	workflow.Go(c.ctx, func(ctx workflow.Context) {
+		side := c.onLane(Case{ctx: ctx, lane: c.apart(), caseState: c.caseState})
+		needless := func() bool { return c.run.begun || side.over() }
+		for !side.since("separate-starts@" + side.day().String()) {
+			seq := c.seq
+			if workflow.Await(ctx, func() bool { return c.seq != seq || needless() }) != nil || needless() {
+				return
+			}
+		}
+		c.run.separate = true
+		if side.pastLastDay() {
+			side.lapse()
+			return
+		}
+		c.beginIfReady()
+		if c.matter.End.IsZero() {
+			return
+		}
+		defer c.rest(side.lane)
+		if !side.park(ptr(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.begun }) {
+			side.lapse()
+		}
+	})
+}
+
+// lapse ends a matter that no community has carried out, and says how far it has come.
+func (c admissionCase) lapse() {
+	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
+	switch {
+	case c.run.accepted:
+		result = "到结束日期还没有进入执行，没有社区报送进展"
+	case c.run.funded:
+		result = "到结束日期没有一个社区确认经费到位，没有社区执行"
+	case c.published > 0:
+		result = "到结束日期还没有拨付经费，没有交给社区执行"
+	}
+	if !c.over() {
+		c.end(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule, "")
+	}
+}
+
+// startHandovers asks each community to confirm its money, and returns when the execution can begin.
+func (c admissionCase) startHandovers() {
+	if c.over() || len(c.matter.Communities) == 0 {
+		return
+	}
+	c.run.funded = true
+	for _, unit := range c.matter.Communities {
+		c.spawnHandover(&resumableRound{unit: unit})
+	}
+	c.run.waiting = c.lane
+	c.rest(c.lane)
+	c.awaitLanes(func() bool { return c.run.waiting == nil })
+	c.run.begun = true
+}
+
+// resumeHandovers goes on with the handovers that the previous run has left open.
+func (c admissionCase) resumeHandovers(saved json.RawMessage) {
+	for _, h := range c.restoreRounds(saved) {
+		c.spawnHandover(h)
+	}
+}
+
+// awaitLanes blocks until other lanes have made a condition true. It also waits in a cancelled case, whose lanes end by themselves.
+func (c admissionCase) awaitLanes(done func() bool) {
+	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
+	defer cancel()
+	c.fail(workflow.Await(ctx, done))
+}
+
+// beginIfReady wakes the case's own lane when the execution can begin, or no handover is left.
+func (c admissionCase) beginIfReady() {
+	if run := c.run; run.waiting != nil && (run.lanes == 0 || run.separate && run.accepted) {
+		c.move(run.waiting)
+		run.waiting = nil
+	}
+}
+
+// spawnHandover runs a handover on a lane of its own. Unlike Each, it does not wait for the lane.
+func (c admissionCase) spawnHandover(h *resumableRound) {
+	side := c.lane.branch()
+	c.move(side)
+	c.run.lanes++
+	c.run.handovers = append(c.run.handovers, h)
+	if h.round != nil {
+		h.round.lane = side
+	}
+	workflow.Go(c.ctx, func(ctx workflow.Context) {
+		k := c.onLane(Case{ctx: ctx, lane: side, caseState: c.caseState})
+		k.handOver(h)
+		k.flush(ctx)
+		c.run.lanes--
+		c.beginIfReady()
+		c.rest(side)
+		c.index(ctx)
+	})
+}
+
+// handOver gives the matter to one community, which takes it only when the money has arrived. Until then the applicant pays again.
+func (c admissionCase) handOver(h *resumableRound) {
+	ended := func() bool { return c.run.ended }
+	confirm := func() *round { return c.ask(admission.Handover, ForCommunity(h.unit), Until(ended), h.track()) }
+	r := h.round
+	if r == nil {
+		r = confirm()
+	} else {
+		r.moot = ended
+		r = c.finishRound(r, asking{})
+	}
+	for r != nil && !ended() && (r.answer == procedure.Missing || r.answer == procedure.Paid) {
+		if r.answer == procedure.Paid {
+			r = confirm()
+			continue
+		}
+		h.unitName = h.name()
+		r = c.ask(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(ended), h.track())
+	}
+	if c.over() || ended() {
+		return
+	}
+	h.done = true
+	c.executing = append(c.executing, h.unit)
+	if r == nil { // it has been merged, and its successor is asked
+		return
+	}
+	c.run.accepted = true
+	c.beginIfReady()
+	c.joinPeriod(h.unit)
+}
+
+// name returns the name of the community of a handover.
+func (r *resumableRound) name() string {
+	if r.round != nil && r.round.stage.Name == admission.Handover.Name {
+		return r.round.tasks[0].seat.UnitName
+	}
+	return r.unitName
+}
+
+// endHandovers closes the handovers that are still open, and waits for their lanes.
+func (c admissionCase) endHandovers() {
+	c.run.ended = true
+	c.awaitLanes(func() bool { return c.run.lanes == 0 })
+}
+
+// unconfirmed returns the names of the communities that have not confirmed their money.
+func (c admissionCase) unconfirmed() (names []string) {
+	for _, h := range c.run.handovers {
+		if !h.done {
+			names = append(names, h.name())
+		}
+	}
+	return names
+}
+
+// startText is what the record says when the execution begins.
+func (c admissionCase) startText() string {
+	if len(c.unconfirmed()) > 0 {
+		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
+	}
+	return "经费到位，社区已接收，进入执行"
+}
+
+// endText is the result of a matter that was carried out until its last day.
+func (c admissionCase) endText() string {
+	const named = 10
+	names := c.unconfirmed()
+	if len(names) == 0 {
+		return "到期自动退出"
+	}
+	who := strings.Join(names[:min(len(names), named)], "、")
+	if len(names) > named {
+		who += fmt.Sprintf("等 %d 个社区", len(names))
+	}
+	return "到期自动退出；" + who + "没有确认经费到位，没有执行"
+}

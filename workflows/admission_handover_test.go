@@ -1,0 +1,192 @@
+package workflows
+
+import (
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
+)
+
+// narrowing is the joint meeting's answer that admits the sample for one community, until 20 November.
+func narrowing() procedure.Command {
+	decided := two(func(f *admission.Facts) {
+		f.Communities = []string{"0101"}
+		f.End = calendar.Date{Year: 2026, Month: 11, Day: 20}
+	})
+	return procedure.Command{Action: procedure.ActAnswer, Actor: meeting, Answer: procedure.AgreeIf, Amended: &procedure.Amended{Facts: decided.Facts}}
+}
+
+func longTerm(f *admission.Facts) { f.End = calendar.Date{} }
+
+func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.order("2026-11-02 10:00", complaining(director("0102")), "complain.not_concerned")
+	c.order("2026-11-02 11:00", complaining(director("0101")), "")
+	c.say("2026-11-04 10:00", "inquiry", office, procedure.Keep, "")
+
+	o := c.run(two(unchanged))
+
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区没有确认经费到位，没有执行"}, o)
+	require.Len(t, c.openedAt("progress", "0101"), 2)
+	require.Empty(t, c.openedAt("progress", "0102"))
+	require.Equal(t, "2026-12-21 00:00", when(c.events[len(c.events)-1]))
+	require.Zero(t, c.items())
+}
+
+func TestHandover_ReportsBeginWithTheRunningPeriod(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-11-30 10:00", "handover", director("0101"), procedure.Received, "")
+	c.say("2026-12-10 10:00", "handover", director("0102"), procedure.Received, "")
+
+	o := c.run(two(unchanged))
+
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
+	for _, unit := range []string{"0101", "0102"} {
+		reports := c.openedAt("progress", unit)
+		require.Len(t, reports, 1)
+		require.Contains(t, reports[0].Subject, "第 2 期")
+	}
+}
+
+func TestHandover_ARevocationClosesTheOpenHandovers(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.say("2026-10-13 11:00", "handover", director("0102"), procedure.Missing, "")
+	c.order("2026-11-02 11:00", complaining(director("0101")), "")
+	c.say("2026-11-04 10:00", "inquiry", office, procedure.Revoke, "")
+
+	require.Equal(t, procedure.Revoked, c.run(two(unchanged)).State)
+	require.Equal(t, "2026-11-04 10:00", when(c.events[len(c.events)-1]))
+}
+
+func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
+	steps := []func(*harness){
+		func(c *harness) { c.say("2026-09-18 10:00", "publication", office, procedure.Publish, "") },
+		func(c *harness) { c.say("2026-10-12 10:00", "funding", clerk, procedure.Paid, "") },
+		func(c *harness) { c.say("2026-10-13 10:00", "handover", director("0102"), procedure.Missing, "") },
+	}
+	for taken, want := range []string{"还没有公布", "还没有拨付经费", "没有一个社区确认", "没有一个社区确认"} {
+		t.Run(fmt.Sprint(taken), func(t *testing.T) {
+			c := trialHarness(t)
+			c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
+			c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "")
+			c.say("2026-09-17 10:00", "decision", meeting, procedure.Agree, "")
+			for _, step := range steps[:taken] {
+				step(c)
+			}
+
+			o := c.run(two(unchanged))
+
+			require.Equal(t, procedure.Lapsed, o.State)
+			require.Contains(t, o.Result, want)
+			require.Equal(t, "2026-12-21 00:00", when(c.events[len(c.events)-1]))
+			require.Zero(t, c.items())
+		})
+	}
+}
+
+// A case that waits for all its communities under the earlier code goes on with its first event under this one.
+func TestHandover_AWaitingCaseIsFreedByItsNextEvent(t *testing.T) {
+	c := trialHarness(t)
+	c.RegisterWorkflowWithOptions(Admission, workflow.RegisterOptions{Name: string(admission.Kind)})
+	for day := at("2026-09-17 00:00"); day.Month() < time.November; day = day.AddDate(0, 0, 1) {
+		c.OnGetVersion("separate-starts@"+calendar.DateOf(day).String(), workflow.DefaultVersion, 1).Return(workflow.DefaultVersion).Maybe()
+	}
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.at("2026-11-30 09:00", func() { require.Zero(t, c.count(procedure.CasePhased)) })
+	c.on("2026-11-30 10:00", "handover", "0102", procedure.Command{Action: procedure.ActUrge, Actor: clerk}, "")
+
+	c.ExecuteWorkflow(string(admission.Kind), two(unchanged))
+
+	require.NoError(t, c.GetWorkflowError())
+	require.Equal(t, "2026-11-30 10:00", when(c.of(procedure.CasePhased)[0]))
+	require.Len(t, c.openedAt("progress", "0101"), 1)
+}
+
+func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
+	c := trialHarness(t)
+	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
+	c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "")
+	c.on("2026-09-17 10:00", "decision", "", narrowing(), "")
+	c.say("2026-09-18 10:00", "publication", office, procedure.Publish, "")
+	c.say("2026-10-12 10:00", "funding", clerk, procedure.Paid, "")
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+
+	o := c.run(two(unchanged))
+
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
+	require.Equal(t, "2026-11-21 00:00", when(c.events[len(c.events)-1]))
+	require.Empty(t, c.openedAt("handover", "0102"))
+	copies := all[procedure.Copied](c, procedure.CaseCopied)
+	require.Len(t, copies, 1)
+	require.Equal(t, "准入的范围不含石榴巷社区，不用承担这项工作", copies[0].Why)
+}
+
+// The open tasks of a silent community and of a silent applicant go on in the next run as they were.
+func TestRollover_OpenHandoversGoOn(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.say("2026-10-13 11:00", "handover", director("0103"), procedure.Missing, "")
+	c.on("2026-10-14 10:00", "handover", "0102", handing(procedure.ActAddBefore, director("0102"), named(helper)), "")
+	c.at("2028-10-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
+	filing := c.rollover(two(func(f *admission.Facts) {
+		longTerm(f)
+		f.Communities = []string{"0101", "0102", "0103"}
+	}))
+	require.Equal(t, 25, filing.Resume.Period)
+
+	second := newHarness(t, "2028-10-26 00:00")
+	second.events, second.list, second.n = c.events, c.list, 1000
+	second.say("2028-10-27 09:00", "handover", director("0102"), procedure.Received, "task.blocked")
+	second.say("2028-10-27 10:00", "handover", helper, procedure.Agree, "")
+	second.say("2028-10-27 11:00", "handover", director("0102"), procedure.Received, "")
+	second.say("2028-10-30 10:00", "funding", clerk, procedure.Paid, "")
+	second.say("2028-10-30 11:00", "handover", director("0103"), procedure.Received, "")
+	second.order("2028-10-31 10:00", complaining(director("0103")), "")
+	second.say("2028-11-01 10:00", "inquiry", office, procedure.Revoke, "")
+
+	require.Equal(t, procedure.Revoked, second.run(filing).State)
+	require.Len(t, second.openedAt("handover", "0102"), 1, "nobody is asked again")
+	require.Len(t, second.openedAt("funding", ""), 2)
+	for _, unit := range []string{"0102", "0103"} {
+		require.Contains(t, second.openedAt("progress", unit)[0].Subject, "第 25 期")
+	}
+}
+
+// A field that is added to one of these types must be passed on in rollover_rounds.go, or be of no use in an open handover.
+func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
+	t.Parallel()
+	for value, fields := range map[reflect.Type]int{
+		reflect.TypeFor[task](): 23, reflect.TypeFor[round](): 23, reflect.TypeFor[clock](): 18, reflect.TypeFor[ownDeadline](): 2,
+	} {
+		require.Equal(t, fields, value.NumField(), value.Name())
+	}
+}
+
+// The open rounds of the most communities that an application may name stay far below the engine's 2 MiB for an input.
+func TestRollover_OpenHandoversOf200CommunitiesFit(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.say("2026-10-13 11:00", "handover", director("0102"), procedure.Missing, "")
+	c.at("2026-11-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
+
+	one := len(c.rollover(two(longTerm)).Resume.Open)
+
+	require.Positive(t, one)
+	ownCodes := 200 * len(`"3201020010001",`) // the request of its clock lists the communities
+	require.Less(t, 200*(one+ownCodes), 1<<20)
+}

@@ -1,0 +1,187 @@
+package workflows
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/activities"
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// A round that may stay open for years is passed to the next run with its tasks and its clock. Closing it and asking again would change
+// the tasks' ids and holders, and would record events that a case rebuilt from its record does not emit.
+
+// resumableRound is the round that a lane for one unit waits for.
+type resumableRound struct {
+	unit     string
+	unitName string
+	round    *round // nil: none has opened yet
+	done     bool   // the lane waits for no further round
+}
+
+// track is the option that keeps round up to date.
+func (r *resumableRound) track() Option { return func(a *asking) { a.round = &r.round } }
+
+// savedRound is a resumableRound in procedure.Resume. Its stage must have a single seat and no precondition. The format is part of histories.
+type savedRound struct {
+	Unit      string                      `json:"unit"`
+	UnitName  string                      `json:"unit_name"`
+	Stage     string                      `json:"stage,omitempty"` // empty: no round is open
+	N         int                         `json:"n,omitempty"`
+	Subject   string                      `json:"subject,omitempty"`
+	Opened    int64                       `json:"opened,omitempty"`
+	Superior  *procedure.Holder           `json:"superior,omitempty"`
+	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
+	Clock     *savedClock                 `json:"clock,omitempty"`
+	Tasks     []savedTask                 `json:"tasks,omitempty"`
+}
+
+type savedTask struct {
+	ID       string             `json:"id"`
+	Seat     procedure.Holder   `json:"seat"`
+	Post     procedure.Holder   `json:"post"`
+	Holder   procedure.Holder   `json:"holder"`
+	Recused  *procedure.Recused `json:"recused,omitempty"`
+	Owner    *procedure.Holder  `json:"owner,omitempty"`
+	Added    string             `json:"added,omitempty"`
+	Parent   string             `json:"parent,omitempty"`
+	State    taskState          `json:"state,omitempty"`
+	Read     map[string]bool    `json:"read"`
+	Urges    []time.Time        `json:"urges,omitempty"`
+	Told     []time.Time        `json:"told,omitempty"`
+	Unmanned bool               `json:"unmanned,omitempty"`
+	OwnDue   time.Time          `json:"own_due,omitzero"`
+	OwnAlarm *procedure.Alarm   `json:"own_alarm,omitempty"`
+	Answer   procedure.Answer   `json:"answer,omitempty"`
+	Actor    procedure.Actor    `json:"actor,omitzero"`
+	Shut     string             `json:"shut,omitempty"`
+}
+
+// savedClock is a clock with a fixed day, which nobody can pause or extend.
+type savedClock struct {
+	Name     string                      `json:"name"`
+	Title    string                      `json:"title"`
+	Basis    procedure.Basis             `json:"basis"`
+	Deadline calendar.Deadline           `json:"deadline"`
+	Alarms   []procedure.Alarm           `json:"alarms,omitempty"`
+	Reminds  activities.PlanRequest      `json:"reminds"`
+	MissedBy *procedure.Holder           `json:"missed_by,omitempty"`
+	Missed   []missedDeadline            `json:"missed,omitempty"`
+	MissedIn map[string]procedure.Holder `json:"missed_in,omitempty"`
+}
+
+type missedDeadline struct {
+	Holder procedure.Holder `json:"holder"`
+	Due    time.Time        `json:"due"`
+}
+
+// saveRounds encodes the rounds that are not done; nil if there is none.
+func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
+	var saved []savedRound
+	for _, r := range rounds {
+		if !r.done {
+			saved = append(saved, r.save())
+		}
+	}
+	if len(saved) == 0 {
+		return nil, nil
+	}
+	return json.Marshal(saved)
+}
+
+func (r *resumableRound) save() savedRound {
+	open := r.round
+	if open == nil || open.settled() {
+		return savedRound{Unit: r.unit, UnitName: r.unitName}
+	}
+	s := savedRound{Unit: r.unit, UnitName: r.unitName, Stage: open.stage.Name, N: open.n, Subject: open.subject, Opened: open.opened,
+		Superior: open.superior, Superiors: open.superiors, Clock: open.clock.save()}
+	for _, t := range open.tasks {
+		s.Tasks = append(s.Tasks, t.save())
+	}
+	return s
+}
+
+func (t *task) save() savedTask {
+	s := savedTask{ID: t.id, Seat: t.seat, Post: t.post, Holder: t.holder, Recused: t.recused, Owner: t.owner, Added: t.added,
+		State: t.state, Read: t.read, Urges: t.urges, Told: t.told, Unmanned: t.unmanned, Answer: t.answer, Actor: t.actor, Shut: t.shut}
+	if t.parent != nil {
+		s.Parent = t.parent.id
+	}
+	if t.own != nil {
+		s.OwnDue, s.OwnAlarm = t.own.due, t.own.alarm
+	}
+	return s
+}
+
+func (k *clock) save() *savedClock {
+	if k == nil {
+		return nil
+	}
+	s := &savedClock{Name: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Alarms: k.alarms, Reminds: k.reminds,
+		MissedBy: k.missedBy, MissedIn: k.missedIn}
+	holders := workflow.DeterministicKeysFunc(k.missed, func(a, b procedure.Holder) int {
+		return slices.Compare([]string{a.Unit, string(a.Role), a.User}, []string{b.Unit, string(b.Role), b.User})
+	})
+	for _, h := range holders {
+		s.Missed = append(s.Missed, missedDeadline{h, k.missed[h]})
+	}
+	return s
+}
+
+// restoreRounds opens the rounds that the previous run has passed on, without an event. The caller gives each a lane and finishes it.
+func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
+	if len(encoded) == 0 {
+		return nil
+	}
+	var saved []savedRound
+	c.fail(json.Unmarshal(encoded, &saved))
+	rounds := make([]*resumableRound, len(saved))
+	for i, s := range saved {
+		rounds[i] = &resumableRound{unit: s.Unit, unitName: s.UnitName, round: c.restoreRound(s)}
+	}
+	return rounds
+}
+
+func (c Case) restoreRound(s savedRound) *round {
+	stage, open := c.def.Stage(s.Stage)
+	if !open {
+		return nil
+	}
+	r := &round{stage: stage, n: s.N, step: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
+		superior: s.Superior, superiors: s.Superiors, lane: c.lane}
+	if s.Clock != nil {
+		r.clock = s.Clock.restore()
+		c.clocks = append(c.clocks, r.clock)
+	}
+	for _, saved := range s.Tasks {
+		t := saved.restore()
+		t.round, t.parent = r, c.tasks[saved.Parent]
+		r.tasks = append(r.tasks, t)
+		c.add(t)
+	}
+	return r
+}
+
+func (s savedTask) restore() *task {
+	t := &task{id: s.ID, seat: s.Seat, post: s.Post, holder: s.Holder, recused: s.Recused, owner: s.Owner, added: s.Added,
+		state: s.State, read: s.Read, urges: s.Urges, told: s.Told, unmanned: s.Unmanned, answer: s.Answer, actor: s.Actor, shut: s.Shut}
+	if !s.OwnDue.IsZero() {
+		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm}
+	}
+	return t
+}
+
+func (s savedClock) restore() *clock {
+	k := &clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Deadline.Anchor, alarms: s.Alarms,
+		fixed: true, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn}
+	for _, m := range s.Missed {
+		k.missed[m.Holder] = m.Due
+	}
+	return k
+}

@@ -26,6 +26,12 @@ type Comparer interface {
 	Alike(ctx context.Context, number string) ([]AlikeCase, error)
 }
 
+// Rechecker is an Intake that can repeat the check of a filed application. It serves cases whose warnings were not stored with the filing.
+type Rechecker interface {
+	// Recheck returns the findings for a form of who.Case, as of who.Filed.
+	Recheck(ctx context.Context, form []byte, who Filer) ([]Finding, error)
+}
+
 // Filer is who applies, in which post, for which district.
 type Filer struct {
 	Actor    Actor
@@ -53,6 +59,7 @@ type Check struct {
 	// Given are the fields of a child case's form that its parent determines.
 	Given []GivenField `json:"given,omitempty"`
 	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil removes a field.
+	// A filing takes only those of Procedure.Computed and Procedure.Fixed.
 	Derived map[string]any `json:"-"`
 	// Persons are the identity numbers in the form of a definition.
 	Persons []PersonSeen `json:"-"`

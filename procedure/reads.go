@@ -121,6 +121,8 @@ type Cases interface {
 type TitledCases interface {
 	// RunningTitled yields those of Cases.Running whose title matches, by number. It reads only as far as the caller goes.
 	RunningTitled(ctx context.Context, district string, kind Kind, match func(title string) bool) iter.Seq2[Filed, error]
+	// RejectedTitled does the same for a district's last few hundred rejected cases of a kind, newest first.
+	RejectedTitled(ctx context.Context, district string, kind Kind, match func(title string) bool) iter.Seq2[Filed, error]
 }
 
 // Filed is the view of a case that intakes validate other applications against.

@@ -63,7 +63,7 @@ func (r *Reader) filing(ctx context.Context, number string, allVersions bool) (r
 		return record.Filing{}, err
 	}
 	filing := record.Filing{
-		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At),
+		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At), Command: row.Command,
 	}
 	if err := r.corrections(ctx, &filing, allVersions); err != nil {
 		return filing, err
@@ -127,10 +127,14 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) er
 		if err != nil {
 			return err
 		}
+		var answer procedure.Answered
+		if err := json.Unmarshal(e.Data, &answer); err != nil {
+			return fmt.Errorf("read the correction: %w", err)
+		}
 		f.Form, f.FormHash = form, hash(form)
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
-			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: e.Actor.Title(), Seq: e.Seq,
+			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: e.Actor.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,
 		})
 	}
 	return nil

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"iter"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -128,7 +127,7 @@ func compact(form json.RawMessage) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// Followers counts the cases that follow one (再次申请).
+// Followers counts the cases that follow one (再次申请). One that its applicant has withdrawn does not count.
 func (r *Reader) Followers(ctx context.Context, number string) (int, error) {
 	n, err := followers(r.db.Read(ctx), number)
 	return int(n), err
@@ -138,7 +137,9 @@ func followers(tx *gorm.DB, number string) (n int64, err error) {
 	if number == "" {
 		return 0, nil
 	}
-	if err := tx.Model(&filingRow{}).Where("reapplies = ?", number).Count(&n).Error; err != nil {
+	const withdrawn = "EXISTS (SELECT 1 FROM cases WHERE cases.number = filings.case_number AND cases.state = ?)"
+	err = tx.Model(&filingRow{}).Where("reapplies = ?", number).Where("NOT "+withdrawn, string(procedure.Withdrawn)).Count(&n).Error
+	if err != nil {
 		return 0, fmt.Errorf("count reapplications: %w", err)
 	}
 	return n, nil
@@ -171,47 +172,6 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
 	c := running(district, kind)
 	return r.filed(ctx, c.sql, c.args...)
-}
-
-// running is a condition on cases, joined with the units that filed them.
-func running(district string, kind procedure.Kind) condition {
-	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).
-		and(either([]condition{inDistrict("cases.district", district), where("units.district = ?", district)}))
-}
-
-// titleBatch is how many titles RunningTitled reads with one query.
-const titleBatch = 100
-
-// RunningTitled implements procedure.TitledCases.
-func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
-	return func(yield func(procedure.Filed, error) bool) {
-		c := running(district, kind)
-		for after := ""; ; {
-			var rows []struct{ Number, Title string }
-			err := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.member("title")).Joins("JOIN units ON units.code = cases.unit").
-				Where(c.sql, c.args...).Where("cases.number > ?", after).Order("cases.number").Limit(titleBatch).Scan(&rows).Error
-			if err != nil {
-				yield(procedure.Filed{}, fmt.Errorf("read the titles of open cases: %w", err))
-				return
-			}
-			for _, row := range rows {
-				if after = row.Number; !match(row.Title) {
-					continue
-				}
-				found, err := r.filed(ctx, "cases.number = ?", row.Number)
-				if err != nil {
-					yield(procedure.Filed{}, err)
-					return
-				}
-				if len(found) > 0 && !yield(found[0], nil) {
-					return
-				}
-			}
-			if len(rows) < titleBatch {
-				return
-			}
-		}
-	}
 }
 
 // Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.

@@ -16,12 +16,13 @@ import (
 
 // input is what a user entered with an action. It stays in the database and never passes through the engine.
 type input struct {
-	Opinion string
-	files   []string
-	papers  []procedure.Paper // new in the form
-	persons []procedure.PersonSeen
-	fields  json.RawMessage
-	form    json.RawMessage // as it was typed; only a draft keeps it
+	Opinion  string
+	files    []string
+	papers   []procedure.Paper // new in the form
+	persons  []procedure.PersonSeen
+	warnings []procedure.Finding // of a corrected application
+	fields   json.RawMessage
+	form     json.RawMessage // as it was typed; only a draft keeps it
 }
 
 // Prepared is a validated action with the command to store for it.
@@ -138,6 +139,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	}
 	if c.Amended = corrected.amended; c.Amended != nil {
 		a.Input.persons = corrected.check.Persons
+		a.Input.warnings = corrected.warnings
 		a.Input.fields = corrected.form // the record carries the application as it is from now on
 		if a.Input.papers, err = s.NewPapers(ctx, m.proc, t.Case, corrected.form); err != nil {
 			return a, err

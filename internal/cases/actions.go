@@ -121,6 +121,9 @@ func shown(actions []Action, who *access.Principal) []Action {
 func (m Loaded) answer(t record.Task, option procedure.Option) Action {
 	m = m.withSnapshot()
 	stage, _ := m.proc.Stage(t.Stage)
+	if declared, _ := stage.Option(option.Answer); declared.SkipsForm { // the task may have opened before its stage had fields
+		option.SkipsForm = true
+	}
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger,
 		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.disputes(t, option),

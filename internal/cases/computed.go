@@ -18,7 +18,7 @@ const maxRecounts = 8
 // StoreFiling stores a validated application. The form of a definition gets its computed fields here, whatever was sent for them.
 func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
 	if p, _ := s.Procedure(in.Kind); p.Definition == "" {
-		return s.storeFiling(ctx, intake, in, who, parent, nil)
+		return s.storeFiling(ctx, intake, in, who, parent, procedure.Check{})
 	}
 	for n := 0; ; n++ {
 		check, err := intake.Check(ctx, in.Form, who, s.Clock.Now())
@@ -31,7 +31,7 @@ func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in C
 		if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
 			return nil, err
 		}
-		stored, err := s.storeFiling(ctx, intake, in, who, parent, check.Persons)
+		stored, err := s.storeFiling(ctx, intake, in, who, parent, check)
 		if refusal := (*procedure.Error)(nil); !errors.As(err, &refusal) || refusal.Code != procedure.CodePersonChanged || n == maxRecounts {
 			return stored, err
 		}

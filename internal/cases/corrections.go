@@ -52,7 +52,8 @@ func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
 	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
-		return stage.Corrects && !stage.Revises() && stage.Seat != here.Seat
+		decides := stage.FormOptional && len(stage.Asks) == 0 // it may change the form, but is not there to correct it
+		return stage.Corrects && !stage.Revises() && !decides && stage.Seat != here.Seat
 	})
 }
 
@@ -69,9 +70,14 @@ func (s *Service) filingOf(ctx context.Context, m Loaded) (FilingView, error) {
 	if err != nil {
 		return FilingView{}, err
 	}
+	warnings, err := s.warnings(ctx, m, filing)
+	if err != nil {
+		return FilingView{}, err
+	}
 	attached, err := s.attachments(ctx, filing.Attachments)
 	return FilingView{
 		Form: filing.Form, Schema: m.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
+		Warnings: warnings,
 	}, err
 }
 
@@ -80,9 +86,10 @@ func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(
 
 // correction is the form of a case as an answer would leave it.
 type correction struct {
-	form    json.RawMessage
-	check   procedure.Check
-	amended *procedure.Amended // what the case must know of it; nil: nothing was changed, or the check blocks
+	form     json.RawMessage
+	check    procedure.Check
+	warnings []procedure.Finding // to keep, if the stage writes the whole application
+	amended  *procedure.Amended  // what the case must know of it; nil: nothing was changed, or the check blocks
 }
 
 // written applies the form of an answer to the one in force.
@@ -137,6 +144,9 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	}
 	if c.form, err = withDerived(c.form, check.Derived); err != nil {
 		return correction{}, err
+	}
+	if rewritesApplication(stage) {
+		c.warnings = keptWarnings(m.proc, c.check.Findings)
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, s.Clock.Now())
 	c.amended = &procedure.Amended{Title: title, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}

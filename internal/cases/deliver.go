@@ -81,7 +81,7 @@ func (s *Service) submit(ctx context.Context, kase record.Case, t *record.Task, 
 	c.ID, c.At, c.Head = call.Key, s.Clock.Now(), kase.Seq
 	stored, _, err := s.Commands.SubmitCommand(ctx, record.Command{
 		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.WithPapers(w.files, w.papers), Papers: w.papers,
-		Persons: w.persons,
+		Persons: w.persons, Warnings: w.warnings,
 		Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 	})
 	if err != nil {

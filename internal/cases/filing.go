@@ -83,17 +83,21 @@ func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseIn
 		return nil, err
 	}
 	p, _ := s.Procedure(in.Kind)
-	// A filing is stored as it was typed, with only the computed fields added.
-	maps.DeleteFunc(check.Derived, func(field string, value any) bool { return value == nil || !slices.Contains(p.Computed, field) })
+	// A filing is stored as it was typed. Only the fields that no later answer can write are added.
+	added := slices.Concat(p.Computed, p.Fixed)
+	maps.DeleteFunc(check.Derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
 	if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
 		return nil, err
 	}
-	return s.StoreFiling(ctx, intake, in, who, parent)
+	if p.Definition != "" {
+		return s.StoreFiling(ctx, intake, in, who, parent)
+	}
+	return s.storeFiling(ctx, intake, in, who, parent, check)
 }
 
-// storeFiling stores an application with the identity numbers that its check has seen.
+// storeFiling stores an application with the warnings and the identity numbers of its check.
 func (s *Service) storeFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent,
-	persons []procedure.PersonSeen,
+	check procedure.Check,
 ) (*record.Command, error) {
 	if heir, inherits := s.Intakes[in.Kind].(procedure.Inheritor); inherits {
 		form, err := heir.Inherit(ctx, in.Form)
@@ -125,7 +129,8 @@ func (s *Service) storeFiling(ctx context.Context, intake procedure.Intake, in C
 	stored, _, err := s.Commands.StartCase(ctx, Filed{
 		Command: record.Command{
 			Command: procedure.Command{ID: call.Key, Action: procedure.ActStart, Actor: who.Actor, At: now},
-			Filing:  &filing, Files: in.Files, Papers: papers, Persons: persons, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+			Filing:  &filing, Files: in.Files, Papers: papers, Persons: check.Persons, Warnings: keptWarnings(kind, check.Findings),
+			Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 		},
 		Form: in.Form, Title: title, Files: in.Files,
 	})

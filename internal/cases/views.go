@@ -62,6 +62,7 @@ type FilingView struct {
 	FormHash    string              `json:"form_hash"`
 	// Versions are all versions of a corrected application, oldest first. Form is the last.
 	Versions []record.FormVersion `json:"versions,omitempty"`
+	Warnings []procedure.Finding  `json:"warnings,omitempty" doc:"what the applicant was warned of when filing or last correcting it"`
 }
 
 // Head is the last event of a case's hash chain.

@@ -25,6 +25,8 @@ type Command struct {
 	Files   []string          `json:"files,omitempty"`
 	Papers  []procedure.Paper `json:"papers,omitempty"` // those of Files that fields of the form list
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
+	// Warnings are those that the applicant was shown for the application that it files or corrects; nil: they were not kept.
+	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// Persons are the identity numbers in its form. The store keeps only their digests.
 	Persons []procedure.PersonSeen `json:"-"`
 	// Request is the digest of method, path and body. Reusing an idempotency key for a different

@@ -18,6 +18,8 @@ type Filing struct {
 	Versions    []FormVersion   `json:"versions,omitempty"` // where it was corrected: all, from the first
 	// PrivateErased says that the private fields are missing because their retention period is over. Only CaseFiling sets it.
 	PrivateErased bool `json:"-"`
+	// Command is the id of the command that filed it.
+	Command string `json:"-"`
 }
 
 // FormVersion is one version of an application: the first as filed, the others as corrected (补正).
@@ -28,6 +30,9 @@ type FormVersion struct {
 	At       time.Time       `json:"at"`
 	By       string          `json:"by,omitempty"`  // who corrected it
 	Seq      int64           `json:"seq,omitempty"` // the event that carries it
+	// Stage and Command are those of the answer that brought it.
+	Stage   string `json:"-"`
+	Command string `json:"-"`
 }
 
 // Draft is a form somebody has not sent yet, or the opinion of a task not yet decided.

@@ -87,12 +87,14 @@ var (
 			{Answer: procedure.Object, Label: "建议不予准入（结束会审，送联席会议）", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"decision"}},
 			back,
 		}}
+	// With 附条件准入 the meeting may change the scope. All that follows reads the form in force, and the earlier version stays on record.
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
+		Corrects: true, FormOptional: true, Writes: []string{"communities", "term", "start", "end", "fen", "payer"},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 3, EscalateTo: government,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
+			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, SkipsForm: true, Then: []string{"publication"}},
 			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
 			{Answer: procedure.Object, Label: "不予准入", After: "办件结束，这项工作不得交给社区", Effect: procedure.Stop, Opinion: true, Danger: true},
 			back,

@@ -20,8 +20,11 @@ const alikeFrom = 60
 
 // Same reports whether two applications ask communities for the same work: alike titles, at overlapping times, in the same communities.
 func (f Form) Same(o Form) bool {
-	return f.titledLike(o.Title) && f.meets(o) &&
-		slices.ContainsFunc(f.Communities, func(c string) bool { return slices.Contains(o.Communities, c) })
+	return f.titledLike(o.Title) && f.meets(o) && f.sharesCommunity(o)
+}
+
+func (f Form) sharesCommunity(o Form) bool {
+	return slices.ContainsFunc(f.Communities, func(c string) bool { return slices.Contains(o.Communities, c) })
 }
 
 func (f Form) titledLike(title string) bool { return rules.Likeness(f.Title, title) >= alikeFrom }

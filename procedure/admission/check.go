@@ -20,6 +20,7 @@ type Context struct {
 	Items       []rules.Item // the three lists in force
 	NoList      bool         // the district has none yet
 	Running     []Running    // what others, and this department, have applied for
+	Rejected    []Rejected   // the applications with an alike title that the joint meeting has rejected, newest first
 	Communities []string     // unit codes of the district's communities
 	// Uncovered are the form's communities that an admitted item does not bind, by the item's number.
 	Uncovered map[string][]string
@@ -32,7 +33,8 @@ type Context struct {
 // Earlier is a case that an application refers to.
 type Earlier struct {
 	State     procedure.CaseState
-	Reapplied int // how often it has been applied for again
+	Reapplied int    // how often its matter has been applied for again
+	Reason    string // for which it was rejected
 }
 
 // Check validates a form and reports its matches on the lists. Findings at level "block" refuse it.
@@ -44,7 +46,8 @@ func Check(f Form, c Context) []procedure.Finding {
 	k.money(f)
 	k.communities(f, c)
 	k.demands(f)
-	k.earlier(f, c)
+	k.renewal(f, c)
+	k.reapplication(f, c)
 	k.lists(f, c)
 	k.running(f, c)
 	return k.Findings
@@ -75,7 +78,8 @@ func (k *checker) texts(f Form) {
 	}
 }
 
-func (k *checker) dates(f Form, c Context) {
+// term checks that the days of a matter fit each other and its term.
+func (k *checker) term(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
 		k.Block("form.term", "term", "请选择临时或长期")
@@ -85,22 +89,35 @@ func (k *checker) dates(f Form, c Context) {
 		k.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
 	}
 	if f.Start.IsZero() {
-		k.Block("form.start_missing", "start", "请填写期望开始日期")
-		return
-	}
-	if !f.End.IsZero() && !f.Start.Before(f.End) {
+		k.Block("form.start_missing", "start", "请填写开始日期")
+	} else if !f.End.IsZero() && !f.Start.Before(f.End) {
 		k.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
+	}
+}
+
+// farDates blocks a day whose year is probably mistyped, and reports whether it has.
+func (k *checker) farDates(f Form, today calendar.Date) bool {
+	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
+	case f.Start.Year > lastStart:
+		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
+	case f.End.Year > lastEnd:
+		k.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", lastEnd)
+	default:
+		return false
+	}
+	return true
+}
+
+func (k *checker) dates(f Form, c Context) {
+	k.term(f)
+	if f.Start.IsZero() {
+		return
 	}
 	if f.Start.Before(c.Today) {
 		k.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
-	if last := c.Today.Year + 5; f.Start.Year > last {
-		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", last)
-		return
-	}
-	if last := c.Today.Year + 10; f.End.Year > last {
-		k.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", last)
+	if k.farDates(f, c.Today) {
 		return
 	}
 	if f.Urgent {
@@ -145,7 +162,7 @@ func (k *checker) money(f Form) {
 	case f.Fen < 0 || f.Fen > maxFen:
 		k.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
 	case f.Fen == 0:
-		k.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收，联席会议会看到这一条")
+		k.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收")
 	default:
 		k.Fine("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
 	}
@@ -189,28 +206,15 @@ func (k *checker) demands(f Form) {
 	}
 }
 
-func (k *checker) earlier(f Form, c Context) {
-	if f.Renews != "" {
-		switch e, known := c.Earlier[f.Renews]; {
-		case !known:
-			k.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
-		case e.State != procedure.Executing && e.State != procedure.Completed:
-			k.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
-		}
-	}
-	if f.Reapplies == "" {
+func (k *checker) renewal(f Form, c Context) {
+	if f.Renews == "" {
 		return
 	}
-	e, known := c.Earlier[f.Reapplies]
-	switch {
+	switch e, known := c.Earlier[f.Renews]; {
 	case !known:
-		k.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
-	case e.State != procedure.Rejected:
-		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
-	case int64(e.Reapplied) >= c.Figures[Reapplications]:
-		k.Block("admission.reapplies_again", "reapplies", "未通过的事项只能再申请 %d 次，办件 %s 已再次申请过%s", c.Figures[Reapplications], f.Reapplies, c.Sources.Note(Reapplications))
-	case strings.TrimSpace(f.NewFacts) == "":
-		k.Block("admission.new_facts", "new_facts", "再次申请须写明新的事实")
+		k.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
+	case e.State != procedure.Executing && e.State != procedure.Completed:
+		k.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
 	}
 }
 

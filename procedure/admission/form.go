@@ -15,8 +15,8 @@ type Form struct {
 	Content     string        `json:"content"`                // 社区做什么
 	NotNegative string        `json:"not_negative,omitempty"` // why the content names an item of the negative list without asking for it
 	Term        Term          `json:"term"`                   // 临时 or 长期
-	Start       calendar.Date `json:"start"`                  // 期望开始
-	End         calendar.Date `json:"end,omitzero"`           // 期望结束; none for 长期
+	Start       calendar.Date `json:"start"`                  // 开始日期
+	End         calendar.Date `json:"end,omitzero"`           // 结束日期; none for 长期
 	Communities []string      `json:"communities"`
 	PersonDays  int64         `json:"person_days"` // 每社区工作量, 人·天
 	Fen         int64         `json:"fen"`         // 每社区经费, 分

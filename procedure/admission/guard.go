@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// RefusedAnswers implements procedure.AnswerGuard: work whose last day has passed is not admitted.
+// RefusedAnswers implements procedure.AnswerGuard: work whose last day has passed is admitted only with new dates.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil
@@ -22,6 +22,6 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 		return nil, err
 	}
 	refusal := procedure.Errorf(procedure.Conflict, "admission.expired",
-		"申请的结束日期%s已经过去，不能准入。仍要开展的，请退回形式审查，让申请单位补正起止日期；不再开展的，请选「不予准入」。", form.End.Long())
-	return map[procedure.Answer]*procedure.Error{procedure.Agree: refusal, procedure.AgreeIf: refusal}, nil
+		"申请的结束日期%s已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。", form.End.Long())
+	return map[procedure.Answer]*procedure.Error{procedure.Agree: refusal}, nil
 }

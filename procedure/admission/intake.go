@@ -30,6 +30,7 @@ var (
 	_ procedure.Comparer    = intake{}
 	_ procedure.Lister      = intake{}
 	_ procedure.Publisher   = intake{}
+	_ procedure.Rechecker   = intake{}
 )
 
 // Intake returns the validator of applications.
@@ -41,32 +42,69 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	pack, cal, err := procedure.Law(ctx, i, who, PackID)
-	if err != nil {
-		return procedure.Check{}, err
+	if who.Stage == Decision.Name {
+		return i.checkDecision(ctx, form, raw, who, calendar.DateOf(now))
 	}
-	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: procedure.Figures(pack), Sources: pack.Local, Filed: filedOn(who)}
-	list, err := i.CurrentList(ctx, who.District)
+	c, err := i.context(ctx, form, who, now)
 	if err != nil {
-		return procedure.Check{}, err
-	}
-	c.Items, c.NoList = list.On(c.Today), !list.Brought
-	if c.Uncovered, err = list.Uncovered(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
 		return procedure.Check{}, err
 	}
 	if c.Running, err = i.running(ctx, who.District, form); err != nil {
 		return procedure.Check{}, err
 	}
-	if c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community); err != nil {
-		return procedure.Check{}, err
+	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
+	var derived map[string]any
+	if who.Case == "" && form.Reapplies == "" && form.Renews == "" {
+		if form.Reapplies, err = i.derivedReapplication(ctx, form, c); err != nil {
+			return procedure.Check{}, err
+		}
+		if form.Reapplies != "" {
+			derived = map[string]any{"reapplies": form.Reapplies}
+		}
 	}
 	if c.Earlier, err = i.earlier(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
 	check := procedure.Check{Findings: withMissingFunds(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
-		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}
+		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived}
 	check.Plan, err = i.plan(ctx, form, who, c, now)
 	return check, err
+}
+
+// Recheck implements procedure.Rechecker. It leaves running cases to Alike.
+func (i intake) Recheck(ctx context.Context, raw []byte, who procedure.Filer) ([]procedure.Finding, error) {
+	form, err := Parse(raw)
+	if err != nil {
+		return nil, nil // a form of another shape has no findings
+	}
+	c, err := i.context(ctx, form, who, who.Filed)
+	if err != nil {
+		return nil, err
+	}
+	c.Earlier, err = i.earlier(ctx, form, who)
+	return Check(form, c), err
+}
+
+// context reads what a form is validated against, except the running cases and those that it names.
+func (i intake) context(ctx context.Context, form Form, who procedure.Filer, now time.Time) (Context, error) {
+	pack, cal, err := procedure.Law(ctx, i, who, PackID)
+	if err != nil {
+		return Context{}, err
+	}
+	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: procedure.Figures(pack), Sources: pack.Local, Filed: filedOn(who)}
+	list, err := i.CurrentList(ctx, who.District)
+	if err != nil {
+		return c, err
+	}
+	c.Items, c.NoList = list.On(c.Today), !list.Brought
+	if c.Uncovered, err = list.Uncovered(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
+		return c, err
+	}
+	if c.Rejected, err = i.rejected(ctx, form, who); err != nil {
+		return c, err
+	}
+	c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community)
+	return c, err
 }
 
 // withMissingFunds refuses a form that leaves the funds out. Form reads that as 0, which is a lawful entry.
@@ -123,10 +161,13 @@ func (i intake) earlier(ctx context.Context, f Form, who procedure.Filer) (map[s
 		if c == nil || c.Unit != who.Actor.Unit || c.Kind != Kind {
 			continue
 		}
-		if who.Case != "" && number == f.Reapplies {
-			c.Followers-- // the application that is being corrected is one of them
+		e := Earlier{State: c.State}
+		if number == f.Reapplies {
+			if e, err = i.reapplied(ctx, *c, who); err != nil {
+				return nil, err
+			}
 		}
-		found[number] = Earlier{State: c.State, Reapplied: c.Followers}
+		found[number] = e
 	}
 	return found, nil
 }
@@ -150,7 +191,11 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 		return procedure.Filing{}, "", err
 	}
 	filing, err := Procedure().File(who, form.Facts(names[0]))
-	filing.Follows, filing.Most = form.Reapplies, filing.Figures[Reapplications]
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+	filing.Most = filing.Figures[Reapplications]
+	filing.Follows, _, err = i.firstApplication(ctx, form.Reapplies)
 	return filing, form.Title, err
 }
 

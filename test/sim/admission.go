@@ -2,6 +2,8 @@ package sim
 
 import (
 	"fmt"
+	"maps"
+	"reflect"
 	"slices"
 	"time"
 
@@ -37,6 +39,7 @@ type admissionPlan struct {
 	delays     delayPlan
 	lastDayAt  string // the stage that is answered on the last day of the matter, or on the day after
 	mergeAt    string // the stage in which two of its communities merge
+	silentAt   string // the stage that one holder never answers
 	complaints int
 }
 
@@ -52,6 +55,9 @@ func drawAdmissionPlan(w *World) admissionPlan {
 	}
 	if w.Chance(25) {
 		plan.mergeAt = Pick(w, []string{"formal-review", "community-hearing", "funding", "handover", "progress"})
+	}
+	if w.Chance(35) {
+		plan.silentAt = Pick(w, []string{"handover", "handover", "handover", "funding", "publication"})
 	}
 	return plan
 }
@@ -109,8 +115,9 @@ type admissionRun struct {
 	*Case
 	admissionPlan
 	delayer   *delayer
-	abandon   bool // its correction was refused
-	wasProbed bool // while it was carried out
+	abandon   bool   // its correction was refused
+	wasProbed bool   // while it was carried out
+	silent    string // the task that is never answered
 }
 
 func (plan admissionPlan) drive(c *Case) Driver {
@@ -175,7 +182,7 @@ func (r *admissionRun) mergeCommunities(codes []string) {
 
 func (r *admissionRun) answer(t *Turn) {
 	stage := t.Task.Stage
-	if r.delayer.delay(t) {
+	if r.staysSilent(t) || r.delayer.delay(t) {
 		return
 	}
 	if planned := r.detours[stage]; len(planned) > 0 {
@@ -199,17 +206,53 @@ func (r *admissionRun) answer(t *Turn) {
 	}
 }
 
-// decide checks that the joint meeting can admit work until its last day, and rejects it afterwards.
+// staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would wait for good.
+func (r *admissionRun) staysSilent(t *Turn) bool {
+	ends := !admissionFormOf(r.Case).End.IsZero() || r.Case.Case.State == procedure.Executing && r.mergeAt == ""
+	if r.silent == "" && t.Task.Stage == r.silentAt && ends {
+		r.silent = t.Task.ID
+	}
+	t.Skip = t.Skip || t.Task.ID == r.silent
+	return t.Skip
+}
+
+// decide checks that the joint meeting can admit work as it was applied for until its last day. Afterwards it rejects it, or sets new days.
 func (r *admissionRun) decide(t *Turn) {
-	allowed := func(answer procedure.Answer) bool {
-		return slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == answer && o.Allowed })
+	offer := func(answer procedure.Answer) cases.ActionView {
+		if i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == answer }); i >= 0 {
+			return t.Offers[i]
+		}
+		return cases.ActionView{}
 	}
+	plain, conditional := offer(procedure.Agree), offer(procedure.AgreeIf)
 	expired := admissionFormOf(r.Case).expiredOn(r.W.Today())
-	if allowed(procedure.Object) && (allowed(procedure.Agree) == expired || allowed(procedure.AgreeIf) == expired) {
-		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t", expired, allowed(procedure.Agree))
+	if offer(procedure.Object).Allowed && (plain.Allowed == expired || !conditional.Allowed) {
+		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t, on conditions: %t", expired, plain.Allowed, conditional.Allowed)
 	}
-	if expired && t.Answer != procedure.Return {
-		t.Answer = procedure.Object
+	if expired && t.Answer == procedure.Agree {
+		t.Answer = Pick(r.W, []procedure.Answer{procedure.Object, procedure.AgreeIf})
+	}
+	if t.Answer == procedure.AgreeIf && (expired || r.W.Chance(75)) {
+		r.setScope(t)
+	}
+}
+
+// setScope has the joint meeting set communities, days and money. The lead time of a filing does not bind it.
+func (r *admissionRun) setScope(t *Turn) {
+	w, form := r.W, admissionFormOf(r.Case)
+	probeUnheardCommunity(r.Case, t)
+	start := w.Today().AddDays(w.Between(-3, 40))
+	want := form
+	want.Communities = Shuffled(w, form.Communities)[:w.Between(1, len(form.Communities))]
+	want.Start = start
+	want.End = laterDay(drawAdmissionEnd(w, start), w.Today().AddDays(1))
+	want.Fen = int64(w.Between(0, 100)) * 10_000
+	maps.Copy(t.Form, Object{"communities": want.Communities, "term": "temporary", "start": want.Start.String(), "end": want.End.String(), "fen": want.Fen})
+	t.Done = func(answered *Response) {
+		w.Observe()
+		if answered.OK() && !reflect.DeepEqual(admissionFormOf(r.Case), want) {
+			r.Failf("admission.decided", "the meeting has decided %+v, and the case has %+v", want, admissionFormOf(r.Case))
+		}
 	}
 }
 

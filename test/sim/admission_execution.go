@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -14,11 +16,11 @@ type admissionExecution struct {
 	mustList  bool // the office has published, and the list has not changed yet
 	listed    bool
 	funded    bool
-	received  map[string]bool // by community: its last answer says that the money has arrived
+	received  map[string]bool // by community that was asked: its last answer says that the money has arrived
 	executing bool
 
 	period     int       // of the reports, from 1
-	reporters  []string  // the communities that were asked for this period, until that is checked
+	mustReport []string  // the communities that must be asked for this period now
 	idleSince  time.Time // when the execution began, or the last report ended
 	complaints int       // that wait for an inquiry
 }
@@ -33,12 +35,9 @@ func (f admissionForm) periodDays(n int) (first, last calendar.Date) {
 }
 
 // followExecutionResult says what must follow a round after the admission. No community gets the work before its money has arrived
-// (城市居民委员会组织法 art. 43), and work whose last day has passed is neither listed nor handed over.
+// (城市居民委员会组织法 art. 43), and none waits for another's.
 func (a *admissionAudit) followExecutionResult(r *auditedRound, answer procedure.Answer) {
-	expired := a.form.expiredOn(calendar.DateOf(a.now))
 	switch {
-	case expired && (r.stage == "publication" || r.stage == "funding" && !a.funded):
-		a.end = procedure.Lapsed
 	case r.stage == "publication":
 		a.mustList = true
 		a.lapseClock = ""
@@ -55,6 +54,8 @@ func (a *admissionAudit) followExecutionResult(r *auditedRound, answer procedure
 		a.received[r.seats[0].unit] = answer == procedure.Received
 		if answer != procedure.Received {
 			a.next = append(a.next, "funding")
+		} else if _, last := a.form.periodDays(a.period); a.period > 0 && !calendar.DateOf(a.now).After(last) {
+			a.expectReport(a.c.W.successor(r.seats[0].unit))
 		}
 	case r.stage == "progress":
 		a.idleSince = a.now
@@ -73,11 +74,59 @@ func (a *admissionAudit) communities() (units []string) {
 	return slices.Compact(units)
 }
 
+// paid reports whether a community has confirmed its money: itself or any that was merged into it, and all of them that were asked.
+func (a *admissionAudit) paid(unit string) (some, all bool) {
+	all = true
+	for code, received := range a.received {
+		if a.c.W.successor(code) == unit {
+			some = some || received
+			all = all && received
+		}
+	}
+	return some, some && all
+}
+
+func (a *admissionAudit) anyPaid() bool {
+	return slices.Contains(slices.Collect(maps.Values(a.received)), true)
+}
+
+// expectReport notes that a community is asked for its report if it has its money. Of merged ones, one is asked.
+func (a *admissionAudit) expectReport(unit string) {
+	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool { return code != unit && a.c.W.successor(code) == unit })
+	switch some, all := a.paid(unit); {
+	case all && (!merged || a.openRound("progress") == nil && a.allPaid()):
+		a.next = append(a.next, "progress")
+		a.mustReport = append(a.mustReport, unit)
+	case some:
+		a.optional = append(a.optional, "progress")
+	}
+}
+
+func (a *admissionAudit) allPaid() bool {
+	return !slices.Contains(slices.Collect(maps.Values(a.received)), false)
+}
+
+// expectLapse notes that a matter which no community has accepted ends with its last day, whoever is silent.
+func (a *admissionAudit) expectLapse(now time.Time) {
+	if !a.approved || a.executing || a.end != "" || a.form.End.IsZero() {
+		return
+	}
+	due := laterTime(a.approvedAt, atHour(a.form.End, 24))
+	if now.Before(due.Add(-sameMoment)) {
+		return
+	}
+	a.end = procedure.Lapsed
+	if !simultaneous(now, due) {
+		a.failf("expired", "the matter goes on after its last day, until %s", formatMoment(now))
+	}
+}
+
 // followExecution checks what time and complaints lead to.
 func (a *admissionAudit) followExecution(e cases.EventView) {
 	if !simultaneous(e.At, a.now) {
 		a.checkExecutionSettled()
 	}
+	a.expectLapse(e.At)
 	if a.executing && a.end == "" && a.openRound("progress") == nil {
 		a.expectPeriod(e.At)
 	}
@@ -100,6 +149,24 @@ func (a *admissionAudit) followExecution(e cases.EventView) {
 		if a.listedItem() != nil {
 			a.failf("list", "the work stays on the list after the case has ended")
 		}
+		a.checkResult()
+	}
+}
+
+// checkResult checks that the result of a completed matter names the communities that never accepted it, and no other.
+func (a *admissionAudit) checkResult() {
+	w := a.c.W
+	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool { return w.successor(code) != code })
+	if a.c.Case.State != procedure.Completed || merged {
+		return
+	}
+	for _, t := range a.c.Tasks {
+		if t.Stage != "handover" || t.Added != "" {
+			continue
+		}
+		if seat := a.c.seat(t.ID); strings.Contains(a.c.Case.Result, seat.UnitName) == a.received[seat.Unit] {
+			a.failf("outcome", "%s has its money: %t; the result is %s", seat.UnitName, a.received[seat.Unit], a.c.Case.Result)
+		}
 	}
 }
 
@@ -107,34 +174,29 @@ func (a *admissionAudit) checkExecutionSettled() {
 	if a.mustList {
 		a.failf("list", "the work is published at %s, and the list does not change", formatMoment(a.now))
 	}
-	if a.funded && !a.executing && a.openRound("handover") == nil && a.openRound("funding") == nil {
-		a.failf("order", "every community has the money at %s, and the execution does not begin", formatMoment(a.now))
+	if a.anyPaid() && !a.executing {
+		a.failf("order", "a community has the money at %s, and the execution does not begin", formatMoment(a.now))
 	}
 	if a.complaints > 0 && a.period > 0 && a.openRound("inquiry") == nil {
 		a.failf("complaint", "nobody examines a complaint at %s", formatMoment(a.now))
 	}
-	if a.reporters == nil {
-		return
+	if len(a.mustReport) > 0 {
+		a.failf("reports", "period %d does not ask %v", a.period, a.mustReport)
 	}
-	for i, unit := range a.reporters {
-		a.reporters[i] = a.c.W.successor(unit)
-	}
-	for _, unit := range a.communities() {
-		if !slices.Contains(a.reporters, unit) {
-			a.failf("reports", "period %d asks %v, and not %s", a.period, a.reporters, unit)
-		}
-	}
-	a.reporters = nil
+	a.mustReport = nil
 }
 
 func (a *admissionAudit) beginExecution(now time.Time) {
 	a.executing = true
 	a.idleSince = now
-	for _, unit := range a.communities() {
-		paid := slices.ContainsFunc(a.form.Communities, func(code string) bool { return a.c.W.successor(code) == unit && a.received[code] })
-		if !paid || !a.listed {
-			a.failf("unfunded", "the execution begins; listed: %t; %s has its money: %t", a.listed, unit, paid)
+	if !a.anyPaid() || !a.listed {
+		a.failf("unfunded", "the execution begins; listed: %t; a community has its money: %t", a.listed, a.anyPaid())
+	}
+	for !a.form.expiredOn(calendar.DateOf(now)) { // the reports begin with the period that is running
+		if _, last := a.form.periodDays(a.period + 1); !calendar.DateOf(now).After(last) {
+			break
 		}
+		a.period++
 	}
 }
 
@@ -158,7 +220,9 @@ func (a *admissionAudit) expectPeriod(now time.Time) {
 		a.voidOpenRounds()
 	default:
 		a.period++
-		a.next = append(a.next, slices.Repeat([]string{"progress"}, len(a.communities()))...)
+		for _, unit := range a.communities() {
+			a.expectReport(unit)
+		}
 	}
 }
 
@@ -169,15 +233,21 @@ func (a *admissionAudit) checkDueDay(p procedure.Opened, want calendar.Date) {
 }
 
 func (a *admissionAudit) checkHandover(r *auditedRound) {
-	if unit := r.seats[0].unit; !slices.Contains(a.form.Communities, unit) || a.received[unit] {
+	unit := r.seats[0].unit
+	if !slices.Contains(a.form.Communities, unit) || a.received[unit] {
 		a.failf("asked", "%s is asked for the receipt of money that it does not wait for", unit)
 	}
+	a.received[unit] = false
 }
 
 func (a *admissionAudit) checkProgress(r *auditedRound, p procedure.Opened) {
 	_, last := a.form.periodDays(a.period)
 	a.checkDueDay(p, last)
-	a.reporters = append(a.reporters, r.seats[0].unit)
+	unit := a.c.W.successor(r.seats[0].unit)
+	if some, _ := a.paid(unit); !some {
+		a.failf("unfunded", "%s is asked for a report without its money", unit)
+	}
+	removeOne(&a.mustReport, unit)
 }
 
 func (a *admissionAudit) checkSupervisionTold() {
@@ -198,7 +268,7 @@ func (a *admissionAudit) listedItem() *procedure.ListItem {
 	return nil
 }
 
-// checkListed checks that work is listed only when it is published, for the days and communities applied for, and with its conditions.
+// checkListed checks that work is listed only when it is published, for the days and communities that were decided, and with its conditions.
 func (a *admissionAudit) checkListed(e cases.EventView) {
 	var p procedure.Published
 	a.c.Decode(e.Data, &p)
@@ -219,7 +289,8 @@ func (a *admissionAudit) checkListed(e cases.EventView) {
 	}
 	item := a.listedItem()
 	if item == nil || item.Title != a.form.Title || item.Kind != "assist" || item.Start != a.form.Start.String() || item.ValidUntil != until ||
-		len(item.Communities) < len(a.communities()) || (item.Conditions != "") != (a.decision == procedure.AgreeIf) {
+		len(item.Communities) < len(a.communities()) || len(item.Communities) > len(a.form.Communities) ||
+		(item.Conditions != "") != (a.decision == procedure.AgreeIf) {
 		a.failf("list", "%+v, decided with %q, is listed as %+v", a.form, a.decision, item)
 	}
 }

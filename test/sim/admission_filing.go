@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 )
 
@@ -137,6 +138,37 @@ func probeCorrectedStart(c *Case, t *Turn, first calendar.Date) {
 	}
 }
 
+// probeUnheardCommunity checks that the joint meeting cannot admit work for a community that was never asked.
+func probeUnheardCommunity(c *Case, t *Turn) {
+	for _, other := range c.W.inUse(admissionUnheard(c)) {
+		form := maps.Clone(t.Form)
+		form["communities"] = []string{other}
+		var check procedure.Check
+		if r := t.By.Post("/tasks/"+t.Task.ID+"/check", Object{"form": form}); r.OK() {
+			r.Into(&check)
+		}
+		if check.OK {
+			c.Failf("admission.unheard", "the meeting may admit the work for %s", other)
+		}
+	}
+}
+
+// admissionUnheard returns the communities that no version of an application names, not even by a community merged into them.
+func admissionUnheard(c *Case) (codes []string) {
+	named := admissionFormOf(c).Communities
+	for _, v := range c.Filing.Versions {
+		var form admissionForm
+		c.Decode(v.Form, &form)
+		named = append(named, form.Communities...)
+	}
+	for _, u := range c.W.Communities {
+		if !slices.ContainsFunc(named, func(code string) bool { return code == u.Code || c.W.successor(code) == u.Code }) {
+			codes = append(codes, u.Code)
+		}
+	}
+	return codes
+}
+
 // probeReferences checks who may refer to a case: its own department renews work that has been carried out, and applies once more for
 // rejected work if it has new facts. It returns the fields of a valid reference; nil: there is none.
 func probeReferences(earlier *Case, form Object) (reference Object) {
@@ -150,12 +182,14 @@ func probeReferences(earlier *Case, form Object) (reference Object) {
 	again := Object{"reapplies": earlier.Number, "new_facts": "经费已经落实"}
 	renewable := state == procedure.Executing || state == procedure.Completed
 	probeFiling(by, "admission", form, renewable, "the renewal of a case that is "+string(state), renewal)
-	probeFiling(by, "admission", form, state == procedure.Rejected, "a new application for a case that is "+string(state), again)
+	repeatable := state == procedure.Rejected && earlier.Form()["reapplies"] == nil
+	probeFiling(by, "admission", form, repeatable, "a new application for a case that is "+string(state), again)
 	switch {
 	case renewable:
 		reference = renewal
-	case state == procedure.Rejected:
+	case repeatable:
 		reference = again
+		probeUnnamedRepetition(earlier, by)
 		probeFiling(by, "admission", form, false, "a new application without new facts", Object{"reapplies": earlier.Number})
 	default:
 		return nil
@@ -165,6 +199,19 @@ func probeReferences(earlier *Case, form Object) (reference Object) {
 		probeFiling(other, "admission", form, false, "a reference to the case of another department", reference)
 	}
 	return reference
+}
+
+// probeUnnamedRepetition checks that a rejected application is recognised by its title, and needs new facts although it is not named.
+func probeUnnamedRepetition(rejected *Case, by *Actor) {
+	w, was := rejected.W, admissionFormOf(rejected)
+	start := addWorkingDays(w.Today(), admissionLeadDays+1)
+	communities := w.inUse(was.Communities)
+	if len(communities) == 0 || start.After(addCivilMonths(was.Start, 5)) {
+		return
+	}
+	same := sampleform.Override(admissionApplication(w, start), Object{"title": was.Title, "communities": communities})
+	probeFiling(by, "admission", same, false, "a rejected application, unchanged", nil)
+	probeFiling(by, "admission", same, true, "a rejected application with new facts", Object{"new_facts": "经费已经落实"})
 }
 
 // referToEarlierAdmission often makes an application renew or repeat the last case, and returns who files it.

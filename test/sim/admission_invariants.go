@@ -61,6 +61,7 @@ type admissionForm struct {
 	Title       string
 	Start, End  calendar.Date
 	Communities []string
+	Fen         int64
 	Urgent      bool
 }
 
@@ -86,6 +87,7 @@ type admissionAudit struct {
 	decidedAt   time.Time                  // when the joint meeting last answered
 	pausedBy    map[string]procedure.Actor // by clock
 	decision    procedure.Answer
+	approvedAt  time.Time
 
 	lapseClock string    // of an emergency that is not regularised yet
 	lapsesAt   time.Time // zero: no such period runs
@@ -269,6 +271,7 @@ func (a *admissionAudit) completeStep(stage string, answer procedure.Answer) {
 	case "decision":
 		a.approved = true
 		a.decision = answer
+		a.approvedAt = a.now
 		if a.form.expiredOn(calendar.DateOf(a.decidedAt)) {
 			a.failf("expired", "work that has ended on %s is admitted at %s", a.form.End, formatMoment(a.decidedAt))
 		}

@@ -172,6 +172,7 @@ func TestAdmissionInvariants(t *testing.T) {
 			{rule: "admission.period", on: `clock.started .*执行进展`, from: `"day":"\d+`, to: `"day":"2025`},
 			{rule: "admission.unfunded", on: `task.answered .*"handover".*"0201"`, from: `"received"`, to: `"missing"`},
 			{rule: "admission.reports", on: `task.opened .*"stage":"progress"`, from: `"0201"`, to: `"0101"`},
+			{rule: "admission.order", on: `case.phased`, drop: true},
 			{rule: "admission.list", on: `list.published .*"add"`, drop: true},
 			{rule: "admission.complaint", on: `case.copied`, drop: true},
 			{rule: "deadline.day", on: `clock.started .*听取社区意见`, from: `"n":5`, to: `"n":4`},

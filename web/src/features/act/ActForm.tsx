@@ -19,9 +19,10 @@ import { useUploadingPapers } from "../launch/uploading";
 import { ActionFields } from "./ActionFields";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
-import { defaultInput, proposedAnswer, takesForm } from "./actions";
+import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
 import { CaseFacts, ChildResults } from "./CaseFacts";
 import { CaseSummary } from "./CaseSummary";
+import { CaseWarnings } from "./CaseWarnings";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
 import { focusField, missingIn } from "./missing";
@@ -144,10 +145,26 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const isAnswer = offers[0]?.action === "answer";
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
   const facts = isAnswer && defined;
-  const informs = facts || (isAnswer && !corrects);
+  // Whoever decides keeps the case in view, also with an answer that opens the form.
+  const decides = !defined && formIsOptional(offers);
+  const informs = facts || (isAnswer && (!corrects || decides));
+  const form = corrects && (
+    <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
+      <CorrectionForm
+        detail={detail}
+        disputed={task?.asked?.disputed ?? []}
+        ui={correction.ui}
+        form={correction.form}
+        onChange={correction.setForm}
+        findings={correction.findings}
+        refused={refused}
+        tried={tried}
+      />
+    </Suspense>
+  );
   return (
     <form
-      className={isAnswer && !corrects && !opens ? "act act-beside" : "act"}
+      className={isAnswer && (!corrects || decides) && !opens ? "act act-beside" : "act"}
       noValidate
       onKeyDown={(e) => {
         if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) {
@@ -178,23 +195,10 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         {isAnswer && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {facts && <ChildResults detail={detail} />}
         {facts && <CaseFacts detail={detail} editing={corrects ? stage : undefined} />}
+        {!facts && (!corrects || decides) && <CaseSummary detail={detail} />}
+        {informs && offers.length > 1 && <CaseWarnings detail={detail} />}
         {corrects && correction.prefilled && <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />}
-        {corrects ? (
-          <Suspense fallback={<p className="muted">正在打开申请表…</p>}>
-            <CorrectionForm
-              detail={detail}
-              disputed={task?.asked?.disputed ?? []}
-              ui={correction.ui}
-              form={correction.form}
-              onChange={correction.setForm}
-              findings={correction.findings}
-              refused={refused}
-              tried={tried}
-            />
-          </Suspense>
-        ) : (
-          !facts && <CaseSummary detail={detail} />
-        )}
+        {!decides && form}
         {opens && (
           <Suspense fallback={<p className="muted">正在打开表格…</p>}>
             <LinkedForm linked={linked} refused={refused} tried={tried} />
@@ -210,10 +214,11 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         {informs && <OtherAnswers detail={detail} />}
         {informs && <CaseFiles detail={detail} />}
         <SimilarCases detail={detail} />
-        {isAnswer && detail.procedure.lists && <ListPreview number={detail.case.number} stage={stage} />}
+        {isAnswer && detail.procedure.lists && !corrects && <ListPreview number={detail.case.number} stage={stage} />}
       </div>
       <div className="act-column">
         {isAnswer && <AnswerChoice offers={offers} chosen={chosen} onChoose={setChosen} />}
+        {decides && form}
         {task && offers.some((o) => o.needs.join) && (
           <Duplicates
             task={task.id}

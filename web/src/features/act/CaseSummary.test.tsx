@@ -39,3 +39,13 @@ test("many communities begin with their number", () => {
   };
   expect(summary({ case: {}, filing })).toContain(">共 13 个社区；");
 });
+
+test("a group of checkboxes names those that are ticked", () => {
+  const box = (title: string) => ({ type: "boolean", title });
+  const html = (demands: Record<string, boolean>) => {
+    const properties = { demands: { title: "另外要求社区", properties: { plaque: box("挂牌"), ledger: box("另建台账"), rank: box("考核排名") } } };
+    return summary({ case: {}, filing: { form: { demands }, schema: { properties }, ui: { stressed: ["demands"] } } });
+  };
+  expect(html({ plaque: false, ledger: true, rank: true })).toContain(">另建台账、考核排名<");
+  expect(html({ plaque: false })).not.toContain("另外要求社区");
+});

@@ -5,7 +5,17 @@ import { useUnits } from "../../components/useUnits";
 import { byStreet } from "../../lib/communities";
 import { briefFields, type FieldSchema, linesOf } from "../../lib/form";
 
-/** The matter in five lines. */
+/** Names the boxes of a group of checkboxes that are ticked; undefined for any other field. */
+function ticked(field: FieldSchema | undefined, value: unknown): string | undefined {
+  const boxes = Object.entries(field?.properties ?? {});
+  if (boxes.length === 0 || boxes.some(([, box]) => box.type !== "boolean")) {
+    return undefined;
+  }
+  const values = (value ?? {}) as Record<string, unknown>;
+  return boxes.flatMap(([name, box]) => (values[name] ? (box.title ?? name) : [])).join("、");
+}
+
+/** The matter in a few lines. */
 export function CaseSummary({ detail }: { detail: CaseDetail }) {
   const { filing, case: c } = detail;
   const unitName = useUnitName(c.closed_at);
@@ -18,7 +28,7 @@ export function CaseSummary({ detail }: { detail: CaseDetail }) {
     const read = (names: string[]) =>
       linesOf(names, schema, filing.ui, filing.form, unitName).map((line) => ({
         ...line,
-        text: counted(line.field)?.replaceAll("\n", "；") ?? line.text,
+        text: counted(line.field)?.replaceAll("\n", "；") ?? ticked(schema.properties?.[line.field], filing.form[line.field]) ?? line.text,
       }));
     const computed = Object.keys(filing.ui.computed ?? {}).filter((field) => !fields.includes(field));
     const stressed = read([...computed, ...(filing.ui.stressed ?? [])]).filter((line) => line.text);

@@ -10,12 +10,17 @@ export function takesForm({ allowed, needs }: ActionOffer): boolean {
   return allowed && Boolean(needs.form) && !needs.revises;
 }
 
+/** Whether the task is a decision of which only another answer than the main one comes with the form: 附条件准入. */
+export function formIsOptional(offers: ActionOffer[]): boolean {
+  return offers.some(takesForm) && offers[0]?.answer === "agree" && !offers[0].needs.form;
+}
+
 /**
  * The answer that is chosen when a task opens: the only one, or the one that opens a form. That only one of several is open today is no
  * reason: it may begin a period anew. The verdict of an acceptance and the decisions of a defined procedure are never proposed.
  */
 export function proposedAnswer(offers: ActionOffer[], defined: boolean): ActionOffer | undefined {
-  if (offers.some((o) => o.answer === "rework")) {
+  if (offers.some((o) => o.answer === "rework") || (!defined && formIsOptional(offers))) {
     return undefined;
   }
   return offers.find((o) => o.allowed && (offers.length === 1 || o.needs.opens || (!defined && takesForm(o))));

@@ -1,0 +1,108 @@
+package admission
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
+
+// CheckDecision validates the scope that the joint meeting sets with 附条件准入. applied is the scope that the communities were heard on.
+// The checks of a filing, such as its lead time, do not bind the meeting.
+func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure.Finding {
+	var k checker
+	k.decidedDates(decided, applied, today)
+	k.decidedCommunities(decided, applied)
+	k.money(decided)
+	if payer := strings.TrimSpace(decided.Payer); payer == "" || utf8.RuneCountInString(payer) > maxTitle || strings.ContainsAny(payer, "\r\n") {
+		k.Block("form.required", "payer", "请用一行写明经费由谁承担，最多 %d 字", maxTitle)
+	}
+	return k.Findings
+}
+
+func (k *checker) decidedDates(f Form, applied Facts, today calendar.Date) {
+	k.term(f)
+	if f.Start.IsZero() || k.farDates(f, today) {
+		return
+	}
+	if !f.End.IsZero() && today.After(f.End) {
+		k.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
+		return
+	}
+	if f.Start.Before(today) {
+		k.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
+	}
+	if f.Start.Before(applied.Start) || !applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End)) {
+		k.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
+	}
+}
+
+func (k *checker) decidedCommunities(f Form, applied Facts) {
+	left := len(applied.Communities)
+	for i, code := range f.Communities {
+		switch {
+		case slices.Contains(f.Communities[:i], code):
+			k.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			return
+		case !slices.Contains(applied.Communities, code):
+			k.Block("admission.not_heard", "communities", "只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
+			return
+		}
+		left--
+	}
+	switch {
+	case len(f.Communities) == 0:
+		k.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
+	case left > 0:
+		k.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
+	}
+}
+
+// checkDecision is Check for the answer of the joint meeting.
+func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date) (procedure.Check, error) {
+	applied, err := i.applied(ctx, who.Case)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	// A community that has been merged since may be named by its successor.
+	successors, err := i.Successors(ctx, applied.Communities...)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	for _, code := range successors {
+		if slices.Contains(form.Communities, code) && !slices.Contains(applied.Communities, code) {
+			applied.Communities = append(applied.Communities, code)
+		}
+	}
+	return procedure.Check{Findings: withMissingFunds(CheckDecision(form, applied, today), raw),
+		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, nil
+}
+
+// applied returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.
+func (i intake) applied(ctx context.Context, number string) (Facts, error) {
+	events, err := i.Events(ctx, number, 0, 0)
+	if err != nil {
+		return Facts{}, err
+	}
+	var scope json.RawMessage // a form and its facts name these fields alike
+	for _, e := range events {
+		var started procedure.Started
+		var answer procedure.Answered
+		switch {
+		case e.Type == procedure.CaseStarted && json.Unmarshal(e.Data, &started) == nil:
+			scope = started.Filing.Facts
+		case e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &answer) == nil && answer.Stage == Correction.Name && answer.Amends != nil:
+			scope = e.Fields
+		}
+	}
+	var facts Facts
+	if err := json.Unmarshal(scope, &facts); err != nil {
+		return Facts{}, fmt.Errorf("the application of %s: %w", number, err)
+	}
+	return facts, nil
+}

@@ -1,0 +1,160 @@
+package admission
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+)
+
+// Rejected is an application that the joint meeting has rejected.
+type Rejected struct {
+	Number     string
+	Department string // by name
+	Own        bool   // the applicant's unit filed it
+	Form       Form
+}
+
+// Product defaults [D].
+const (
+	// sameSeason is how many months apart two starts may be for one matter. Work of the same name in another year is another matter.
+	sameSeason = 6
+	// namedRejections bounds the rejected applications that a check names, and reasonLength the characters that it quotes of a reason.
+	namedRejections = 3
+	reasonLength    = 120
+)
+
+// repeats returns the number of the rejected application that a form clearly repeats without naming it; empty: there is none. That takes the same
+// department, the same title, a common community and the same season. Any looser match only brings a warning.
+func (f Form) repeats(c Context) string {
+	for _, r := range c.Rejected {
+		o := r.Form
+		near := f.meets(o) || f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason))
+		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near {
+			return r.Number
+		}
+	}
+	return ""
+}
+
+// derivedReapplication returns the rejected application that a new form counts as repeating; empty: none. Once the matter has been applied
+// for again, and that application is neither pending nor rejected, the rejection is no longer the last word on it.
+func (i intake) derivedReapplication(ctx context.Context, f Form, c Context) (string, error) {
+	number := f.repeats(c)
+	_, followers, err := i.firstApplication(ctx, number)
+	if err != nil || followers == 0 {
+		return number, err
+	}
+	rejectedAgain := slices.ContainsFunc(c.Rejected, func(r Rejected) bool {
+		return r.Form.Reapplies == number || r.Number == number && r.Form.Reapplies != ""
+	})
+	pending := slices.ContainsFunc(c.Running, func(r Running) bool { return r.Form.Reapplies == number && r.State == procedure.Running })
+	if rejectedAgain || pending {
+		return number, nil
+	}
+	return "", nil
+}
+
+// reapplication checks the limit on applying again, and tells of rejected applications that the form resembles.
+func (k *checker) reapplication(f Form, c Context) {
+	named := 0
+	for _, r := range c.Rejected {
+		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
+			named++
+			k.Warn("admission.rejected_alike", "title", "%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
+		}
+	}
+	if f.Reapplies == "" {
+		return
+	}
+	e, known := c.Earlier[f.Reapplies]
+	rejected := "这件事申请过（" + f.Reapplies + "），联席会议不予准入"
+	if e.Reason != "" {
+		rejected += "，理由：" + e.Reason
+	}
+	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
+	switch {
+	case !known:
+		k.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
+	case e.State != procedure.Rejected:
+		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
+	case int64(e.Reapplied) >= c.Figures[Reapplications]:
+		k.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项只能再申请 %d 次%s，不能再申请了"+otherwise,
+			rejected, c.Figures[Reapplications], c.Sources.Note(Reapplications))
+	case strings.TrimSpace(f.NewFacts) == "":
+		k.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, rejected)
+	default:
+		k.Warn("admission.reapplies", "reapplies", "%s。本件是再次申请", rejected)
+	}
+}
+
+// rejected returns the rejected applications of a district whose title is like that of a form, newest first.
+func (i intake) rejected(ctx context.Context, f Form, who procedure.Filer) ([]Rejected, error) {
+	var out []Rejected
+	match := func(title string) bool {
+		return identity.SameReference(f.Title, title) || len(out) < maxAlike && f.titledLike(title)
+	}
+	for a, err := range i.RejectedTitled(ctx, who.District, Kind, match) {
+		if err != nil {
+			return nil, err
+		}
+		if form, err := Parse(a.Form); err == nil {
+			out = append(out, Rejected{Number: a.Number, Department: a.UnitName, Own: a.Unit == who.Actor.Unit, Form: form})
+		}
+		if len(out) == 2*maxAlike {
+			break
+		}
+	}
+	return out, nil
+}
+
+// reapplied describes a case that an application applies for again. All applications for one matter count against its first one.
+func (i intake) reapplied(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
+	_, followers, err := i.firstApplication(ctx, named.Number)
+	if err != nil {
+		return Earlier{}, err
+	}
+	if who.Case != "" { // the limit was checked when it was filed
+		followers = 0
+	}
+	e := Earlier{State: named.State, Reapplied: followers}
+	if named.State != procedure.Rejected {
+		return e, nil
+	}
+	events, err := i.Events(ctx, named.Number, 0, 0)
+	e.Reason = rejectionReason(events)
+	return e, err
+}
+
+// firstApplication follows a chain of applications for one matter back to the first, and returns it with the number of its followers.
+func (i intake) firstApplication(ctx context.Context, number string) (first string, followers int, err error) {
+	for number != "" {
+		filed, err := i.Filed(ctx, number)
+		if err != nil || filed == nil {
+			return number, 0, err
+		}
+		first, followers = number, filed.Followers
+		form, _ := Parse(filed.Form) // one of another shape ends the chain
+		number = form.Reapplies
+	}
+	return first, followers, nil
+}
+
+// rejectionReason returns the beginning of the opinion with which the joint meeting rejected a case.
+func rejectionReason(events []procedure.Event) string {
+	for _, e := range slices.Backward(events) {
+		var a procedure.Answered
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Stage != Decision.Name || a.Answer != procedure.Object {
+			continue
+		}
+		reason := []rune(strings.TrimRight(strings.Join(strings.Fields(e.Note), " "), "。"))
+		if len(reason) > reasonLength {
+			return string(reason[:reasonLength]) + "…"
+		}
+		return string(reason)
+	}
+	return ""
+}

@@ -1,0 +1,83 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"iter"
+
+	"gongzhi/procedure"
+)
+
+// running is a condition on cases, joined with the units that filed them.
+func running(district string, kind procedure.Kind) condition {
+	return where("cases.open = TRUE AND cases.kind = ?", string(kind)).and(filedIn(district))
+}
+
+func filedIn(district string) condition {
+	return either([]condition{inDistrict("cases.district", district), where("units.district = ?", district)})
+}
+
+// titleBatch is how many titles RunningTitled reads with one query, and rejectedTitles how many RejectedTitled reads in all.
+const (
+	titleBatch     = 100
+	rejectedTitles = 500
+)
+
+type titleRow struct{ Number, Title string }
+
+// RunningTitled implements procedure.TitledCases.
+func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+	return func(yield func(procedure.Filed, error) bool) {
+		for after := ""; ; {
+			rows, err := r.titles(ctx, running(district, kind).and(where("cases.number > ?", after)), "cases.number", titleBatch)
+			if err != nil {
+				yield(procedure.Filed{}, err)
+				return
+			}
+			if !r.yieldTitled(ctx, rows, match, yield) || len(rows) < titleBatch {
+				return
+			}
+			after = rows[len(rows)-1].Number
+		}
+	}
+}
+
+// RejectedTitled implements procedure.TitledCases.
+func (r *Reader) RejectedTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+	return func(yield func(procedure.Filed, error) bool) {
+		rejected := where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))
+		rows, err := r.titles(ctx, rejected.and(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
+		if err != nil {
+			yield(procedure.Filed{}, err)
+			return
+		}
+		r.yieldTitled(ctx, rows, match, yield)
+	}
+}
+
+func (r *Reader) titles(ctx context.Context, which condition, order string, limit int) (rows []titleRow, err error) {
+	err = r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.member("title")).Joins("JOIN units ON units.code = cases.unit").
+		Where(which.sql, which.args...).Order(order).Limit(limit).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the titles of cases: %w", err)
+	}
+	return rows, nil
+}
+
+// yieldTitled yields the cases whose title matches, and reports whether the caller wants more.
+func (r *Reader) yieldTitled(ctx context.Context, rows []titleRow, match func(string) bool, yield func(procedure.Filed, error) bool) bool {
+	for _, row := range rows {
+		if !match(row.Title) {
+			continue
+		}
+		found, err := r.filed(ctx, "cases.number = ?", row.Number)
+		if err != nil {
+			yield(procedure.Filed{}, err)
+			return false
+		}
+		if len(found) > 0 && !yield(found[0], nil) {
+			return false
+		}
+	}
+	return true
+}

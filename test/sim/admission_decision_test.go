@@ -1,0 +1,132 @@
+package sim
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
+	"gongzhi/procedure"
+)
+
+// bringToDecision takes a filed admission to the joint meeting.
+func bringToDecision(c *Case) {
+	answerStage(c, "formal-review", procedure.Accept)
+	passWorkingDays(c.W, admissionHearingDays+1)
+	answerStage(c, "joint-review", procedure.Object)
+}
+
+func warningCodes(c *Case) (codes []string) {
+	for _, f := range c.Filing.Warnings {
+		codes = append(codes, f.Code)
+	}
+	return codes
+}
+
+func TestAdmissionFollowsTheDecision(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		publishSampleList(w)
+		c := fileSampleAdmission(w, false)
+		applied := admissionFormOf(c)
+		bringToDecision(c)
+		start, end := w.Today().AddDays(2), w.Today().AddDays(20) // much sooner than an applicant could ask for
+		decide := func(change Object) *Response {
+			return sendAnswer(c, "decision", procedure.AgreeIf, reply{opinion: "只在一个街道", form: wholeForm(c, change)})
+		}
+		require.True(t, decide(Object{"communities": []string{"0102"}}).Says("admission.not_heard"))
+		require.True(t, decide(Object{"content": "另一件事"}).Says("form.fixed"))
+		require.True(t, decide(Object{"start": start.AddDays(-9).String(), "end": start.AddDays(-3).String()}).Says("admission.expired"))
+		require.True(t, sendAnswer(c, "decision", procedure.Agree, reply{form: wholeForm(c, Object{"fen": 1})}).Says("form.unexpected"))
+
+		decide(Object{"communities": []string{"0201"}, "start": start.String(), "end": end.String(), "fen": 9_600_000}).Must()
+		answerStage(c, "publication", procedure.Publish)
+
+		require.EqualValues(t, 9_600_000, admissionFormOf(c).Fen)
+		var first admissionForm
+		require.NoError(t, json.Unmarshal(c.Filing.Versions[0].Form, &first))
+		require.Equal(t, applied, first, "the record keeps what was applied for")
+		require.Equal(t, start.String(), openTask(c, "funding").Day)
+		require.Contains(t, c.Notices[0].Text, end.Long())
+		require.Len(t, c.Copies, 1)
+		require.Equal(t, "0101", c.Copies[0].To.Unit)
+		require.NotContains(t, c.Notices[0].Text, c.Copies[0].To.UnitName)
+		var answer struct{ Title string }
+		w.Actor("0101", procedure.CommunityDirector).Get("/lists/" + DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
+		require.Equal(t, "没有对本社区准入", answer.Title)
+		answerStage(c, "funding", procedure.Paid)
+		require.Len(t, c.OpenTasks(), 1)
+		w.PlayOut()
+	})
+}
+
+func TestAdmissionKeepsTheWarningsForItsReviewers(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
+		form := sampleform.Override(admissionApplication(w, w.Today().AddDays(90)), Object{"demands": Object{"ledger": true}})
+		c := mustFile(clerk, "admission", form)
+		var page cases.CaseDetail
+		w.Actor(social, procedure.AdmissionOffice).Get("/cases/" + c.Number).Into(&page)
+		require.Equal(t, c.Filing.Warnings, page.Filing.Warnings)
+		require.Contains(t, warningCodes(c), "admission.demand")
+
+		answerStage(c, "formal-review", procedure.Supplement)
+		sendAnswer(c, "correction", procedure.Submit, reply{opinion: "已改", form: wholeForm(c, Object{"demands": Object{}, "fen": 0})}).Must()
+		bringToDecision(c)
+		sendAnswer(c, "decision", procedure.AgreeIf, reply{opinion: "须给经费", form: wholeForm(c, Object{"fen": 100})}).Must()
+		w.Observe()
+
+		require.Contains(t, warningCodes(c), "admission.unfunded")
+		require.NotContains(t, warningCodes(c), "admission.demand")
+		require.NotContains(t, warningCodes(c), "admission.running", "it does not resemble itself")
+	})
+}
+
+func TestAdmissionThatWasRejectedIsRecognised(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
+		form := sampleform.Override(admissionApplication(w, w.Today().AddDays(150)), Object{"title": "协助燃气安全入户宣传"})
+		file := func(change Object) (*Case, *Response) {
+			return w.File(clerk, "admission", sampleform.Override(form, change))
+		}
+		reject := func(c *Case) {
+			bringToDecision(c)
+			sendAnswer(c, "decision", procedure.Object, reply{opinion: "属部门自身职责。"}).Must()
+			w.Observe()
+		}
+		first := mustFile(clerk, "admission", form)
+		reject(first)
+		again := Object{"title": "协助 燃气安全入户宣传。", "new_facts": "经费已经落实"}
+
+		_, unchanged := file(nil)
+		require.True(t, unchanged.Says("admission.new_facts"), "%s", unchanged)
+		withdrawn, r := file(again)
+		r.Must()
+		withdrawn.Act(clerk, Object{"action": procedure.ActWithdraw, "opinion": "填错了"}).Must()
+		second, r := file(again)
+		r.Must()
+		require.Equal(t, first.Number, second.Form()["reapplies"])
+		require.Contains(t, fmt.Sprint(second.Filing.Warnings), "属部门自身职责")
+		_, beside := file(again)
+		require.True(t, beside.Says("admission.reapplies_again"), "%s", beside)
+
+		reject(second)
+		for _, change := range []Object{again, {"reapplies": second.Number, "new_facts": "又有变化"}} {
+			_, third := file(change)
+			require.True(t, third.Says("admission.reapplies_again"), "%s", third)
+		}
+		nextYear := Object{"start": w.Today().AddDays(520).String(), "end": w.Today().AddDays(540).String()}
+		for _, change := range []Object{{"title": "协助用电安全入户宣传"}, nextYear} {
+			other, r := file(change)
+			r.Must()
+			require.Nil(t, other.Form()["reapplies"])
+			require.Contains(t, warningCodes(other), "admission.rejected_alike")
+		}
+	})
+}

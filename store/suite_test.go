@@ -55,6 +55,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Start/Numbers":             testStartNumbers,
 		"Start/Idempotent":          testStartIdempotent,
 		"Start/Counter":             testStartCounter,
+		"Start/Rejected":            testRejectedTitled,
 		"Start/Reapply":             testStartReapply,
 		"Scope/Cases":               testScopeCases,
 		"Scope/Boxes":               testScopeBoxes,

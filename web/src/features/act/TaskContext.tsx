@@ -21,9 +21,10 @@ export function TaskRequest({ detail, task }: { detail: CaseDetail; task: Task }
   return (
     <section aria-label="请您办什么">
       <p className="asked-text">
-        请您{late ? "尽快" : when}
+        {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
         {task.does}。
       </p>
+      {task.expected && <p className="muted">这一步没有期限，预计 {shortDay(task.expected)}前办完。</p>}
       {late && (
         <p className="act-late">
           {task.left?.text.includes("超期") ? task.left.text : "已超期"}

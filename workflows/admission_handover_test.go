@@ -134,6 +134,20 @@ func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
 	require.Equal(t, "准入的范围不含石榴巷社区，不用承担这项工作", copies[0].Why)
 }
 
+func TestDecision_ASendBackOnAnAdvisersTaskIsNoAdmission(t *testing.T) {
+	c := trialHarness(t)
+	c.say("2026-09-07 10:00", "formal-review", office, procedure.Accept, "")
+	c.say("2026-09-16 10:00", "joint-review", member("XW-JW"), procedure.Object, "")
+	c.on("2026-09-17 10:00", "decision", "", handing(procedure.ActAddBefore, meeting, named(helper)), "")
+	sendBack := procedure.Command{Action: procedure.ActSendBack, Actor: ops, ReturnTo: "joint-review", Mode: procedure.Rerun}
+	c.on("2026-09-17 11:00", "decision", helper.Unit, sendBack, "")
+	c.order("2026-09-17 12:00", withdrawing(clerk), "")
+
+	require.Equal(t, procedure.Withdrawn, c.run(two(unchanged)).State)
+	require.Empty(t, c.openedAt("publication", ""))
+	require.Len(t, c.openedAt("joint-review", "XW-JW"), 2)
+}
+
 // The open tasks of a silent community and of a silent applicant go on in the next run as they were.
 func TestRollover_OpenHandoversGoOn(t *testing.T) {
 	c := trialHarness(t)

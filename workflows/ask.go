@@ -165,6 +165,7 @@ func (c Case) finishRound(r *round, a asking) *round {
 	}
 	if !r.replaced {
 		r.conclude()
+		c.honourSendBack(r)
 	}
 	if to := r.named(); to != nil && a.names != nil {
 		*a.names = to[0]
@@ -186,6 +187,14 @@ func (c Case) finishRound(r *round, a asking) *round {
 	}
 	c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", left)
 	return r
+}
+
+// honourSendBack makes a return the answer of a round in which an operator gave it on the task of an adviser (前加签). conclude skips advice.
+func (c Case) honourSendBack(r *round) {
+	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.answer == procedure.Return })
+	if i >= 0 && r.answer != procedure.Return && c.since("sent back from an adviser's task") {
+		r.answer, r.back, r.text = procedure.Return, r.tasks[i], procedure.Option{Answer: procedure.Return}.Word()
+	}
 }
 
 // mark records a step's name in the workflow history. Activities and timers look alike in every step: without the marker, a replay after steps were

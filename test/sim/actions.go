@@ -126,7 +126,7 @@ func (c *Case) remedy() bool {
 		case t.AllRecused && t.Holder.User == "" && !c.reassigned[t.ID]: // the screen asks for another person in the post
 			c.reassigned[t.ID] = true
 			w.Appoint(t.Holder.Unit, t.Holder.Role)
-		case c.reassigned[t.ID] || t.Holder == seat && t.Holder.User == "" && t.Added == "":
+		case w.isSilent(t.ID) || c.reassigned[t.ID] || t.Holder == seat && t.Holder.User == "" && t.Added == "":
 			continue
 		default:
 			c.reassigned[t.ID] = true

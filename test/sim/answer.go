@@ -17,7 +17,7 @@ func (c *Case) tryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	w := c.W
 	optional := c.stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
 	skip := optional && !w.Upset(8)
-	if skip && c.driver.Answer == nil || c.Case.Suspended != nil {
+	if skip && c.driver.Answer == nil || c.Case.Suspended != nil || w.isSilent(task.ID) {
 		return false
 	}
 	for _, by := range Shuffled(w, people) {

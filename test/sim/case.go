@@ -31,6 +31,9 @@ type Case struct {
 
 	signedTwice string          // the task whose holder has signed in another seat already
 	reassigned  map[string]bool // tasks that the operator has given away
+
+	drawnForSilence map[string]bool // tasks that have had their chance to stay unanswered
+	silentStages    map[string]bool // in which one did
 }
 
 // File files an application, which a clerk has sometimes prepared. It returns nil, and the response, when it is refused.
@@ -90,7 +93,7 @@ func (w *World) Observe() {
 		number := strings.TrimPrefix(id, "case:")
 		c := w.Case(number)
 		if c == nil {
-			c = &Case{W: w, Number: number, reassigned: map[string]bool{}}
+			c = &Case{W: w, Number: number, reassigned: map[string]bool{}, drawnForSilence: map[string]bool{}, silentStages: map[string]bool{}}
 			w.Cases = append(w.Cases, c)
 		}
 		if c.refresh() {

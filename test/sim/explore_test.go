@@ -17,17 +17,19 @@ import (
 )
 
 var (
-	forFlag   = flag.Duration("for", 0, "explore fresh seeds for so long")
-	seedsFlag = flag.Int("seeds", 0, "explore so many seeds")
-	fromFlag  = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
-	seedFlag  = flag.Uint64("seed", 0, "play one seed and print its steps")
-	modelFlag = flag.String("model", "", "play only these models, separated by commas")
-	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
-	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
+	forFlag    = flag.Duration("for", 0, "explore fresh seeds for so long")
+	seedsFlag  = flag.Int("seeds", 0, "explore so many seeds")
+	fromFlag   = flag.Uint64("from", 0, "the first seed to explore; 0: a random one")
+	seedFlag   = flag.Uint64("seed", 0, "play one seed and print its steps")
+	modelFlag  = flag.String("model", "", "play only these models, separated by commas")
+	lossFlag   = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
+	silentFlag = flag.Bool("silent", false, "explore only the seeds in which people stay silent")
+	countFlag  = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
 )
 
 // explore plays a seed, and with -losses plays it again. What that changes is a finding.
 func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
+	model.Silent = IsSilentSeed(seed)
 	undisturbed, err := onSQLite(ctx, seed, model)
 	if *lossFlag == 0 || err != nil || len(undisturbed.Violations) > 0 {
 		return undisturbed, err
@@ -52,6 +54,17 @@ func chosenModels(t *testing.T) []Model {
 	return models
 }
 
+// nthSeed returns the seed that is explored n seeds after the first.
+func nthSeed(first uint64, n int) uint64 {
+	if !*silentFlag {
+		return first + uint64(n)
+	}
+	for !IsSilentSeed(first) {
+		first++
+	}
+	return first + uint64(n)*silentSeedInterval
+}
+
 // exploreBatch plays n seeds, as many at once as there are cores. Results are in the order of their seeds, so that a report does not
 // depend on the machine.
 func exploreBatch(ctx context.Context, first uint64, n int, models []Model) ([]Result, error) {
@@ -59,7 +72,7 @@ func exploreBatch(ctx context.Context, first uint64, n int, models []Model) ([]R
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, runtime.GOMAXPROCS(0))
 	for i := range n {
-		seed := first + uint64(i)
+		seed := nthSeed(first, i)
 		slots <- struct{}{}
 		wg.Go(func() {
 			results[i], errs[i] = explore(ctx, seed, ModelFor(seed, models))
@@ -95,7 +108,7 @@ func TestExplore(t *testing.T) {
 		if count > 0 {
 			n = min(n, count-report.Seeds)
 		}
-		results, err := exploreBatch(t.Context(), first+uint64(report.Seeds), n, models)
+		results, err := exploreBatch(t.Context(), nthSeed(first, report.Seeds), n, models)
 		require.NoError(t, err)
 		for _, r := range results {
 			known := len(report.Findings)

@@ -19,6 +19,8 @@ type Model struct {
 	MaxCalmSteps int
 	// Losses is after how many of 100 steps the engine loses its data.
 	Losses int
+	// Silent makes people stay silent at random tasks.
+	Silent bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
 	// Drive is called once for each case, when it is first seen. It may be nil.

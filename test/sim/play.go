@@ -35,9 +35,12 @@ func (w *World) PlayOut() {
 // maxCalmRounds bounds the steps of any kind in a calm world, so that a remedy that never helps is reported as a dead end.
 const maxCalmRounds = 5000
 
-// playUntilClosed plays until no case is open. The world becomes calm after so many steps.
+// playUntilClosed plays until no case is open. The world becomes calm after so many steps, and is calm during a silence.
 func (w *World) playUntilClosed(upsetSteps int) {
 	for n := 0; ; n++ {
+		if w.silence != nil {
+			w.silence.follow()
+		}
 		open := slices.DeleteFunc(slices.Clone(w.Cases), func(c *Case) bool { return !c.Open() })
 		if len(open) == 0 {
 			return
@@ -45,7 +48,7 @@ func (w *World) playUntilClosed(upsetSteps int) {
 		if n > upsetSteps+maxCalmRounds {
 			open[0].deadEnd()
 		}
-		w.Calm = n >= upsetSteps
+		w.Calm = n >= upsetSteps || w.silence != nil
 		w.mayLoseEngine()
 		w.step(open)
 	}
@@ -62,6 +65,7 @@ func (w *World) step(open []*Case) {
 	if open = slices.DeleteFunc(open, func(c *Case) bool { return !c.Open() }); len(open) == 0 {
 		return
 	}
+	w.drawSilence(open)
 	switch {
 	case w.Upset(2):
 		w.changeStaff(Pick(w, open))
@@ -108,9 +112,14 @@ func (w *World) wait(open []*Case) {
 		return
 	}
 	next, timed := w.engine.NextTimer()
+	wake, silent := w.silence.wakeAt()
+	if silent && (!timed || wake.Before(next)) {
+		next = wake
+		timed = true
+	}
 	for _, c := range open {
 		due := slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return !c.stage(t.Stage).Optional })
-		if c.idle++; !w.Calm || timed && !due {
+		if c.idle++; !w.Calm || silent || timed && !due {
 			c.idle = 0
 		}
 		if c.idle > maxIdle {
@@ -122,7 +131,7 @@ func (w *World) wait(open []*Case) {
 		next = w.Today().AddDays(1).Start()
 	case w.Upset(25): // on the last day, or somewhere in between
 		short := Pick(w, []time.Duration{time.Hour, 12 * time.Hour, time.Duration(w.Rand.Int64N(int64(max(next.Sub(w.Now()), 1))))})
-		w.Advance(next.Add(-short))
+		w.Advance(next.Add(-short.Truncate(time.Second)))
 		return
 	}
 	if hour := next.In(calendar.Zone).Hour(); hour < 8 { // nobody works at night
@@ -136,7 +145,7 @@ func (w *World) wait(open []*Case) {
 
 // countStep holds the bound on the answers that a case takes in a calm world.
 func (c *Case) countStep() {
-	if !c.W.Calm {
+	if !c.W.Calm || c.W.silence != nil && !c.W.silence.ended {
 		return
 	}
 	if c.calmSteps++; c.calmSteps > cmp.Or(c.model.MaxCalmSteps, 200) {

@@ -49,6 +49,8 @@ type World struct {
 	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.
 	losses *rand.Rand
 	lost   int
+	// silence is the task that nobody answers at present; nil: there is none.
+	silence *silence
 }
 
 // Violation is a broken invariant.
@@ -134,6 +136,9 @@ const cacheAge = 3 * time.Second
 
 // Advance lets time pass. Timers fire, and the invariants are checked.
 func (w *World) Advance(to time.Time) {
+	if w.silence != nil {
+		w.silence.passTime(to)
+	}
 	w.advance(to)
 	w.Observe()
 }

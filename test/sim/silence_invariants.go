@@ -1,0 +1,246 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/server/notifyapi"
+	"gongzhi/server/opsapi"
+)
+
+// The bounds of a silence, in working days.
+const (
+	// undatedDays after its opening is the last day of a task that shows neither a deadline nor an expected day.
+	undatedDays = 10
+	// maxExpectedDays after its opening is the last day of a task that shows a later expected day.
+	maxExpectedDays = 60
+	// toldWithinDays after the last day another person has heard of the task. A weekly message may take so long.
+	toldWithinDays = 6
+)
+
+// lastDayOf returns the day by which a task should be answered.
+func (c *Case) lastDayOf(t cases.TaskView) calendar.Date {
+	if t.Due != nil {
+		return calendar.DateOf(t.Due.Add(c.postponement(t) - time.Nanosecond))
+	}
+	opened := calendar.DateOf(t.OpenedAt)
+	expected, err := calendar.ParseDate(t.Expected)
+	if err != nil {
+		return addWorkingDays(opened, undatedDays)
+	}
+	latest := addWorkingDays(opened, maxExpectedDays)
+	if expected.After(latest) {
+		return latest
+	}
+	return expected
+}
+
+// postponement returns how much later than its deadline a task ends by silence: as long as its case has been suspended.
+func (c *Case) postponement(t cases.TaskView) (total time.Duration) {
+	if c.stage(t.Stage).Silence != procedure.Noted {
+		return 0
+	}
+	var suspended time.Time
+	for _, e := range c.Events {
+		switch {
+		case e.Type == procedure.CaseSuspended:
+			suspended = laterTime(e.At, t.OpenedAt)
+		case e.Type == procedure.CaseContinued && e.At.After(suspended):
+			total += e.At.Sub(suspended)
+		}
+	}
+	return total
+}
+
+// runPeriodicWork runs what the program runs every minute: the detectors that do not ask the engine, the digests, and the delivery of messages.
+func (w *World) runPeriodicWork() {
+	ctx := context.Background()
+	sweep := ops.Sweep{
+		Detectors: slices.DeleteFunc(slices.Clone(w.program.Detectors), func(d ops.Detector) bool { return d.Kind().OfMachine() }),
+		Store:     w.program.Store,
+		Now:       func(context.Context) (time.Time, error) { return w.Now(), nil },
+		Watch:     w.Now,
+		Logger:    slog.New(errorLog{w}),
+	}
+	if err := errors.Join(sweep.Run(ctx), w.program.Remind(ctx)); err != nil {
+		w.Fatalf("periodic.failed", "", "%v", err)
+	}
+}
+
+// isListed reports whether 运行监控 has a row for the task.
+func (s *silence) isListed() bool {
+	operator := s.c.W.Operator
+	var list record.Page[opsapi.IncidentView]
+	operator.Get("/incidents?limit=200&case=" + s.c.Number).Into(&list)
+	isTask := func(a ops.Affected) bool { return a.Task == s.task }
+	return slices.ContainsFunc(list.Items, func(row opsapi.IncidentView) bool {
+		if slices.ContainsFunc(row.Cases, isTask) {
+			return true
+		}
+		var page opsapi.IncidentPage // the list shows only the first tasks of a row
+		operator.Get("/incidents/" + row.ID + "?limit=200").Into(&page)
+		return slices.ContainsFunc(page.Cases.Items, isTask)
+	})
+}
+
+// checkListed checks that 运行监控 lists the task on every working day after its last day.
+func (s *silence) checkListed() {
+	if !s.isListed() {
+		s.failf("unlisted", "运行监控 does not list it on %s", s.c.W.Today())
+	}
+}
+
+// readMessages returns the latest messages of a person, and checks what holds for all of them.
+func (w *World) readMessages(a *Actor) []notifyapi.MessageView {
+	var page record.Page[notifyapi.MessageView]
+	a.Get("/me/messages?limit=50").Into(&page)
+	digests := map[calendar.Date]int{}
+	for _, m := range page.Items {
+		if m.Kind == notify.Digest {
+			digests[calendar.DateOf(m.At)]++
+		}
+		if digests[calendar.DateOf(m.At)] > 1 {
+			w.Failf("silence.digests", "", "%s gets a second daily digest on %s", a.name, calendar.DateOf(m.At))
+		}
+		for _, task := range remindedTasks(m) {
+			w.checkOpenAt(task, a, m)
+		}
+	}
+	return page.Items
+}
+
+// remindedTasks returns the tasks of which a message says that they are still to be done.
+func remindedTasks(m notifyapi.MessageView) []string {
+	switch m.Kind {
+	case notify.Early, notify.Yellow, notify.Due, notify.Red, notify.Escalated, notify.Urged, notify.Delayed:
+		return append([]string{m.Task}, m.Tasks...)
+	}
+	return m.Tasks
+}
+
+// checkOpenAt checks that a task had not closed when somebody was reminded of it.
+func (w *World) checkOpenAt(task string, to *Actor, m notifyapi.MessageView) {
+	for _, c := range w.Cases {
+		i := slices.IndexFunc(c.Tasks, func(t cases.TaskView) bool { return t.ID == task })
+		if i < 0 || c.Tasks[i].ClosedAt == nil {
+			continue
+		}
+		t := c.Tasks[i]
+		lapsed := t.WhyClosed == procedure.WhySilent && simultaneous(m.At, *t.ClosedAt)
+		if lapsed || m.At.After(*t.ClosedAt) {
+			c.Failf("silence.closed-task", "%s %s closes at %s, and %s gets %q at %s: %s",
+				t.Stage, t.ID, formatMoment(*t.ClosedAt), to.name, m.Kind, formatMoment(m.At), m.Subject)
+		}
+	}
+}
+
+// remindersOf returns the messages that remind a person of the task.
+func (s *silence) remindersOf(a *Actor) []notifyapi.MessageView {
+	return slices.DeleteFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool { return !slices.Contains(remindedTasks(m), s.task) })
+}
+
+// mayWork reports whether a holder may answer the task or hand it on. One who is recused may not.
+func (s *silence) mayWork(a *Actor) bool {
+	var page cases.TaskDetail
+	if r := a.Get("/tasks/" + s.task); r.OK() {
+		r.Into(&page)
+	}
+	return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool {
+		return o.Allowed && (o.Action == procedure.ActAnswer || o.Action == procedure.ActDelegate) || o.First != nil
+	})
+}
+
+// checkReminded checks that everybody who can work on the task was reminded of it today.
+func (s *silence) checkReminded() {
+	w := s.c.W
+	for _, a := range s.reminded {
+		today := func(m notifyapi.MessageView) bool { return calendar.DateOf(m.At) == w.Today() }
+		if !slices.ContainsFunc(s.remindersOf(a), today) {
+			s.failf("unreminded", "%s is not reminded on %s", a.name, w.Today())
+		}
+	}
+}
+
+// checkCard checks that a task without a deadline has no red card, on its page or in a message.
+func (s *silence) checkCard() {
+	var page cases.TaskDetail
+	s.c.W.Auditor.Get("/tasks/" + s.task).Into(&page)
+	if page.Task.Due != nil {
+		return
+	}
+	red := page.Task.Card == procedure.CardRed
+	for _, a := range s.reminded {
+		red = red || slices.ContainsFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool { return m.Kind == notify.Red })
+	}
+	if red {
+		s.failf("red-card", "it has a red card and no deadline")
+	}
+}
+
+// checkAnotherTold checks that somebody who does not hold the task has a message about it, and can do something about it.
+func (s *silence) checkAnotherTold() {
+	w := s.c.W
+	seen := map[string]bool{}
+	for _, a := range s.holders() {
+		seen[a.User] = true
+	}
+	var powerless []string
+	for _, a := range Shuffled(w, w.Actors) {
+		if seen[a.User] {
+			continue
+		}
+		seen[a.User] = true
+		if len(s.remindersOf(a)) == 0 {
+			continue
+		}
+		if len(s.remediesOf(a)) > 0 {
+			s.told = a
+			return
+		}
+		powerless = append(powerless, a.name)
+	}
+	if len(powerless) > 0 {
+		s.failf("powerless", "%v are told, and can neither urge nor reassign it", powerless)
+		return
+	}
+	s.failf("untold", "nobody else has heard of it by %s", w.Today())
+}
+
+// remediesOf returns the actions with which a person who opens the case can move the task: 催办 and 改派.
+func (s *silence) remediesOf(a *Actor) []cases.ActionView {
+	r := a.Get("/cases/" + s.c.Number)
+	if !r.OK() {
+		return nil
+	}
+	var page cases.CaseDetail
+	r.Into(&page)
+	return slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
+		return o.Task != s.task || !o.Allowed || o.Action != procedure.ActUrge && o.Action != procedure.ActTransfer
+	})
+}
+
+// checkForgotten checks, on the working day after the task has closed, that it is not listed and that nobody is reminded of it.
+func (s *silence) checkForgotten() {
+	w := s.c.W
+	if s.c.task(s.task).ClosedAt == nil { // its answer was taken back
+		return
+	}
+	if s.isListed() {
+		s.failf("still-listed", "it is closed, and 运行监控 lists it")
+	}
+	for _, a := range s.holders() {
+		w.readMessages(a)
+	}
+	if slices.Contains(w.Actors, s.told) {
+		w.readMessages(s.told)
+	}
+}

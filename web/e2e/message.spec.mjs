@@ -94,3 +94,30 @@ test("a wide screen gets the page of the case, with the task open", () =>
     await follow(page, "office.qian", await play.file());
     await page.locator(".ant-drawer .answer").first().waitFor();
   }));
+
+test("the joint meeting sees the burden on a phone, and sets the scope of a conditional admission", () =>
+  visit("phone", async (page) => {
+    const number = await play.file({ communities: ["0101"], payer: "社区自筹", demands: { ledger: true, appraisal: true } });
+    await play.answer("office.qian", number, "formal-review", "accept");
+    await play.answer("jd01.jin", number, "street-hearing", "agree");
+    await play.answer("sq0101.tao", number, "community-hearing", "object", { opinion: "现有人手无法承担。" });
+    await play.answer("jw.cao", number, "joint-review", "object", { opinion: "不得考核排名。" });
+    await follow(page, "lxh.zhao", number);
+    await page.getByText("要求社区考核排名属于加重负担").waitFor();
+    assert.match(await page.locator(".brief").innerText(), /社区自筹[\s\S]*另建台账、考核排名/);
+    await page.getByText("现有人手无法承担。").waitFor();
+    await shot(page, "message-burden");
+
+    await page.locator(".answer", { hasText: "附条件准入" }).click();
+    await page.getByRole("link", { name: "打开完整页面" }).click();
+    await page.locator(".ant-drawer #f_payer").fill("区统计局");
+    await page.locator("#f_fen").fill("12000");
+    await page.getByRole("button", { name: "同意，但经费须先行到位。" }).click();
+    await page.getByText("每社区 12,000").waitFor();
+    await page.locator("#f_fen").scrollIntoViewIfNeeded();
+    await shot(page, "message-conditions");
+    await page.locator(".act [type=submit]").click();
+    await page.getByText("已办理：附条件准入").waitFor();
+    const { filing } = await play.ask("lxh.zhao", "GET", `/cases/${number}`);
+    assert.deepEqual([filing.form.fen, filing.form.payer, filing.versions[0].form.fen], [1_200_000, "区统计局", 960_000]);
+  }));

@@ -78,6 +78,8 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   });
   // The fields of a defined stage can be filled in before its answer is chosen.
   const corrects = chosen ? (chosen.needs.form ?? false) : defined && offers.some(takesForm);
+  // Whoever decides keeps the case in view, also with an answer that opens the form.
+  const decides = !defined && formIsOptional(offers);
   const correction = useCorrection(detail, task, corrects);
   const opens = chosen?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
@@ -92,7 +94,8 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
 
   // An assistant's text is the user's only once it is changed.
   const own = opinion === written?.opinion && chosen?.answer === prepared?.content.answer ? "" : opinion;
-  useEffect(() => memory.keep(own, files, chosen?.answer), [own, files, chosen, memory]);
+  const keepsChoice = decides && corrects; // the task page hands such an answer over to the console
+  useEffect(() => memory.keep(own, files, chosen?.answer, keepsChoice), [own, files, chosen, keepsChoice, memory]);
   const needs = chosen?.needs;
   const missing = useMemo(
     () =>
@@ -145,8 +148,6 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const isAnswer = offers[0]?.action === "answer";
   const stage = detail.tasks.find((t) => t.id === offers[0]?.task)?.stage;
   const facts = isAnswer && defined;
-  // Whoever decides keeps the case in view, also with an answer that opens the form.
-  const decides = !defined && formIsOptional(offers);
   const informs = facts || (isAnswer && (!corrects || decides));
   const form = corrects && (
     <Suspense fallback={<p className="muted">正在打开申请表…</p>}>

@@ -25,8 +25,8 @@ export function opinionDraft(name: string) {
   const textKey = `${prefix}${name}`;
   const filesKey = `${prefix}files:${name}`;
   const answerKey = `${prefix}answer:${name}`;
-  const keep = (text: string, files: Attachment[], answer = "") => {
-    store(answerKey, text || files.length > 0 ? answer : "");
+  const keep = (text: string, files: Attachment[], answer = "", begun = false) => {
+    store(answerKey, begun || text || files.length > 0 ? answer : "");
     store(textKey, text);
     store(filesKey, files.length > 0 ? JSON.stringify(files) : "");
   };

@@ -61,8 +61,7 @@ func (v *recount) readBallot(index int64, b ballotLeaf) {
 	if b.rule != v.head.Rule.ID {
 		v.fail(ballotRule, "第 %d 号按规则 %q", index, b.rule)
 	}
-	// No ballot counts from the close on.
-	if b.at.Before(v.head.Opens) || !b.at.Before(v.head.Closes) {
+	if !v.head.inWindow(index, b.at, b.channel) {
 		v.fail(ballotWindow, "第 %d 号的时间是 %s", index, show(b.at))
 	}
 	choice := map[string]byte{"yes": 'y', "no": 'n', "abstain": 'a'}[b.choice]

@@ -85,6 +85,9 @@ func (v *recount) finishCheckpoints() {
 		v.fail(pointFinal, "最后一个检查点签到第 %d 条，账本有 %d 条", max(last.size, 0), size)
 	}
 	all = append(all, v.published()...)
+	for _, p := range all {
+		v.checkLatePoint(p.point, p.name)
+	}
 	v.checkRoots(all)
 }
 
@@ -222,6 +225,7 @@ func (v *recount) finish() {
 		v.finishRoll()
 	}
 	v.finishClose()
+	v.finishLate()
 	v.finishResult()
 	v.finishCheckpoints()
 	v.finishSeal()
@@ -230,8 +234,11 @@ func (v *recount) finish() {
 func (v *recount) report() Report {
 	h := v.head
 	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
-		Checks: v.made(h.Format), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
-		AreasWithheld: h.AreasWithheld}
+		Checks: v.made(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
+		AreasWithheld: h.AreasWithheld, SetAside: h.SetAside}
+	if h.Late != nil {
+		r.Late = h.Late.Ballots
+	}
 	for i, o := range v.tests {
 		t := h.Rule.Tests[i]
 		r.Tests = append(r.Tests, Result{Key: o.Key, Measure: t.Measure, Part: t.Part, Whole: t.Whole, Num: t.Ratio.Num, Den: t.Ratio.Den,

@@ -60,6 +60,7 @@ const (
 	ballotChoice     = "ballot.choice"
 	ballotChannel    = "ballot.channel"
 	ballotWindow     = "ballot.window"
+	ballotLate       = "ballot.late"
 	closeOnce        = "close.once"
 	closeLast        = "close.last"
 	closeTime        = "close.time"
@@ -116,6 +117,7 @@ func allChecks() []Check {
 		{Code: ballotChoice, Title: "每张票是同意、不同意或弃权"},
 		{Code: ballotChannel, Title: "每张票来自网上、纸质或入户"},
 		{Code: ballotWindow, Title: "每张票都在表决时段之内"},
+		{Code: ballotLate, Title: "截止后录入的票，标记与账本、检查点相符"},
 		{Code: closeOnce, Title: "截止记录有且只有一条"},
 		{Code: closeLast, Title: "截止记录是最后一条，其后没有票"},
 		{Code: closeTime, Title: "到了截止时间才截止"},
@@ -151,11 +153,14 @@ var (
 		ballotChannel, ballotWindow, pointPace}
 )
 
-// made are the checks that an export of a format knows.
-func (c *checks) made(format string) []Check {
+// made are the checks that apply to an export.
+func (c *checks) made(h header) []Check {
 	others := onlySealed
-	if isSealed(format) {
+	if isSealed(h.Format) {
 		others = onlyOpen
+	}
+	if h.Late == nil {
+		others = append(slices.Clip(others), ballotLate)
 	}
 	return slices.DeleteFunc(c.list, func(check Check) bool { return slices.Contains(others, check.Code) })
 }

@@ -81,6 +81,12 @@ type header struct {
 		Root    string    `json:"root"`
 	} `json:"result"`
 	AreasWithheld bool `json:"areas_withheld"`
+	// Late marks the ballots that were entered after the close: see late.go.
+	Late *struct {
+		From    int64 `json:"from"`
+		Ballots int64 `json:"ballots"`
+	} `json:"late"`
+	SetAside int64 `json:"set_aside"`
 }
 
 // test is one test of the rule: part reaches num/den of whole in the measure, or exceeds it if strict.

@@ -134,6 +134,8 @@ func (v *recount) finishOwn() {
 			v.fail(ownBallot, "%s是表决 %s 的", name, r.Number)
 		case r.Index >= int64(len(v.leaves)) || v.leaves[r.Index] != r.leaf:
 			v.fail(ownBallot, "%s：账本第 %d 条不是这张票", name, r.Index+1)
+		case !v.head.inWindow(r.Index, r.At, r.Channel):
+			v.fail(ownBallot, "%s：录入的时间 %s 与表决时段、截止后录入的标记不符", name, show(r.At))
 		case !listed:
 			v.fail(ownBallot, "%s：名单上没有这张票。后来改过票的，请用最后一张回执", name)
 		case v.sealed.areas[place] != r.Weight.Area:

@@ -44,6 +44,10 @@ type Report struct {
 	Print string `json:"fingerprint"`
 	// AreasWithheld means that the export lacks the area of each choice: they are 0 in Totals, and Outcome rests on the tests marked Withheld.
 	AreasWithheld bool `json:"areas_withheld,omitempty"`
+	// Late is how many ballots the export marks as received in time and entered after the close. SetAside is how many paper ballots
+	// it says were not counted; they are not in the ledger.
+	Late     int64 `json:"late,omitempty"`
+	SetAside int64 `json:"set_aside,omitempty"`
 }
 
 // Result is one test of the rule, recomputed.

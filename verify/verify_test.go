@@ -173,6 +173,10 @@ func TestEveryCheckFails(t *testing.T) {
 		{"perhaps", []string{ballotChoice}, tamper{start: func(w *world) { w.ballots[47].choice = "perhaps" }}, nil},
 		{"by fax", []string{ballotChannel}, first(func(b *ballotLeaf) { b.channel = "fax" }), nil},
 		{"at the close", []string{ballotWindow}, tamper{start: func(w *world) { w.ballots[47].at = closes }}, nil},
+		{"a web ballot marked as late", []string{ballotWindow}, enteredLate("web", 47, 1), nil},
+		{"a timely ballot marked as late", []string{ballotWindow}, enteredLate("paper", 46, 2), nil},
+		{"fewer late ballots than the ledger has", []string{ballotLate}, enteredLate("paper", 47, 0), nil},
+		{"late ballots that were signed before the close", []string{ballotLate, ballotWindow}, enteredLate("paper", 0, 48), nil},
 		{"before the opening", []string{ballotWindow}, tamper{start: func(w *world) { w.ballots[0].at = opens.Add(-time.Microsecond) }}, nil},
 		{"never closed", []string{closeOnce}, tamper{closing: func(w *world) { w.closing = nil }}, nil},
 		{"closed twice", []string{closeOnce, closeLast}, tamper{leaves: func(w *world) {
@@ -263,6 +267,23 @@ func TestEveryCheckFails(t *testing.T) {
 	for _, c := range allChecks() { // internal/features/polls/ballot, which can seal ballots, tests the others
 		require.True(t, tested[c.Code] || slices.Contains(onlySealed, c.Code), "no test makes %s fail", c.Code)
 	}
+}
+
+// enteredLate has the last ballot entered at the close, and the header mark some ballots from an index on.
+func enteredLate(channel string, from, ballots int64) tamper {
+	return tamper{
+		start:  func(w *world) { w.ballots[47].at, w.ballots[47].channel = closes, channel },
+		points: func(w *world) { w.points = slices.DeleteFunc(w.points, func(p checkpointLine) bool { return p.Size == 48 }) },
+		header: func(w *world) { w.head["late"] = map[string]int64{"from": from, "ballots": ballots} },
+	}
+}
+
+func TestMarkedPaperBallotsCountAfterTheClose(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, enteredLate("paper", 47, 1))
+	r := check(t, w, Known{Key: w.key})
+	require.True(t, r.OK(), "%+v", r.Checks)
+	require.EqualValues(t, 1, r.Late)
 }
 
 func insertLeaf(w *world, text string) {

@@ -252,6 +252,9 @@ func printCount(out io.Writer, r verify.Report) {
 	}
 	fmt.Fprintf(out, "\n%s\n规则：%s；计票单位：%s\n清册核对码：%s（含姓名的清册不公开，请与公告对照）\n签名公钥：%s\n", r.Question, r.Rule, r.Counting, r.Print, r.Key)
 	fmt.Fprintf(out, "清册 %s，收到 %d 张票（含改票）\n", weight(r.Totals.All), r.Ballots)
+	if r.Late > 0 || r.SetAside > 0 {
+		fmt.Fprintf(out, "据文件所记，截止前收到、截止后录入的 %d 张，写明原因没有计入的纸质票 %d 张\n", r.Late, r.SetAside)
+	}
 	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n", weight(r.Totals.Yes), weight(r.Totals.No), weight(r.Totals.Abstain))
 	for _, t := range r.Tests {
 		fmt.Fprintf(out, "  %s %s\n", marks[met(t)], testLine(t))

@@ -1,0 +1,37 @@
+package verify
+
+import "time"
+
+// Paper and door ballots that were received in time may be entered after the close. The ledger is in the order of entry, so they are its
+// last ballots; the header gives the index of the first and their number. No file can prove when a paper was received: the marks tell the
+// reader how many ballots rest on the word of those who entered and witnessed them.
+
+// markedLate reports whether the header marks a ballot as entered after the close.
+func (h header) markedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
+
+// inWindow reports whether a ballot's time and channel agree with the window and with its mark.
+func (h header) inWindow(index int64, at time.Time, channel string) bool {
+	if h.markedLate(index) {
+		return channel != "web" && !at.Before(h.Closes)
+	}
+	return !at.Before(h.Opens) && at.Before(h.Closes)
+}
+
+// finishLate checks that the marks cover exactly the end of the ledger.
+func (v *recount) finishLate() {
+	late := v.head.Late
+	if late == nil {
+		return
+	}
+	v.begin(ballotLate)
+	if late.From < 0 || late.Ballots <= 0 || late.Ballots != v.ballots-late.From {
+		v.fail(ballotLate, "文件头写从第 %d 号起有 %d 张，账本共有 %d 张票", late.From, late.Ballots, v.ballots)
+	}
+}
+
+// checkLatePoint checks that no marked ballot was in the ledger before the close.
+func (v *recount) checkLatePoint(p point, name string) {
+	if v.head.markedLate(p.size-1) && p.at.Before(v.head.Closes) {
+		v.fail(ballotLate, "%s在截止以前已经签到第 %d 条", name, p.size)
+	}
+}

@@ -15,8 +15,8 @@ type Housekeeping struct {
 	Engine    Engine
 	Leftovers Leftovers
 	Opinions  Opinions
-	// TermReminders and ContractReminders come from the modules of elections and purchases; nil: the program lacks the module.
-	TermReminders, ContractReminders func(context.Context) error
+	// The reminders come from the modules of elections, purchases and polls; nil: the program lacks the module.
+	TermReminders, ContractReminders, PollReminders func(context.Context) error
 	// Scheduled files the cases of definitions that start on a schedule; optional.
 	Scheduled func(context.Context) error
 	Now       func() time.Time // engine time
@@ -134,4 +134,12 @@ func (r *Housekeeping) RemindContracts(ctx context.Context) error {
 		return nil
 	}
 	return r.ContractReminders(ctx)
+}
+
+// RemindPolls tells organisers about turnout, and asks for the second entry of paper ballots.
+func (r *Housekeeping) RemindPolls(ctx context.Context) error {
+	if r.PollReminders == nil {
+		return nil
+	}
+	return r.PollReminders(ctx)
 }

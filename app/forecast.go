@@ -70,6 +70,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {
 		return out, err
 	}
+	c.Days = poll.Days
 	if poll.Result != nil {
 		c.Tally = new(poll.PublicResult().Tally())
 	}

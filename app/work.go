@@ -99,7 +99,8 @@ func (c *services) housekeeping(eng *engine.Engine) *activities.Housekeeping {
 	s, k := c.store, c.caseClock
 	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow, Clock: k.Mapping,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
-		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind}
+		TermReminders: c.feature(catalog.Elections).Remind, ContractReminders: c.feature(catalog.Purchases).Remind,
+		PollReminders: c.feature(catalog.Polls).Remind}
 }
 
 // Pollers is how many workflow tasks of cases a worker polls for at once. With few, thousands of deadlines on one morning build a backlog: a

@@ -128,6 +128,8 @@ const (
 	CalendarSignal = "calendar"
 	// RollSignal tells a vote that a new version of its roll was imported. If the roll is on display, the display restarts.
 	RollSignal = "roll"
+	// SheetSignal tells a vote who is to make the second entry of its paper ballots. It carries a Holder, which is zero if none waits.
+	SheetSignal = "sheets"
 )
 
 // CalendarNews is the payload of CalendarSignal. Earlier releases sent only the year, as a number; Version is empty then.

@@ -16,6 +16,9 @@ const Polls = "polls"
 // VotingClock is the period in which people vote.
 const VotingClock = "voting"
 
+// SecondEntryStage is the stage in which a second person enters the paper ballots that were entered once.
+const SecondEntryStage = "second-entry"
+
 // Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as ballot.Ready does.
 type Precondition string
 
@@ -25,6 +28,7 @@ const (
 	OnShownRoll  Precondition = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
 	OnResult     Precondition = "result"     // the result of an official platform, entered by two people
 	OnObjections Precondition = "objections" // every objection to the result is answered
+	OnSheets     Precondition = "sheets"     // no paper ballot waits for its second entry
 )
 
 // RollHead is the summary of a roll in its notice. The list itself is posted beside the notice.
@@ -39,6 +43,13 @@ type RollHead struct {
 type Schedule struct {
 	Notice calendar.Period `json:"notice"`
 	Voting calendar.Period `json:"voting,omitzero"` // zero where the vote is held on an official platform
+	Days   VotingDays      `json:"days,omitzero"`   // if set, they replace Voting
+}
+
+// VotingDays are the first and the last day of voting, as the organiser has chosen them.
+type VotingDays struct {
+	First calendar.Date `json:"first"`
+	Last  calendar.Date `json:"last"`
 }
 
 // Dates are the days that the notice of a vote names. They are fixed when it is published: letters and ballot sheets repeat them.
@@ -58,6 +69,9 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	if s.Voting.N == 0 {
 		return d, nil
 	}
+	if s.Days != (VotingDays{}) {
+		return s.Days.after(notice), nil
+	}
 	voting, err := cal.Deadline(notice.Due, calendar.Within(s.Voting), nil)
 	if err != nil {
 		return Dates{}, fmt.Errorf("the days of the vote: %w", err)
@@ -65,6 +79,19 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	voting.Ledger = nil
 	d.Voting = &voting
 	return d, nil
+}
+
+// after returns the dates of a vote on the chosen days. The notice stays up until voting begins. If the days begin within the notice's
+// minimum period, because it is published later than planned, both move by the same number of days.
+func (v VotingDays) after(notice calendar.Deadline) Dates {
+	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
+		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: notice.CalendarVersion}
+	}
+	delay := v.First.DaysUntil(notice.Day.AddDays(1))
+	if delay < 0 {
+		notice = endOf(notice.Anchor, v.First.AddDays(-1))
+	}
+	return Dates{Notice: notice, Voting: new(endOf(notice.Due, v.Last.AddDays(max(delay, 0))))}
 }
 
 // Extended returns the deadline of a vote extended by some days, counted from its last day as its notice says.
@@ -86,9 +113,10 @@ type Announcer interface {
 type NoticeInputs struct {
 	Now      time.Time
 	Calendar *calendar.Calendar
-	Roll     *RollHead // the newest; nil: there is none
-	Tally    string    // of a vote that was counted
-	Counted  Counted   // the same, of an election or a recall
-	Signed   string    // who has signed the last notice of the case; empty: it has none
+	Roll     *RollHead  // the newest; nil: there is none
+	Days     VotingDays // of a vote; zero: its organiser has chosen none
+	Tally    string     // of a vote that was counted
+	Counted  Counted    // the same, of an election or a recall
+	Signed   string     // who has signed the last notice of the case; empty: it has none
 	Figures  map[string]int64
 }

@@ -22,6 +22,8 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	}
 	c := consentCase{openCase(ctx, consent.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), facts, new(int)}
 	workflow.Go(ctx, c.receiveRoll)
+	second := new(secondEntry)
+	workflow.Go(ctx, func(ctx workflow.Context) { c.receiveSheets(ctx, second) })
 	c.OnAbort(procedure.Cleanup{Poll: true})
 	c.writeActivity("登记表决", pollActivities.PreparePoll, nil, c.terms())
 
@@ -37,15 +39,14 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	c.Forbid() // from the notice on nobody takes the question back
 	dates := c.announce()
 
-	if c.matter.Platform == "" {
-		c.Vote(voting{
-			span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: window, segment: consent.Count.Segment,
-			extension: c.matter.Extension, dates: dates, signed: facts.Host,
-		})
-	} else {
+	var counted *ballot.Tally
+	if c.matter.Platform != "" {
 		c.by(consent.Certify, c.needs(resultChecked, nil))
+	} else if entering := c.Vote(c.voting(dates)); entering {
+		counted = c.countEntered()
 	}
-	result := c.settleResult()
+	second.end()
+	result := c.settleResult(counted)
 	c.Report(procedure.VoteResult{All: result.All, Cast: result.Cast, Agreed: result.Agreed, Text: result.Text})
 	if !result.Passed {
 		return c.notPassed(result)
@@ -70,7 +71,18 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	return c.carryOut()
 }
 
-var window = procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
+// voting returns the settings of the vote. dates are those of its notice.
+func (c consentCase) voting(dates *procedure.Dates) voting {
+	basis := procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
+	if dates != nil && dates.Voting.Rule.Period.N == 0 {
+		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
+	}
+	return voting{
+		span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: basis, segment: consent.Count.Segment,
+		extension: c.matter.Extension, dates: dates, signed: c.matter.Host,
+		entryDays: int(c.filing.Figures[consent.CountingPeriod]), lateEntry: c.matter.EntryDays > 0,
+	}
+}
 
 type consentCase struct {
 	Case
@@ -98,6 +110,11 @@ func (c consentCase) needs(change string, shown *time.Time) Option {
 	if !c.since(change) {
 		return Provided(nil)
 	}
+	return whenReady(shown)
+}
+
+// whenReady is needs without its version check.
+func whenReady(shown *time.Time) Option {
 	return Provided(func(k Case, stage string, a procedure.Answer) error {
 		asked, _ := k.def.Stage(stage)
 		option, _ := asked.Option(a)
@@ -244,20 +261,17 @@ func (c consentCase) date() (d ballot.Dated) {
 }
 
 // settleResult counts, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes the final result.
-func (c consentCase) settleResult() (t ballot.Tally) {
+// counted is the first count, if the organiser has already sent it to the witness.
+func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	checked := c.since(resultChecked)
-	for !c.over() {
-		t = c.count()
-		if t.Why != "" { // the certified result is not complete
+	for ; !c.over(); counted = nil {
+		if counted != nil {
+			t = *counted
+		} else if t = c.checkCount(checked); t.Why != "" { // the certified result is not complete
 			c.by(consent.Certify, About(t.Why), c.needs(resultChecked, nil))
 			continue
 		}
-		subject := t.Text
-		if checked { // the figures stand above the answers
-			subject = t.Outcome()
-		}
-		c.by(consent.Count, About(subject))
-		if c.Decide(consent.Witnessing) != procedure.Agree {
+		if c.Decide(consent.Witnessing, About(t.Marks)) != procedure.Agree {
 			continue
 		}
 		span, basis := c.matter.Opinions()
@@ -269,6 +283,20 @@ func (c consentCase) settleResult() (t ballot.Tally) {
 	}
 	span, basis := c.matter.ResultDisplay()
 	c.Show(c.matter.ResultPaper(t.Text, c.lastDay("结果公示", span)), span, basis)
+	return t
+}
+
+// checkCount counts, and has the organiser check the count if there is one.
+func (c consentCase) checkCount(checked bool) ballot.Tally {
+	t := c.count()
+	if t.Why != "" {
+		return t
+	}
+	subject := t.Text
+	if checked { // the figures stand above the answers
+		subject = t.Outcome()
+	}
+	c.by(consent.Count, About(subject))
 	return t
 }
 
@@ -299,9 +327,16 @@ func (c consentCase) carryOut() (procedure.Outcome, error) {
 	if c.by(consent.Permit) == procedure.Abandon {
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
 	}
-	for n := 1; c.by(consent.Works) == consent.Disclose; n++ {
+	works := c.by(consent.Works)
+	for n := 1; works == consent.Disclose; n++ {
 		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：施工进展公开", Signed: c.matter.Host,
 			Text: fmt.Sprintf("第 %d 次公开施工进展和资金使用情况，内容由组织者在公示栏张贴，并记入办件 %s。", n, c.filing.Case)})
+		works = c.by(consent.Works)
+	}
+	if works == procedure.Abandon {
+		c.Post(procedure.Posted{What: "progress", Title: c.matter.Title + "：工程中止公告", Signed: c.matter.Host,
+			Text: "工程已中止，不再实施。原因和已用资金由组织者在公示栏张贴。"})
+		return c.Close(procedure.Withdrawn, "表决通过，开工后中止")
 	}
 	c.by(consent.Accounts)
 	const account = "工程已验收，决算由组织者在公示栏张贴，并附于办件。"

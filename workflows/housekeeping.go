@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"time"
 
 	"go.temporal.io/sdk/temporal"
@@ -13,7 +14,8 @@ import (
 const heartbeat = 15 * time.Second
 
 // Housekeeping is the scheduled maintenance workflow. It resends stored commands, restarts running batches, deletes
-// expired data, reminds streets of ending terms and of their duties under contracts, and files scheduled cases.
+// expired data, reminds streets of ending terms and of their duties under contracts, files scheduled cases, and sends
+// the reminders of votes.
 func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Minute, HeartbeatTimeout: heartbeat, Summary: "例行清理",
@@ -44,5 +46,9 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if workflow.GetVersion(ctx, "schedules", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
 		return s, nil
 	}
-	return s, workflow.ExecuteActivity(ctx, chores.FileScheduled).Get(ctx, nil)
+	filed := workflow.ExecuteActivity(ctx, chores.FileScheduled).Get(ctx, nil)
+	if workflow.GetVersion(ctx, "polls", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+		return s, filed
+	}
+	return s, cmp.Or(filed, workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil))
 }

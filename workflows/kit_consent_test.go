@@ -83,6 +83,10 @@ func (p *fakePoll) ExtendPoll(_ context.Context, w ballot.Window) error {
 
 func (p *fakePoll) ClosePoll(context.Context, string) error { return p.tell("close") }
 
+func (p *fakePoll) EndVoting(_ context.Context, e ballot.Ending) (bool, error) {
+	return e.LateEntry, p.tell("close")
+}
+
 func (p *fakePoll) CountPoll(context.Context, string) (ballot.Tally, error) {
 	t := p.tallies[0]
 	if len(p.tallies) > 1 {
@@ -512,4 +516,13 @@ func TestConsent_AnEarlyEndVoidsThePoll(t *testing.T) {
 	s.scenes = []scene{does("2026-09-07 10:00", "", withdrawing(chair))}
 	s.state = procedure.Withdrawn
 	require.Contains(t, perform(t, s).poll.told, "void")
+}
+
+func TestConsent_WorksCanBeGivenUp(t *testing.T) {
+	t.Parallel()
+	s := scriptNamed(t, "consent")
+	s.scenes = append(s.scenes[:len(s.scenes)-2], says("2026-11-23 09:00", "works", procedure.Abandon, chair))
+	s.state = procedure.Withdrawn
+	c := perform(t, s)
+	require.True(t, containsText(c.events[len(c.events)-2], "工程中止公告"))
 }

@@ -62,14 +62,16 @@ type voting struct {
 	extension int              // days by which it is extended once when too few take part; 0: it is not
 	dates     *procedure.Dates // as the notice names them
 	signed    string           // who publishes an extension; empty: the district
+	entryDays int              // for how long after the close paper ballots can be entered
+	lateEntry bool             // the entry goes on after the close even if no ballot waits for its second entry
 }
 
 // Vote opens the voting window, waits for its end, extends it once where the notice says so, and closes it. Ballots never pass through the workflow:
-// the history of a vote is as long for ten ballots as for a million.
-func (c Case) Vote(v voting) {
+// the history of a vote is as long for ten ballots as for a million. It reports whether paper ballots can still be entered.
+func (c Case) Vote(v voting) (entering bool) {
 	k, opens := c.window(v)
 	if k == nil {
-		return
+		return false
 	}
 	k.fixed = true
 	number := c.filing.Case
@@ -83,7 +85,12 @@ func (c Case) Vote(v voting) {
 		c.Await(wait, never)
 	}
 	c.Stop(k)
-	c.writeActivity("截止表决", pollActivities.ClosePoll, nil, number)
+	if !c.since("entry-after-close") {
+		c.writeActivity("截止表决", pollActivities.ClosePoll, nil, number)
+		return false
+	}
+	c.writeActivity("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{Number: number, Days: v.entryDays, LateEntry: v.lateEntry})
+	return entering
 }
 
 // window starts the clock of a vote and tells when it opens. The dates of the notice hold, unless they had passed before anything

@@ -32,11 +32,12 @@ type Case struct {
 	Filing    procedure.Filing
 	Form      json.RawMessage
 
-	// For a running case: its events, a lookup of the commands that they name, and the count of its vote if there is
-	// one.
+	// For a running case: its events, a lookup of the commands that they name, and the count and the chosen days
+	// of its vote if it has them.
 	Events  []procedure.Event
 	Command func(ctx context.Context, id string) (procedure.Command, error)
 	Tally   *ballot.Tally
+	Days    procedure.VotingDays
 
 	Calendar *calendar.Calendar
 	Plan     func(context.Context, activities.PlanRequest) (activities.Plan, error)

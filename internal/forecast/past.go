@@ -95,6 +95,13 @@ func (p *simulation) hear(ctx workflow.Context, e procedure.Event) {
 		if parent != nil && parent.After != "" && p.timeline.rounds[o.Stage+" "+o.Holder.Unit] == 0 {
 			p.signal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: parent.After})
 		}
+		if o.Stage == procedure.SecondEntryStage {
+			p.signal(ctx, procedure.SheetSignal, o.Holder)
+		}
+	case procedure.StageLeft:
+		if payload[procedure.Left](p.timeline, e).Stage == procedure.SecondEntryStage {
+			p.signal(ctx, procedure.SheetSignal, procedure.Holder{})
+		}
 	case procedure.ClockStopped:
 		if k := payload[procedure.Clocked](p.timeline, e); k.Clock == "roll" && e.At.Before(k.Deadline.Due) {
 			p.signal(ctx, procedure.RollSignal, nil)

@@ -102,6 +102,7 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		return plan, err
 	case "DatePoll":
 		d := args[0].(ballot.Dating)
+		d.Schedule.Days = p.Days
 		return d.Schedule.From(p.Calendar, d.Published)
 	case "QuoratePoll":
 		return recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil

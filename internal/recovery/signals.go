@@ -67,6 +67,14 @@ func shownSignal(e procedure.Event) (name string, payloads []any) {
 		if w := payload[procedure.Waiting](e); w.What == "roll" && w.Until != nil && e.At.Before(*w.Until) {
 			return procedure.RollSignal, []any{nil}
 		}
+	case procedure.TaskOpened:
+		if o := payload[procedure.Opened](e); o.Stage == procedure.SecondEntryStage && e.Command == "" {
+			return procedure.SheetSignal, []any{o.Holder}
+		}
+	case procedure.StageLeft:
+		if left := payload[procedure.Left](e); left.Stage == procedure.SecondEntryStage && left.Answer == procedure.NoAnswer {
+			return procedure.SheetSignal, []any{procedure.Holder{}}
+		}
 	case procedure.ClockRedated:
 		if e.Actor == procedure.SystemSchedule {
 			version := payload[procedure.Clocked](e).Deadline.CalendarVersion

@@ -7,6 +7,7 @@ package consent
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -24,7 +25,7 @@ const (
 	SchemePublicity   = "scheme_publicity"   // 居民表决前的方案公示
 	LiftPublicity     = "lift_publicity"     // 加装电梯方案公示
 	VotingPeriod      = "voting_period"      // 表决期
-	CountingPeriod    = "counting"           // 计票
+	CountingPeriod    = "counting"           // 计票，以及截止后录入已收到的票
 	ResultPublication = "result_publication" // 公布结果
 	ResultOpinions    = "result_opinions"    // 询异
 	ResultDisplay     = "result_display"     // 业主表决的结果公示
@@ -96,10 +97,15 @@ var (
 		Basis: procedure.Basis{Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决", Tag: "D"},
 		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限",
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true}}}
+	SecondEntry = procedure.Stage{Name: procedure.SecondEntryStage, Title: "录第二遍", Segment: "表决", Does: "把只录了一遍的表决票再录一遍", Binding: true,
+		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票；期限比照计票，为 3 日", Tag: "D"},
+		Seat:  organiser, Within: days(CountingPeriod), RemindDays: 1, EscalateTo: street,
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward}}}
 	Count = procedure.Stage{Name: "count", Title: "计票", Next: "核对计票表", Segment: "表决", Does: "核对计票表", Binding: true,
 		Basis: procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},
 		Seat:  organiser, Within: days(CountingPeriod), RemindDays: 1, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "计票表核对无误，送监票", Effect: procedure.Forward, Then: []string{"witness"}}}}
+		Options: []procedure.Option{{Answer: procedure.Submit, Label: "计票表核对无误，送监票", Requires: procedure.OnSheets,
+			Effect: procedure.Forward, Then: []string{"witness"}}}}
 	Certify = procedure.Stage{Name: "certify", Title: "录入平台结果", Next: "把认证结果送监票", Segment: "表决", Does: "录入官方平台认证的表决结果", Binding: true,
 		Basis: procedure.Basis{Text: "本平台设定：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
 		Seat:  organiser, EscalateTo: street, Undated: "以官方平台出具结果的时间为准",
@@ -145,6 +151,7 @@ var (
 		Options: []procedure.Option{
 			{Answer: Disclose, Label: "公开一次进展和资金使用，继续施工", Said: "已公开进展", Effect: procedure.Forward, Opinion: true, Then: []string{"works"}},
 			{Answer: procedure.Submit, Label: "已竣工，办理验收", Effect: procedure.Forward, Then: []string{"accounts"}},
+			{Answer: procedure.Abandon, Label: "工程中止，不再实施", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
 	Accounts = procedure.Stage{Name: "accounts", Title: "验收与决算公示", Segment: "实施", Does: "验收并公示决算", Binding: true,
 		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
@@ -164,6 +171,15 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，办结", Effect: procedure.Forward, Opinion: true, Attachment: true}}}
 )
 
+// SealedCount returns Count as it is asked while paper ballots can still be entered: its answer ends the entry and opens the totals.
+func SealedCount() procedure.Stage {
+	s := Count
+	s.Does = "录完截止前收到的表决票，再开票计票"
+	s.Options = slices.Clone(s.Options)
+	s.Options[0].Label = "票已全部录完，开票并送监票"
+	return s
+}
+
 func days(figure string) *procedure.Span { return &procedure.Span{Figure: figure, Unit: calendar.Day} }
 
 // Procedure returns the procedure's definition for the catalogue.
@@ -181,8 +197,8 @@ func Procedure() procedure.Procedure {
 		Witnesses:  []procedure.Role{procedure.PartySecretary, procedure.Witness},
 		Pauses:     procedure.AdmissionOffice,
 		Prefix:     "BJ", Pack: PackID, Initiator: procedure.CommunityDirector, Also: []procedure.Role{procedure.OwnersCommittee},
-		Stages: []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, Count, Certify, Witnessing, Settle,
-			Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
+		Stages: []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify, Witnessing,
+			Settle, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
 		Displays: []procedure.Display{
 			{What: PaperRoll, Title: "清册公示", Before: []string{Scheme.Name},
 				Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理", Tag: "T", Figure: RollPublication}},

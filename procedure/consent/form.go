@@ -47,6 +47,9 @@ type Form struct {
 	Proxy     bool   `json:"proxy,omitempty"`
 	Extension int    `json:"extension,omitempty"`
 	Platform  string `json:"platform,omitempty"`
+	// LateEntry: paper ballots received in time can be entered after the close, and the totals open only with the answer to 计票. The
+	// console sets it. Without it they open at the close, unless a ballot waits for its second entry.
+	LateEntry bool `json:"late_entry,omitempty"`
 	// Areas is how the area of each choice is published. Empty means AreasExact.
 	Areas string `json:"areas,omitempty"`
 	// AffectsAll: the matter concerns all residents, so that after a poll of residents their meeting decides.
@@ -198,6 +201,8 @@ type Facts struct {
 	Petition  *rules.Petition `json:"petition,omitempty"`    // of a joint proposal
 	Meeting   bool            `json:"affects_all,omitempty"` // the meeting of residents decides after the poll
 	VoteOnly  bool            `json:"vote_only,omitempty"`
+	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 without Form.LateEntry.
+	EntryDays int `json:"entry_days,omitempty"`
 }
 
 // Facts returns the workflow's facts, with the chosen rule pinned.

@@ -122,6 +122,9 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 		return procedure.Filing{}, "", err
 	}
 	facts.Host = HostName(names[0], who.Actor.Role)
+	if form.LateEntry && form.Platform == "" {
+		facts.EntryDays = int(procedure.Figures(pack)[CountingPeriod])
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

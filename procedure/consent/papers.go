@@ -108,6 +108,10 @@ func (f Facts) how() string {
 		"2. 填写纸质表决票，交给组织者；",
 		"3. 不方便的，请工作人员带表决票上门。",
 	}
+	if f.EntryDays > 0 {
+		lines = append(lines, fmt.Sprintf("纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止后 %d 日内录入，录完才开票；"+
+			"截止后录入的张数随结果公布。已在网上表决又交纸质票的，以网上的为准，本人签字确认以纸质票为准的除外。", f.EntryDays))
+	}
 	if f.Revisable {
 		lines = append(lines, "网上表决截止前可以更改，以最后一次为准。")
 	} else {

@@ -40,6 +40,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 		if err != nil {
 			return nil, "", err
 		}
+		schedule.Days = on.Days
 		dates, err := schedule.From(on.Calendar, on.Now)
 		if err != nil {
 			return nil, "", err

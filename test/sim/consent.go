@@ -24,11 +24,14 @@ const (
 	votePetition  = "consent/petition"
 	voteCoolOff   = "consent/cool-off"
 	rollCorrected = "consent/corrected-roll"
+	daysChosen    = "consent/chosen-days"
+	countHeld     = "consent/count-held"
+	sheetSetAside = "consent/set-aside"
 )
 
 // expectVotes lists what the votes of a run should reach.
 func (cov Coverage) expectVotes() {
-	for _, key := range []string{voteExtended, votePetition, voteCoolOff, rollCorrected} {
+	for _, key := range []string{voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside} {
 		cov[key] += 0
 	}
 	for _, aim := range voteAims() {
@@ -49,6 +52,7 @@ type consentForm struct {
 	ExcludeParking bool   `json:"exclude_parking"`
 	AffectsAll     bool   `json:"affects_all"`
 	VoteOnly       bool   `json:"vote_only"`
+	LateEntry      bool   `json:"late_entry"`
 	Revisable      bool
 	Proxy          bool
 	Extension      int
@@ -72,6 +76,9 @@ type consentPoll struct {
 	heldBack  bool // a ballot that the quorum needs waits for the extension
 	triedLate bool
 	recounted bool
+
+	days  procedure.VotingDays // that the organiser has chosen; zero: none
+	paper paperBallots
 
 	objections []string // without an answer
 }
@@ -158,6 +165,14 @@ func (p *consentPoll) answer(t *Turn) {
 				p.Failf("consent.objection", "%s is passed over an objection without an answer", t.Task.Title)
 			}
 		}
+	case "scheme":
+		if p.form.Platform == "" && w.Chance(40) {
+			p.chooseDays()
+		}
+	case procedure.SecondEntryStage: // it is left to answer only where web ballots have overtaken the paper ones
+		t.Skip = p.paper.waiting()
+	case "count":
+		t.Skip = p.form.Platform == "" && !p.triedLate // another case has moved the clock past the close: the box is emptied first
 	case "witness":
 		if t.Task.Round == 1 && w.Chance(15) && t.allows("recount") {
 			t.Answer = "recount"

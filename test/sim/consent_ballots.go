@@ -24,13 +24,20 @@ const (
 	castFirstSecond = "first-second"
 	castLastSecond  = "last-second"
 	castLate        = "late"
+	castCanvassed   = "canvassed"     // at the door, by two people whom the organiser has named
+	castUnnamed     = "unnamed"       // by the same people before that
+	castHalfEntered = "half-entered"  // the second person comes days later, perhaps after the close
+	castAfterClose  = "after-close"   // received in time, and entered only after the close
+	castOvertaking  = "overtaking"    // online, while the voter's paper ballot is half entered
+	castPaperLate   = "received-late" // received after the close
 )
 
 var ballotWays = []string{castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castUnlisted, castListed,
-	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate}
+	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate, castCanvassed, castUnnamed, castHalfEntered,
+	castAfterClose, castOvertaking, castPaperLate}
 
 // refusedBallots are the ways in which a ballot must not count.
-var refusedBallots = []string{castUnrevisable, castMisread, castUnlisted, castNoProxy, castEarly, castLate}
+var refusedBallots = []string{castUnrevisable, castMisread, castUnlisted, castNoProxy, castEarly, castLate, castUnnamed, castPaperLate}
 
 // mandatesPerAgent is for how many voters one person may vote.
 const mandatesPerAgent = 3
@@ -59,10 +66,12 @@ func (p *consentPoll) vote() {
 	if inTime && len(p.pending) > 0 && (!p.heldBack || window.extended) {
 		p.castPending(window)
 		w.Observe()
+		p.leaveOrFinishSheets(window)
 	}
 	if !p.triedLate && p.At("count") {
 		p.triedLate = true
 		p.castOnline(castLate, p.anyHome(), "no")
+		p.enterAfterClose(window)
 	}
 }
 
@@ -147,6 +156,8 @@ func (p *consentPoll) act(v drawnVoter) {
 		p.mandates++
 		p.castOnPaper(castNoProxy, v.home, other)
 		p.castOnline(castOnline, v.home, v.choice)
+	case p.form.Extension == 0 && w.Chance(25): // an extension depends on what is entered at the close
+		p.handIn(v)
 	case w.Chance(60):
 		p.castOnline(castOnline, v.home, v.choice)
 	default:
@@ -156,7 +167,7 @@ func (p *consentPoll) act(v drawnVoter) {
 
 // actInSteps has a voter sign first, vote twice, or vote through the staff. other is a choice that must not be counted in the end.
 func (p *consentPoll) actInSteps(v drawnVoter, other string) {
-	switch way := Pick(p.W, []string{onlySigned, castRevised, castRevised, castOnPaper, castAtDoor, castUnlisted, castListed}); {
+	switch way := Pick(p.W, []string{onlySigned, castRevised, castRevised, castOnPaper, castAtDoor, castCanvassed, castUnlisted, castListed}); {
 	case way == onlySigned:
 		p.sign(v.home)
 		p.castOnline(castOnline, v.home, v.choice)
@@ -201,16 +212,20 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 	switch way {
 	case castMisread:
 		again["choice"] = "abstain"
+		p.paper.misread = append(p.paper.misread, home)
+	case castPaperLate:
+		entry["received"] = p.window().closes
 	case castListed:
 		entry["signed"] = first.Attach()
 	case castByProxy, castNoProxy:
 		entry["files"] = []string{first.Attach()}
 		entry["proxy"], again["proxy"] = "受托人", "受托人"
-	case castAtDoor:
-		var photo struct{ ID string }
-		first.Upload("/attachments", nil, File{Field: "file", Name: "表决票.png", Content: []byte("\x89PNG\r\n\x1a\n" + home)}).Into(&photo)
+	case castAtDoor, castCanvassed:
+		if way == castCanvassed {
+			first, second = p.canvassers(home)
+		}
 		path = "/door"
-		entry["files"], entry["witness"] = []string{photo.ID}, second.Name
+		entry["files"], entry["witness_user"] = []string{uploadPhoto(first, home)}, second.User
 	}
 	var result struct{ Sheet struct{ State string } }
 	r := first.Post("/polls/"+p.Number+path, entry)
@@ -221,6 +236,12 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 		r.Into(&result)
 	}
 	p.recordBallot(way, home, choice, result.Sheet.State == "counted")
+}
+
+func uploadPhoto(by *Actor, home string) string {
+	var photo struct{ ID string }
+	by.Upload("/attachments", nil, File{Field: "file", Name: "表决票.png", Content: []byte("\x89PNG\r\n\x1a\n" + home)}).Into(&photo)
+	return photo.ID
 }
 
 // twoOrganisers returns two people of different names in the organiser's post.

@@ -36,7 +36,8 @@ func fileVote(w *World, aim voteAim, fixed Object) *consentPoll {
 	form := Object{"animal": kind, "rule": aim.rule, "estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1),
 		"question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。", "proposer": "residents_committee", "counting": "owner",
 		"buyer_key": Pick(w, []string{"exactSet", "anySharedOwner"}), "exclude_parking": w.Chance(50), "silent": Pick(w, silentModes),
-		"revisable": w.Chance(50), "proxy": w.Chance(20), "extension": Pick(w, []int{0, 10}), "vote_only": w.Chance(10)}
+		"revisable": w.Chance(50), "proxy": w.Chance(20), "extension": Pick(w, []int{0, 10}), "vote_only": w.Chance(10),
+		"late_entry": w.Chance(60)}
 	if isQuorum(aim.threshold) && form["silent"] == silentFollows { // consent needs a majority, and with one everybody takes part
 		form["silent"] = silentAbsent
 	}

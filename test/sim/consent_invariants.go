@@ -16,6 +16,7 @@ func (p *consentPoll) check() {
 	if p.At("witness") && !p.recounted {
 		p.recounted = true
 		p.checkResult()
+		p.checkSheets()
 		p.coverResult()
 	}
 	if !p.Open() {

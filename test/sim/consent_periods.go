@@ -15,6 +15,7 @@ const (
 	ownersNoticeDays    = 15 // 物业管理条例 art. 14; the scheme of a lift is shown as long
 	residentsNoticeDays = 7
 	votingDays          = 30
+	entryDays           = 3 // after the close
 	resultOpinionDays   = 7
 	ownersResultDays    = 30
 	disclosureDays      = 15 // 居务公开: 城市居民委员会组织法 art. 34
@@ -35,6 +36,7 @@ type voteWindow struct {
 	opens, closes time.Time
 	firstCloses   time.Time // before an extension
 	extended      bool
+	corrected     bool // the announced days were replaced
 }
 
 // window reads the voting window from the texts of the notices.
@@ -48,12 +50,33 @@ func (p *consentPoll) window() (window voteWindow) {
 			window = voteWindow{opens: days[0].Start(), closes: days[1].End(), firstCloses: days[1].End()}
 		case n.Value.What == "corrected": // the announced days had passed before the vote could be opened
 			closes := datesInNotice(n.Value.Text)[0].End()
-			window = voteWindow{opens: n.At, closes: closes, firstCloses: closes}
+			window = voteWindow{opens: n.At, closes: closes, firstCloses: closes, corrected: true}
 		case n.Value.What == "extended":
 			window.closes, window.extended = datesInNotice(n.Value.Text)[0].End(), true
 		}
 	}
 	return window
+}
+
+// chooseDays has the organiser choose the voting days. A first day within the notice's period must be refused.
+func (p *consentPoll) chooseDays() {
+	w := p.W
+	notice := ownersNoticeDays
+	if p.rule().kind == residentsVote {
+		notice = residentsNoticeDays
+	}
+	noticeEnds := w.Today().AddDays(notice)
+	if p.post("/days", Object{"first": noticeEnds, "last": noticeEnds.AddDays(10)}).OK() {
+		p.Failf("consent.days.early", "the vote may begin on %s, the last day of its notice", noticeEnds)
+	}
+	var board struct {
+		Days struct{ Earliest calendar.Date }
+	}
+	p.organiser().Get("/polls/" + p.Number).Into(&board)
+	first := board.Days.Earliest.AddDays(w.Between(0, 5))
+	p.days = procedure.VotingDays{First: first, Last: first.AddDays(w.Between(4, 40))}
+	p.post("/days", Object{"first": p.days.First, "last": p.days.Last}).Must()
+	w.coverage.reach(daysChosen)
 }
 
 // checkPeriods holds that no display of a vote is cut short.
@@ -90,7 +113,14 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 	if window.opens.Before(noticeUntil.End()) {
 		p.Failf("consent.cut.vote", "the vote opens at %s, and its notice runs until %s", window.opens, noticeUntil)
 	}
-	if window.firstCloses.Before(window.opens.AddDate(0, 0, votingDays)) || counted.Before(window.closes) {
+	length := votingDays
+	if p.days != (procedure.VotingDays{}) && !window.corrected {
+		length = p.days.First.DaysUntil(p.days.Last) + 1
+		if window.opens.Before(p.days.First.Start()) || !window.firstCloses.Equal(window.opens.AddDate(0, 0, length)) {
+			p.Failf("consent.days", "the days %v were chosen, and the window is %+v", p.days, window)
+		}
+	}
+	if window.firstCloses.Before(window.opens.AddDate(0, 0, length)) || counted.Before(window.closes) {
 		p.Failf("consent.cut.window", "the window %+v is counted at %s", window, counted)
 	}
 	due := p.heldBack || p.extensionDue()

@@ -160,3 +160,30 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 		})
 	})
 }
+
+// TestSheetInvariantsNoticeFaults spoils the responses about a vote whose paper ballots are entered after the close.
+func TestSheetInvariantsNoticeFaults(t *testing.T) {
+	t.Parallel()
+	playScript(t, scriptSeed, consentModel(), func(w *World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, Object{"late_entry": true, "extension": 0, "proxy": false, "vote_only": true})
+		withoutDetours(p.Case, "roll")
+		stepUntil(p.Case, func() bool { return p.Waiting("notice") != nil })
+		i := slices.IndexFunc(p.pending, func(v drawnVoter) bool { return v.choice == "yes" })
+		p.paper.boxed = []drawnVoter{p.pending[i]} // it decides the vote
+		p.pending = slices.Delete(p.pending, i, i+1)
+		stepTo(p.Case, "count")
+		require.Empty(t, violationsOf(w, p.checkSealed))
+		leak := plantedFault{on: "/voters", from: `"voted":true`, to: `"choice":"yes"`}
+		require.Equal(t, []string{"consent.sealed"}, violationsWithFault(p.Case, leak, p.checkSealed))
+		w.PlayOut()
+		require.Equal(t, procedure.Completed, p.Case.Case.State)
+
+		for rule, f := range map[string]plantedFault{
+			"consent.lost":  {on: "/sheets", from: `"state":"counted"`, to: `"state":"once"`},
+			"consent.marks": {on: "GET /polls/", from: `"late":(\d+)`, to: `"late":9$1`},
+		} {
+			require.Contains(t, violationsWithFault(p.Case, f, p.checkSheets), rule)
+		}
+	})
+}

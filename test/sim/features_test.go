@@ -67,7 +67,7 @@ func sweep(t *testing.T, w *World) {
 	t.Helper()
 	i := slices.IndexFunc(w.program.Activities, func(a any) bool { _, is := a.(*activities.Housekeeping); return is })
 	chores := w.program.Activities[i].(*activities.Housekeeping)
-	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindContracts(t.Context())))
+	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindContracts(t.Context()), chores.RemindPolls(t.Context())))
 	lost := false
 	for _, d := range w.program.Detectors {
 		switch d.(type) {

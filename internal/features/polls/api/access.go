@@ -81,6 +81,33 @@ func (h *Handlers) entering(ctx context.Context, number string) (loadedPoll, err
 	return m, err
 }
 
+// atDoor reads a poll for whoever may take ballots at the door: those who may enter paper, and its canvassers while it takes ballots.
+// A canvasser need not see the case.
+func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error) {
+	m, refusal := h.entering(ctx, number)
+	if procedure.AsError(refusal) == nil {
+		return m, refusal
+	}
+	who := access.From(ctx)
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil && procedure.AsError(err) == nil {
+		return m, err
+	}
+	if !canvasses(p, who.User.ID) {
+		return m, refusal
+	}
+	kase, err := h.Reader.Case(ctx, everyCase(), number)
+	of, _ := h.procedure(kase.Kind)
+	return loadedPoll{kase: kase, of: of, poll: p, actor: who.Actor()}, err
+}
+
+func everyCase() record.Scope { return record.Scope{{Everything: true}} }
+
+// canvasses reports whether a user is a canvasser of a poll that is not over.
+func canvasses(p ballot.Poll, user string) bool {
+	return running(p) && slices.ContainsFunc(p.Canvassers, func(c ballot.Canvasser) bool { return c.User == user })
+}
+
 // persons reads a poll for whoever may know who is on its roll.
 func (h *Handlers) persons(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.load(ctx, number)
@@ -106,22 +133,22 @@ func (m loadedPoll) knows() bool { return m.enter || m.who.Has(readers...) }
 func (h *Handlers) MaySeePapers(ctx context.Context, number string) error {
 	m, err := h.persons(ctx, number)
 	if err == nil && hidden(m.poll) {
-		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "过程结果在截止前不公开，票的照片到截止以后才能查看。")
+		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "开票以前不公开各户的选择，票的照片到开票以后才能查看。")
 	}
 	return err
 }
 
 // running reports whether the ballots of a poll may still change.
-func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.State == ballot.Open }
+func running(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
 // hidden reports whether nobody may learn how anybody voted: until the close, and for ever where a vote ended before it. Otherwise
-// whoever can end a vote could look into it.
+// whoever can end a vote could look into it. While paper ballots are entered after the close, that holds in every poll.
 func hidden(p ballot.Poll) bool {
-	return p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
+	return p.Entering || p.Hidden && (running(p) || p.State == ballot.Void && p.Result == nil)
 }
 
 // printable reports whether letters and ballot sheets have a use: the roll is certain, and the vote is held here and not over.
-func printable(p ballot.Poll) bool { return p.Frozen && running(p) && p.Platform == "" }
+func printable(p ballot.Poll) bool { return p.Frozen && running(p) && !p.Entering && p.Platform == "" }
 
 // rights is what the session may do to a vote now. The store may still refuse.
 func (m loadedPoll) rights() PollRights {
@@ -130,7 +157,8 @@ func (m loadedPoll) rights() PollRights {
 	return PollRights{
 		People: m.knows() && !p.Anonymous,
 		Import: m.mine && p.State == ballot.Preparing && !p.Frozen, Letters: m.mine && printable(p),
-		Enter: m.enter && open, Remind: m.mine && open,
+		Enter: m.enter && p.TakesSheets(), Remind: m.mine && open,
+		Door: p.TakesSheets() && (m.enter || canvasses(p, m.who.User.ID)), Canvassers: m.mine && running(p) && p.Platform == "",
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: m.mine && p.State != ballot.Void, Certify: m.mine && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}

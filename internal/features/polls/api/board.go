@@ -50,6 +50,15 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		return nil, err
 	}
 	b.Turnout.fill(p, totals)
+	b.Canvassers = p.Canvassers
+	if b.Sheets, err = h.Store.SheetCounts(ctx, p.Number); err != nil {
+		return nil, err
+	}
+	if m.mine {
+		if b.Days, err = h.days(ctx, m.kase.Kind, p); err != nil {
+			return nil, err
+		}
+	}
 	stands := standing{p, totals, channels}
 	stands.poll.Hidden = p.Hidden || b.Secrecy.Restricted
 	if b.Forecast, err = stands.forecast(); err != nil {

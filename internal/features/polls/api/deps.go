@@ -59,6 +59,11 @@ type Store interface {
 	AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error)
 	WithholdAreas(ctx context.Context, number string) error
 	EnterSheet(ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time) (ballot.Sheet, *ballot.Receipt, error)
+	SetAside(ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time) (ballot.Sheet, error)
+	// WaitingSheets returns about limit of the sheets that hold up the count.
+	WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error)
+	ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error
+	NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error
 	MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error
 	AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error)
 	AnswerObjection(ctx context.Context, number string, o ballot.Objection) error
@@ -73,10 +78,12 @@ type Store interface {
 }
 
 // Reader reads the case and user data that votes need. Methods that take a case number are called only after
-// Access.VisibleCase has allowed it, or for public data.
+// Access.VisibleCase has allowed it, for public data, or in background work.
 type Reader interface {
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
+	Case(ctx context.Context, s record.Scope, number string) (record.Case, error)
+	CaseTasks(ctx context.Context, number string) ([]record.Task, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)

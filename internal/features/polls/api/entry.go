@@ -7,7 +7,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -74,7 +73,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *sheetInput) (*rest.Reply[
 	}
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
-		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
+		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed, Received: in.Body.Received,
 	})
 	if err != nil {
 		return nil, err
@@ -93,7 +92,24 @@ func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) 
 		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
 		return err
 	})
+	if err == nil {
+		h.afterEntry(ctx, m)
+	}
 	return sheet, receipt, err
+}
+
+// SetAside records that a paper ballot does not count, and why.
+func (h *Handlers) SetAside(ctx context.Context, in *asideInput) (*rest.Reply[ballot.Sheet], error) {
+	m, err := h.entering(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	sheet, err := h.Store.SetAside(ctx, in.Number, in.Body.Voter, in.Body.Reason, m.actor, h.Clock.Mapping().Case)
+	if err != nil {
+		return nil, err
+	}
+	h.afterEntry(ctx, m)
+	return rest.Answer(blind(sheet, m.actor.User, true)), nil
 }
 
 // papers are the files of a ballot with the signed list, if there is one.
@@ -103,62 +119,6 @@ func papers(files []string, signed string) []string {
 	}
 	return append(slices.Clone(files), signed)
 }
-
-// CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
-// witness has confirmed it from their own account. A proxy ballot needs a second person, as on paper.
-func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[DoorResult], error) {
-	m, err := h.entering(ctx, in.Number)
-	if err != nil {
-		return nil, err
-	}
-	files, err := h.Cases.UsableFiles(ctx, papers(in.Body.Files, in.Body.Signed))
-	if err != nil {
-		return nil, err
-	}
-	if in.Body.Witness != "" { // otherwise it is the witness who confirms
-		if !slices.ContainsFunc(files, isPicture) {
-			return nil, rest.Invalid("poll.photo", "入户表决须附签名表决票的照片（png 或 jpg）。")
-		}
-		if err := h.mayWitness(ctx, m, in.Body.Witness); err != nil {
-			return nil, err
-		}
-	}
-	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
-		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Door, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
-		By: m.actor, Second: procedure.Actor{Name: in.Body.Witness}, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
-	})
-	if err != nil {
-		return nil, err
-	}
-	out := DoorResult{Sheet: blind(sheet, m.actor.User, false)}
-	if receipt != nil {
-		out.ReceiptView = h.receiptView(ctx, *receipt)
-	}
-	return rest.Answer(out), nil
-}
-
-// mayWitness proves that a witness is another person, who can confirm the ballot.
-func (h *Handlers) mayWitness(ctx context.Context, m loadedPoll, name string) error {
-	if name == access.From(ctx).User.Name {
-		return rest.Invalid("poll.witness", "见证人不能是录入人自己。")
-	}
-	users, err := h.Reader.Users(ctx, record.UserFilter{Text: name, InUse: true})
-	if err != nil {
-		return err
-	}
-	units, err := h.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
-	for _, u := range users {
-		if u.Name == name && slices.ContainsFunc(u.Posts, func(p record.Post) bool { return access.Serves(p, access.Enterers(m.of), m.poll.Unit, units) }) {
-			return nil
-		}
-	}
-	return rest.Invalid("poll.witness", "见证人须用自己的账号确认这张票，请填写本社区或街道能录入表决票的同事的姓名，不是账号。没有「%s」这样一位。", name)
-}
-
-func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
 // MarkSigned records that a voter signed for a ballot sheet.
 func (h *Handlers) MarkSigned(ctx context.Context, in *signedInput) (*rest.Done, error) {

@@ -276,6 +276,7 @@ func TestUnsettledReadingsAreShownAfterTheCount(t *testing.T) {
 	seen := func() ballot.Choice {
 		return servertest.Read[record.Page[ballot.Sheet]](t, w.As("auditor").Do(http.MethodGet, n, nil)).Items[0].First.Choice
 	}
+	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n+"/aside", `{"voter":"0005","reason":"找不到原票"}`).Code)
 	require.Empty(t, seen())
 	w.Counted()
 	require.Equal(t, ballot.Yes, seen())

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"time"
+
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -102,16 +104,17 @@ type printSheetsInput struct {
 type sheetsInput struct {
 	PollPath
 	rest.Paging
-	State ballot.SheetState `query:"state" enum:"once,different,counted" doc:"all when left out"`
+	State ballot.SheetState `query:"state" enum:"once,different,counted,aside,late" doc:"all when left out; late: counted by an entry after the close"`
 }
 
 // SheetInput is one person's entry of a paper ballot.
 type SheetInput struct {
-	Voter  string        `json:"voter" minLength:"1" maxLength:"20" doc:"number of the sheet: 0001"`
-	Choice ballot.Choice `json:"choice" enum:"yes,no,abstain"`
-	Files  []string      `json:"files,omitempty" maxItems:"10"`
-	Proxy  string        `json:"proxy,omitempty" maxLength:"50" doc:"who votes for the voter: a voter's number, or a name"`
-	Signed string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
+	Voter    string        `json:"voter" minLength:"1" maxLength:"20" doc:"number of the sheet: 0001"`
+	Choice   ballot.Choice `json:"choice" enum:"yes,no,abstain"`
+	Files    []string      `json:"files,omitempty" maxItems:"10"`
+	Proxy    string        `json:"proxy,omitempty" maxLength:"50" doc:"who votes for the voter: a voter's number, or a name"`
+	Signed   string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
+	Received time.Time     `json:"received,omitzero" doc:"when it was handed in; if left out: now, or just before the close"`
 }
 
 type sheetInput struct {
@@ -121,12 +124,25 @@ type sheetInput struct {
 
 // DoorInput is a ballot taken at the door.
 type DoorInput struct {
-	Voter   string        `json:"voter" minLength:"1" maxLength:"20"`
-	Choice  ballot.Choice `json:"choice" enum:"yes,no,abstain"`
-	Files   []string      `json:"files,omitempty" maxItems:"10" doc:"photo of the signed sheet; the witness who confirms needs none"`
-	Witness string        `json:"witness,omitempty" maxLength:"50" doc:"name of the second person at the door, who confirms with an account of his own; left out by the witness"`
-	Proxy   string        `json:"proxy,omitempty" maxLength:"50"`
-	Signed  string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
+	Voter       string        `json:"voter" minLength:"1" maxLength:"20"`
+	Choice      ballot.Choice `json:"choice" enum:"yes,no,abstain"`
+	Files       []string      `json:"files,omitempty" maxItems:"10" doc:"photo of the signed sheet; the witness who confirms needs none"`
+	Witness     string        `json:"witness,omitempty" maxLength:"50" doc:"name of the second person at the door, who confirms with an account of his own; left out by the witness"`
+	Proxy       string        `json:"proxy,omitempty" maxLength:"50"`
+	Signed      string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
+	WitnessUser string        `json:"witness_user,omitempty" maxLength:"64" doc:"the witness's account, in place of the name"`
+	Received    time.Time     `json:"received,omitzero" doc:"when it was handed in; if left out: now, or just before the close"`
+}
+
+// AsideInput is a paper ballot that does not count, with the reason.
+type AsideInput struct {
+	Voter  string `json:"voter" minLength:"1" maxLength:"20"`
+	Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"the witness reads it"`
+}
+
+type asideInput struct {
+	PollPath
+	Body AsideInput
 }
 
 type doorInput struct {

@@ -32,7 +32,7 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 	if err != nil || len(f.Facts) == 0 {
 		return nil, err
 	}
-	on := procedure.NoticeInputs{Now: h.Clock.Now()}
+	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days}
 	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}

@@ -94,6 +94,9 @@ func nextOf(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool)
 			continue
 		}
 		step := NextStep{Label: cmp.Or(t.Next, t.Does), Link: "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID)}
+		if p.Entering {
+			step.Label, step.Why = "票已录完，开票计票", "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
+		}
 		for _, lack := range t.Refused {
 			switch {
 			case lack.First != nil:
@@ -107,6 +110,10 @@ func nextOf(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool)
 	switch {
 	case may.Letters && !letters:
 		return &NextStep{Label: "打印每户的口令信", Link: page + "/letters", Why: "每户一封，表决开始以前送到。"}
+	case may.Enter && p.Entering:
+		return &NextStep{Label: "录入截止前收到的票", Link: page + "?tab=ballots"}
+	case may.Door && !may.Enter:
+		return &NextStep{Label: "录入入户票", Link: doorPage(p.Number)}
 	case may.Remind:
 		return &NextStep{Label: "走访还没有表决的人家", Link: page + "?tab=visits"}
 	}

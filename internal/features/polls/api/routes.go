@@ -35,7 +35,15 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/{number}/sheets", "sheets", access.SeesVoters, "纸质票录入", rest.Bind(h.Sheets)),
 		rest.Post("/polls/{number}/sheets", "enterSheet", access.Enters, "录入纸质票", rest.Once(h.EnterSheet)).
 			Described("两个人各录一次，一致才计入，这时有 receipt；一致以前谁也看不到对方录了什么。signed 是签字清单，有它才能替代网上票；" +
-				"proxy 是受托人，须在 files 附委托书。"),
+				"proxy 是受托人，须在 files 附委托书。poll.entering 时，截止前收到的票可以录到 entry_until，录过一遍的可以录到开票。"),
+		rest.Post("/polls/{number}/sheets/aside", "setSheetAside", access.Enters, "登记不计入的表决票", rest.Once(h.SetAside)).
+			Described("录过没录过都可以，已经计票的不行。开票以前重新录入两遍的，仍然计票。"),
+		rest.Get("/polls/{number}/door", "door", access.Enters, "入户表决的见证人和待确认的票", rest.Bind(h.Door)).
+			Described("组织者指定的入户人员，在表决结束以前也可以读取，并录入自己经手的入户票。"),
+		rest.Post("/polls/{number}/canvassers", "nameCanvassers", access.Organises, "指定入户人员", rest.Bind(h.NameCanvassers)).WithoutKey().
+			Described("整份名单替换原来的。他们只能录入、见证入户票，看不到清册和别的票。"),
+		rest.Post("/polls/{number}/days", "chooseVotingDays", access.Organises, "选定表决日期", rest.Bind(h.ChooseDays)).WithoutKey().
+			Described("表决公告发布以前可以改。公告发布得晚、公告期不够的，起止日期一起顺延。"),
 		rest.Post("/polls/{number}/door", "castAtDoor", access.Enters, "入户表决", rest.Once(h.CastAtDoor)).
 			Described("须有照片和见证人。见证人用自己的账号对同一票号再录一遍才计票。受托代投和 signed 同纸质票。"),
 		rest.Post("/polls/{number}/signed", "markSigned", access.Enters, "登记签收", rest.Once(h.MarkSigned)),

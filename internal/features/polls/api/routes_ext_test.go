@@ -21,7 +21,8 @@ func TestWhoOrganises(t *testing.T) {
 	may := func(w *pollstest.Voting, login string) pollapi.PollRights {
 		return servertest.Read[pollapi.Board](t, w.As(login).Do(http.MethodGet, "/polls/"+servertest.PollNumber, nil)).May
 	}
-	require.Equal(t, pollapi.PollRights{People: true, Letters: true, Enter: true, Objections: true, Remind: true}, may(w, "director"))
+	require.Equal(t, pollapi.PollRights{People: true, Letters: true, Enter: true, Objections: true, Remind: true, Door: true, Canvassers: true},
+		may(w, "director"))
 	require.Equal(t, may(w, "director"), may(w, "street"))
 	require.Equal(t, pollapi.PollRights{People: true}, may(w, "auditor"))
 	require.Equal(t, pollapi.PollRights{}, may(w, "operator"))
@@ -37,7 +38,7 @@ func TestWhoOrganises(t *testing.T) {
 	// A witness of the community enters paper and organises nothing.
 	require.NoError(t, w.Store.EndPost(t.Context(), "p-colleague", "2026-09-20"))
 	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{ID: "p-witness", User: "colleague", Unit: "0101", Role: procedure.Witness, From: "2026-01-01"}))
-	require.Equal(t, pollapi.PollRights{People: true, Enter: true}, may(w, "colleague"))
+	require.Equal(t, pollapi.PollRights{People: true, Enter: true, Door: true}, may(w, "colleague"))
 
 	official := pollstest.Elsewhere(t)
 	require.True(t, may(official, "director").Certify)

@@ -35,6 +35,9 @@ type Board struct {
 	Gaps       []GapView           `json:"gaps,omitempty" doc:"what the ledger lacks since an older copy of the data was opened; no ballot is taken while one is not decided"`
 	Next       *NextStep           `json:"next,omitempty" doc:"what the caller has to do next; nothing while it is somebody else's turn"`
 	Paper      *Paper              `json:"paper,omitempty" doc:"the notice that the next answer publishes"`
+	Sheets     ballot.SheetCounts  `json:"sheets"`
+	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"who may take ballots at the door beside the posts that enter them"`
+	Days       *DaysView           `json:"days,omitempty" doc:"while the caller may choose the voting days"`
 }
 
 // ChannelCount is the number of counting ballots that came through one channel.
@@ -63,6 +66,8 @@ type PollRights struct {
 	Objections bool `json:"objections"`
 	Certify    bool `json:"certify"`
 	Remind     bool `json:"remind"`
+	Door       bool `json:"door,omitempty" doc:"take and witness ballots at the door"`
+	Canvassers bool `json:"canvassers,omitempty" doc:"name the people who may do so"`
 	Resume     bool `json:"resume,omitempty" doc:"decide that a vote goes on without what its ledger lacks"`
 }
 

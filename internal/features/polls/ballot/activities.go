@@ -54,6 +54,8 @@ type Tally struct {
 	All    int64 `json:"all,omitempty"`
 	Cast   int64 `json:"cast,omitempty"`
 	Agreed int64 `json:"agreed,omitempty"`
+	// Marks says how many ballots were entered after the close or set aside; empty: none.
+	Marks string `json:"marks,omitempty"`
 	// Why is the reason if there is no count: what people must fix first.
 	Why string `json:"why,omitempty"`
 }
@@ -93,6 +95,13 @@ type Window struct {
 	Opens  time.Time `json:"opens"`
 	Closes time.Time `json:"closes"`
 	N      int       `json:"n,omitempty"` // of an extension
+}
+
+// Ending is the input of EndVoting.
+type Ending struct {
+	Number    string `json:"number"`
+	Days      int    `json:"days"` // for the entry of paper ballots
+	LateEntry bool   `json:"late_entry,omitempty"`
 }
 
 // Finished is the result of FinishPoll. Why is the reason if 询异 could not be ended.
@@ -193,12 +202,17 @@ func (c *Activities) RollHead(ctx context.Context, number string) (procedure.Rol
 }
 
 // DatePoll computes the dates in a vote's notice and stores the voting window. That fixes how the result is published,
-// so the poll is read afterwards.
+// so the poll is read again afterwards.
 func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	cal, err := c.Calendar(ctx)
 	if err != nil {
 		return Dated{}, err
 	}
+	p, err := c.Store.Poll(ctx, r.Number)
+	if err != nil {
+		return Dated{}, err
+	}
+	r.Schedule.Days = p.Days
 	d, err := r.Schedule.From(cal, r.Published)
 	if err == nil && d.Voting != nil {
 		err = c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due)
@@ -206,7 +220,7 @@ func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	if err != nil {
 		return Dated{}, err
 	}
-	p, err := c.Store.Poll(ctx, r.Number)
+	p, err = c.Store.Poll(ctx, r.Number)
 	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
 
@@ -233,8 +247,32 @@ func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// ClosePoll closes the window and signs the ledger. The database's clock decides: the engine retries a call that
-// comes too early.
+// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. Their days count from the last
+// day of voting, or from yesterday after an outage. The database's clock decides: the engine retries a call that comes too early.
+func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
+	p, err := c.Store.Poll(ctx, e.Number)
+	if err != nil {
+		return false, err
+	}
+	cal, err := c.Calendar(ctx)
+	if err != nil {
+		return false, err
+	}
+	from := calendar.DateOf(c.Now()).Start()
+	if p.Closes != nil && p.Closes.After(from) {
+		from = *p.Closes
+	}
+	until, err := procedure.Extended(cal, from, e.Days)
+	if err != nil {
+		return false, err
+	}
+	if entering, err = c.Store.EndVoting(ctx, e.Number, until.Due, e.LateEntry, c.Clock); err != nil || entering {
+		return entering, err
+	}
+	return false, c.Checkpoint(ctx, e.Number)
+}
+
+// ClosePoll closes the ledger and signs it.
 func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 	if _, err := c.Store.ClosePoll(ctx, number, c.Clock); err != nil {
 		return err
@@ -243,7 +281,7 @@ func (c *Activities) ClosePoll(ctx context.Context, number string) error {
 }
 
 // CountPoll counts the ballots one by one, not from the running totals, and applies the rule. For a vote on an
-// official platform it uses the certified result.
+// official platform it uses the certified result. It first closes a ledger that is still open for paper ballots.
 func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
 	t, err := c.count(ctx, number)
 	if err != nil {
@@ -261,6 +299,14 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	if p.Result != nil && p.State != Closed {
 		return p.PublicResult().Tally(), nil
 	}
+	if p.State == Closed && p.EntryUntil != nil {
+		if err := c.ClosePoll(ctx, number); err != nil {
+			return Tally{}, err
+		}
+		if p, err = c.Store.Poll(ctx, number); err != nil {
+			return Tally{}, err
+		}
+	}
 	var t rules.Totals
 	switch {
 	case p.Imported != nil || p.State == Preparing:
@@ -277,7 +323,11 @@ func (c *Activities) count(ctx context.Context, number string) (Tally, error) {
 	if err != nil {
 		return Tally{}, err
 	}
-	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: c.Now()}
+	sheets, err := c.Store.SheetCounts(ctx, number)
+	if err != nil {
+		return Tally{}, err
+	}
+	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: c.Now(), Late: sheets.Late, SetAside: sheets.SetAside}
 	if versions, err := c.Store.RollVersions(ctx, number); err != nil {
 		return Tally{}, err
 	} else if len(versions) > 0 {

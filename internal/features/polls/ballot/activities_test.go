@@ -37,6 +37,10 @@ type kept struct {
 	codes      map[string]ballot.Digest
 }
 
+func (k *kept) SheetCounts(context.Context, string) (ballot.SheetCounts, error) {
+	return ballot.SheetCounts{}, nil
+}
+
 func (k *kept) Poll(context.Context, string) (ballot.Poll, error) {
 	if k.poll == nil {
 		return ballot.Poll{}, procedure.Errorf(procedure.NotFound, ballot.CodePoll, "没有")

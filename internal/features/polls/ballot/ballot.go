@@ -30,7 +30,7 @@ type PollState string
 const (
 	Preparing PollState = "preparing" // the roll is made: nobody can vote
 	Open      PollState = "open"
-	Closed    PollState = "closed"  // no ballot is taken any more
+	Closed    PollState = "closed"  // no ballot is received any more; see Poll.Entering
 	Counted   PollState = "counted" // the result is known: 初步统计结果
 	Final     PollState = "final"   // 询异 is over
 	Void      PollState = "void"    // the case ended before
@@ -93,11 +93,28 @@ type Poll struct {
 	Gaps     int        `json:"-"`
 	Result   *Result    `json:"result,omitempty"`
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
+	// Entering means that the vote has closed but its ledger has not: paper ballots received in time are still being entered, and all
+	// totals and choices are sealed. From EntryUntil on, only those that were begun can be completed.
+	Entering   bool       `json:"entering,omitempty"`
+	EntryUntil *time.Time `json:"entry_until,omitempty"`
+	// Days are the voting days that the organiser has chosen for the notice; zero: those of the rule pack.
+	Days procedure.VotingDays `json:"-"`
+	// Canvassers may take and witness ballots at the door, whatever their posts.
+	Canvassers []Canvasser `json:"-"`
 	// Anonymous means that the retention period is over and the roll's personal data is erased.
 	Anonymous bool `json:"anonymous,omitempty"`
 	// Exposure is that of the newest roll; nil if there is none, or if an earlier release stored it.
 	Exposure *Exposure `json:"-"`
 }
+
+// Canvasser is a person whom the organiser has named to go from door to door.
+type Canvasser struct {
+	User string `json:"user"`
+	Name string `json:"name"`
+}
+
+// TakesSheets reports whether paper and door ballots can be entered or set aside.
+func (p Poll) TakesSheets() bool { return p.State == Open || p.State == Closed && p.Entering }
 
 // Finished returns the time of the result, from which the cool-off after a failed vote runs.
 func (p Poll) Finished() time.Time {
@@ -116,6 +133,9 @@ type Result struct {
 	Leaves  int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
 	Root    string        `json:"root"`        // hex
 	At      time.Time     `json:"at"`          // case time
+	// Late counts the ballots that were received in time and entered after the close; SetAside, the paper ballots that do not count.
+	Late     int64 `json:"late,omitempty"`
+	SetAside int64 `json:"set_aside,omitempty"`
 	// AreasWithheld is set by Poll.PublicResult.
 	AreasWithheld bool `json:"areas_withheld,omitempty" doc:"the area of each choice, and left in each test of the agreeing area, are not public and read 0"`
 }
@@ -253,6 +273,10 @@ type Cast struct {
 	Files   []string        `json:"files,omitempty"`  // photo of the sheet, mandate
 	Notice  int             `json:"notice,omitempty"` // version of the notice about personal data that the voter was shown
 	Signed  string          `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot
+	// Received is when a paper ballot was handed in. Zero means now, or the last moment before the close if that has passed.
+	Received time.Time `json:"received,omitzero"`
+	// DoorOnly means that By is a canvasser, who may only enter the door ballots that he has taken or witnessed.
+	DoorOnly bool `json:"door_only,omitempty"`
 }
 
 // AgentKey normalizes the number or name of a proxy (Cast.Proxy) for comparison. It is empty if there is none.
@@ -284,36 +308,6 @@ type Checkpoint struct {
 	Note string    `json:"note"` // signed text
 	At   time.Time `json:"at"`   // case time
 }
-
-// Sheet is a paper ballot that was entered once, or twice with a difference.
-type Sheet struct {
-	Voter   string     `json:"voter"`
-	Channel Channel    `json:"channel,omitempty"` // door, or empty for paper that was handed in
-	First   *Entry     `json:"first"`
-	Second  *Entry     `json:"second,omitempty"`
-	State   SheetState `json:"state"`
-	Files   []string   `json:"files,omitempty"`
-	Past    []Entry    `json:"past,omitempty"` // readings that differed and were made anew, oldest first
-}
-
-// Entry is one person's transcription of a paper ballot.
-type Entry struct {
-	Choice Choice    `json:"choice"`
-	Proxy  string    `json:"proxy,omitempty"` // as in Cast
-	By     string    `json:"by"`              // user id
-	Name   string    `json:"name"`
-	At     time.Time `json:"at"`
-}
-
-// SheetState is the progress of a paper ballot through double entry.
-type SheetState string
-
-// The states of a sheet.
-const (
-	SheetOnce      SheetState = "once"      // waits for the second person
-	SheetDifferent SheetState = "different" // the two read different things: blocked until both have entered it anew
-	SheetCounted   SheetState = "counted"
-)
 
 // Objection is an objection (异议) to the roll or the provisional result, with its answer.
 type Objection struct {

@@ -54,6 +54,15 @@ type exportHeader struct {
 	Result      exportResult `json:"result"`
 	// AreasWithheld marks the public export of a vote that withholds areas.
 	AreasWithheld bool `json:"areas_withheld,omitempty"`
+	// Late and SetAside are in the header, where a reader that does not know them ignores them.
+	Late     *exportLate `json:"late,omitempty"`
+	SetAside int64       `json:"set_aside,omitempty"`
+}
+
+// exportLate marks the ballots that were received in time and entered after the close. They are the last ballots of the ledger.
+type exportLate struct {
+	From    int64 `json:"from"` // index of the first
+	Ballots int64 `json:"ballots"`
 }
 
 // exportRoll is the frozen roll as it was published. Its fingerprint covers names and numbers that the export masks, and so can only
@@ -206,12 +215,16 @@ func newHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	if law := r.Verdict.Art278; law != nil {
 		result.Law278 = &exportLaw{Known: law.Known, Satisfied: law.Satisfied}
 	}
+	var late *exportLate
+	if r.Late > 0 {
+		late = &exportLate{From: r.Leaves - 1 - r.Late, Ballots: r.Late}
+	}
 	return exportHeader{
 		Format: ExportFormat, Number: p.Number, LegalKind: p.LegalKind, Title: p.Title, Question: p.Question, Estate: p.Estate,
 		Rule: p.Rule, Options: p.Options, Revisable: p.Revisable, Proxies: p.Proxies,
 		Roll:  exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
 		Opens: p.Opens.UTC(), Closes: p.Closes.UTC(), Leaves: p.Leaves, Checkpoints: checkpoints,
-		Origin: Origin(p.Number), Verifier: verifier, Result: result, AreasWithheld: r.AreasWithheld,
+		Origin: Origin(p.Number), Verifier: verifier, Result: result, AreasWithheld: r.AreasWithheld, Late: late, SetAside: r.SetAside,
 	}, nil
 }
 

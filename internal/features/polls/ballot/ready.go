@@ -34,6 +34,16 @@ func Ready(ctx context.Context, r Reader, number string, on procedure.Preconditi
 		return certified(p)
 	case procedure.OnObjections:
 		return answered(ctx, r, number, "result", "结果")
+	case procedure.OnSheets:
+		p, err := r.Poll(ctx, number)
+		if err != nil || !p.TakesSheets() {
+			return err
+		}
+		sheets, err := r.SheetCounts(ctx, number)
+		if err != nil {
+			return err
+		}
+		return SheetsWaiting(sheets.Waiting)
 	}
 	return nil
 }

@@ -16,8 +16,17 @@ func Recall(c *Activities) func(context.Context, record.PastCall) ([]any, error)
 			return []any{Finished{}, Finished{Why: call.Subject()}}, nil
 		case "QuoratePoll":
 			return []any{true, false}, nil
+		case "EndVoting":
+			p, err := c.Store.Poll(ctx, call.Args[0].(Ending).Number)
+			entering := p.EntryUntil != nil
+			return []any{entering, !entering}, err
 		case "DatePoll":
 			r := call.Args[0].(Dating)
+			p, err := c.Store.Poll(ctx, r.Number)
+			if err != nil {
+				return nil, err
+			}
+			r.Schedule.Days = p.Days
 			for _, cal := range call.Calendars {
 				if d, err := r.Schedule.From(cal, r.Published); err == nil {
 					results = append(results, Dated{Dates: d})

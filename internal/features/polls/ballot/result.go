@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -42,6 +43,18 @@ func (r Result) Headline() string {
 	return line
 }
 
+// Marks says how many ballots were entered after the close and how many were set aside. It is empty if there are none.
+func (r Result) Marks() string {
+	var marks []string
+	if r.Late > 0 {
+		marks = append(marks, fmt.Sprintf("计入的票中有 %d 张是截止前收到、截止后录入的", r.Late))
+	}
+	if r.SetAside > 0 {
+		marks = append(marks, fmt.Sprintf("另有 %d 张纸质票写明原因，没有计入", r.SetAside))
+	}
+	return strings.Join(marks, "；")
+}
+
 // Tally returns the result as text: the outcome first, then each test's fraction. The text goes into notices, messages
 // and the case's record, so call it on a PublicResult.
 func (r Result) Tally() Tally {
@@ -56,7 +69,11 @@ func (r Result) Tally() Tally {
 		}
 		all = append(all, text)
 	}
-	return Tally{Passed: r.Verdict.Outcome == rules.Passed, At: r.At, Text: r.Headline() + "。" + strings.Join(all, "；"),
+	text := r.Headline() + "。" + strings.Join(all, "；")
+	if r.Marks() != "" {
+		text += "。" + r.Marks()
+	}
+	return Tally{Passed: r.Verdict.Outcome == rules.Passed, At: r.At, Text: text, Marks: r.Marks(),
 		Short: strings.Join(short, "；") + "，不足规定的比例",
 		All:   r.Totals.All.Heads, Cast: r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads, Agreed: r.Totals.Yes.Heads}
 }

@@ -29,7 +29,11 @@ type Store interface {
 	OpenPoll(ctx context.Context, number string, opens, closes time.Time) error
 	// ExtendPoll postpones the close, at most once for each n (1, 2 …).
 	ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error
-	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock, and is idempotent.
+	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering until a moment;
+	// otherwise it is closed as by ClosePoll. It is idempotent.
+	EndVoting(ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time) (entering bool, err error)
+	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock and while a paper ballot waits, and
+	// is idempotent.
 	ClosePoll(ctx context.Context, number string, clock func(time.Time) time.Time) (Poll, error)
 	// VoidPoll voids a poll whose case ended early.
 	VoidPoll(ctx context.Context, number string) error
@@ -91,7 +95,8 @@ type Reader interface {
 	LastCheckpoints(ctx context.Context, number string, limit int) ([]Checkpoint, error)                   // newest first
 	Gaps(ctx context.Context, number string) ([]Gap, error)                                                // oldest first
 	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error) // in the order of voters
-	Objections(ctx context.Context, number, about string) ([]Objection, error)                             // oldest first
+	SheetCounts(ctx context.Context, number string) (SheetCounts, error)
+	Objections(ctx context.Context, number, about string) ([]Objection, error) // oldest first
 }
 
 // VoterFilter selects voters.

@@ -86,7 +86,7 @@ func (c Courier) vote(ctx context.Context, number string) error {
 				s = known
 			}
 		}
-		atOnce := poll.State != Open && s.Failures == 0
+		atOnce := !poll.TakesSheets() && s.Failures == 0
 		if s.At != nil && s.Size == last[0].Size || c.Now().Before(s.Next) && !atOnce {
 			continue
 		}

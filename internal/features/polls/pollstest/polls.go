@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/roll"
@@ -49,6 +50,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	v.Polls = pollstore.New(v.Store)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
+		Calendar: func(context.Context) (*calendar.Calendar, error) { return calendar.Official(), nil },
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := v.API.Checkpointer.Checkpoint(ctx, number)
 			return err

@@ -84,7 +84,7 @@ func (b *ballots) cast(c ballot.Cast) (ballot.Receipt, error) {
 	if err := attended(c); err != nil {
 		return ballot.Receipt{}, err
 	}
-	v, err := p.admit(c)
+	v, err := p.admit(c, p.row.within(p.at))
 	if err != nil {
 		return ballot.Receipt{}, err
 	}
@@ -107,13 +107,13 @@ func (r leafRow) again(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error)
 	return r.receipt()
 }
 
-// admit says whether a ballot may be accepted, and for which voter.
-func (p *pollBallots) admit(c ballot.Cast) (*voterRow, error) {
+// admit says whether a ballot may be accepted, and for which voter. untimely is the refusal that the time alone gives, if any.
+func (p *pollBallots) admit(c ballot.Cast, untimely error) (*voterRow, error) {
 	if err := wellFormed(c); err != nil {
 		return nil, err
 	}
-	if err := p.row.within(p.at); err != nil {
-		return nil, err
+	if untimely != nil {
+		return nil, untimely
 	}
 	v, ok := p.voters[c.Voter]
 	if !ok {

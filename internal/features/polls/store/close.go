@@ -12,7 +12,35 @@ import (
 	"gongzhi/store/db"
 )
 
-// ClosePoll appends the closing leaf once the window is over by the database's clock. A closed poll stays as it is.
+// EndVoting implements ballot.Store.
+func (w *Writer) EndVoting(
+	ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
+) (entering bool, err error) {
+	err = w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+		if entering = p.Entering; entering || p.ledgerClosed() {
+			return nil
+		}
+		at, err := w.closingTime(tx, p, clock)
+		if err != nil {
+			return err
+		}
+		waiting, err := countWaiting(tx, w.rolls, number)
+		if err != nil {
+			return err
+		}
+		if entering = lateEntry || waiting > 0; !entering {
+			return w.closeLedger(tx, p, at)
+		}
+		p.State = string(ballot.Closed)
+		p.Entering = true
+		p.EntryUntil = db.Micros(db.Clean(until))
+		p.LastAt = db.Micros(at) // no later entry is dated before the close
+		return nil
+	})
+	return entering, err
+}
+
+// ClosePoll appends the closing leaf once the window is over by the database's clock. A closed ledger stays as it is.
 func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.Time) time.Time) (ballot.Poll, error) {
 	var closed ballot.Poll
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -27,24 +55,53 @@ func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.T
 }
 
 func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) error {
-	switch ballot.PollState(p.State) {
-	case ballot.Preparing:
-		return db.Conflict(ballot.CodeNotOpen, "表决 %s 尚未开始", p.Number)
-	case ballot.Void:
-		return db.Conflict(ballot.CodeOver, "表决 %s 已作废", p.Number)
-	case ballot.Closed, ballot.Counted, ballot.Final:
+	if p.ledgerClosed() {
 		return nil
 	}
-	if p.Held {
-		return ballot.Held()
-	}
-	now, err := w.pollTime(tx, clock)
+	at, err := w.closingTime(tx, p, clock)
 	if err != nil {
 		return err
 	}
+	waiting, err := countWaiting(tx, w.rolls, p.Number)
+	if err != nil {
+		return err
+	}
+	if err := ballot.SheetsWaiting(waiting); err != nil {
+		return err
+	}
+	return w.closeLedger(tx, p, at)
+}
+
+func (r pollRow) ledgerClosed() bool {
+	state := ballot.PollState(r.State)
+	return state == ballot.Closed && !r.Entering || state == ballot.Counted || state == ballot.Final
+}
+
+// closingTime returns the present moment, or a refusal if the poll cannot close now.
+func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) (time.Time, error) {
+	switch {
+	case p.State == string(ballot.Preparing):
+		return time.Time{}, db.Conflict(ballot.CodeNotOpen, "表决 %s 尚未开始", p.Number)
+	case p.State == string(ballot.Void):
+		return time.Time{}, db.Conflict(ballot.CodeOver, "表决 %s 已作废", p.Number)
+	case p.Held:
+		return time.Time{}, ballot.Held()
+	}
+	now, err := w.pollTime(tx, clock)
+	if err != nil {
+		return time.Time{}, err
+	}
 	at := p.since(now)
 	if db.Micros(at) < p.Closes {
-		return db.Conflict(ballot.CodeEarly, "表决 %s 尚未到截止时间", p.Number)
+		return time.Time{}, db.Conflict(ballot.CodeEarly, "表决 %s 尚未到截止时间", p.Number)
+	}
+	return at, nil
+}
+
+// closeLedger appends the closing leaf.
+func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
+	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
+		return err
 	}
 	terms, err := p.terms()
 	if err != nil {
@@ -76,5 +133,6 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 	}
 	p.Leaves++
 	p.LastAt, p.State = leaf.At, string(ballot.Closed)
+	p.Entering = false
 	return nil
 }

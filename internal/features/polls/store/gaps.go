@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	core "gongzhi/store"
 	"strings"
 	"time"
 
@@ -85,12 +84,7 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 		if result.Error != nil {
 			return fmt.Errorf("decide about the gap: %w", result.Error)
 		}
-		terms, err := p.terms()
-		if err != nil {
-			return err
-		}
-		return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "缺少记录的表决继续收票", Thing: number, Name: terms.Title,
-			Changes: []record.AuditChange{{Name: "理由", After: reason}}})
+		return p.audit(tx, "缺少记录的表决继续收票", record.AuditChange{Name: "理由", After: reason})
 	})
 }
 

@@ -45,6 +45,10 @@ type pollRow struct {
 	// WithholdAreas is set where that was decided after filing. Terms stay as filed, so PreparePoll can be repeated.
 	WithholdAreas bool
 	Exposure      string
+	Entering      bool
+	EntryUntil    int64 // 0: the ledger closed with the vote
+	Days          string
+	Canvassers    string
 }
 
 func (pollRow) TableName() string { return "polls" }
@@ -58,6 +62,20 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		Terms: terms, State: ballot.PollState(r.State), Roll: r.Roll, Frozen: r.Frozen,
 		Opens: db.MomentPtr(r.Opens), Closes: db.MomentPtr(r.Closes), Extended: r.Extended,
 		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps, Anonymous: r.Anonymous,
+		Entering: r.Entering,
+	}
+	if r.EntryUntil != 0 {
+		p.EntryUntil = db.MomentPtr(r.EntryUntil)
+	}
+	if r.Days != "" {
+		if p.Days, err = db.Decode[procedure.VotingDays](r.Days); err != nil {
+			return p, err
+		}
+	}
+	if r.Canvassers != "" {
+		if p.Canvassers, err = db.Decode[[]ballot.Canvasser](r.Canvassers); err != nil {
+			return p, err
+		}
 	}
 	if r.Exposure != "" {
 		if p.Exposure, err = db.Decode[*ballot.Exposure](r.Exposure); err != nil {
@@ -249,7 +267,7 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 			return nil
 		case p.Result != "":
 			return db.Conflict(ballot.CodeResult, "表决 %s 已有不同的结果，结果不可更改", number)
-		case p.State != string(ballot.Closed) && !(imported && p.State == string(ballot.Preparing)):
+		case p.Entering, p.State != string(ballot.Closed) && !(imported && p.State == string(ballot.Preparing)):
 			return db.Conflict(ballot.CodeResult, "表决 %s 尚未截止，不能公布结果", number)
 		case !imported && (r.Roll != p.Roll || r.Leaves != p.Leaves):
 			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或票据（%d 条）与表决 %s 的不符", r.Roll, r.Leaves, number)
@@ -301,6 +319,25 @@ func (r pollRow) within(at time.Time) error {
 		}
 	}
 	return pollOver()
+}
+
+// takesSheets is ballot.Poll.TakesSheets.
+func (r pollRow) takesSheets() bool {
+	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
+}
+
+// withinEntry refuses the entry of a paper ballot that falls neither into the window nor into the days after it. A ballot that was
+// begun can be completed until the count.
+func (r pollRow) withinEntry(at time.Time, begun bool) error {
+	switch {
+	case !r.Entering || !r.takesSheets():
+		return r.within(at)
+	case r.Held:
+		return ballot.Held()
+	case !begun && db.Micros(at) >= r.EntryUntil:
+		return db.Conflict(ballot.CodeOver, "截止后录入的期限已过，这张票不能计入。请登记为不计入，写明原因")
+	}
+	return nil
 }
 
 func notOpen() error { return db.Conflict(ballot.CodeNotOpen, "投票尚未开始") }

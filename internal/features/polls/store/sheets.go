@@ -22,6 +22,8 @@ type sheetRow struct {
 	Poll  string `gorm:"primaryKey"`
 	Voter string `gorm:"primaryKey"`
 	State string
+	Late  bool
+	Aside bool // then State means nothing
 	Body  string
 }
 
@@ -33,9 +35,8 @@ func (r sheetRow) whose() string { return "sheet " + r.Voter }
 type sheetDoc struct {
 	ballot.Sheet
 	FirstBy  procedure.Actor         `json:"first_by"`
-	Witness  string                  `json:"witness,omitempty"` // at the door: whose account has to be one of the two
-	Signed   string                  `json:"signed"`            // the signed list
-	Readings map[string]ballot.Entry `json:"readings"`          // every one there ever was, by request
+	Signed   string                  `json:"signed"`   // the signed list
+	Readings map[string]ballot.Entry `json:"readings"` // every one there ever was, by request
 }
 
 // EnterSheet stores one person's entry of a signed paper ballot, handed in or collected at the door. When a second person enters the same, the
@@ -44,9 +45,9 @@ type sheetDoc struct {
 func (w *Writer) EnterSheet(
 	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {
-	witness := ""
+	var witness ballot.Canvasser
 	if c.Channel == ballot.Door {
-		witness = strings.TrimSpace(c.Second.Name)
+		witness = ballot.Canvasser{User: c.Second.User, Name: strings.TrimSpace(c.Second.Name)}
 	} else {
 		c.Channel = ballot.Paper
 	}
@@ -63,19 +64,22 @@ func (w *Writer) EnterSheet(
 		if !ok {
 			return noPoll(c.Number)
 		}
-		if doc, err = p.readSheet(tx, c); err != nil {
+		if doc, err = readSheet(tx, p.people, c.Number, c.Voter); err != nil {
 			return err
-		}
-		if waiting := doc.State == ballot.SheetOnce || doc.State == ballot.SheetDifferent; waiting {
-			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // of the sheet that lies there, wherever the second person enters it
-		} else {
-			doc.Witness = witness
 		}
 		if known, err := p.readBefore(doc, c); known || err != nil {
 			if err == nil && doc.State == ballot.SheetCounted {
 				receipt, err = countedSheet(tx, c)
 			}
 			return err
+		}
+		if doc.Waiting() {
+			if c.DoorOnly && !doc.takenBy(c.By) {
+				return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票等着录第二遍，请交给组织者", c.Voter)
+			}
+			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // of the sheet that lies there, wherever the second person enters it
+		} else {
+			doc = sheetDoc{Sheet: ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User}, Readings: doc.Readings}
 		}
 		if err := b.papers.usable(c); err != nil {
 			return err
@@ -90,7 +94,7 @@ func (w *Writer) EnterSheet(
 				return err
 			}
 		}
-		if err := p.saveSheet(tx, doc); err != nil {
+		if err := saveSheet(tx, p.people, c.Number, doc); err != nil {
 			return err
 		}
 		return b.save()
@@ -102,18 +106,29 @@ func (w *Writer) EnterSheet(
 }
 
 // replaceWitness lets whoever first entered a waiting door ballot begin it anew with another witness. The earlier readings are kept.
-func (doc *sheetDoc) replaceWitness(user, witness string) {
-	if doc.Channel != ballot.Door || doc.State == ballot.SheetCounted || witness == "" || witness == doc.Witness || doc.visitor().By != user {
+func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
+	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
+	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.visitor().By != user {
 		return
 	}
-	if doc.Witness = witness; doc.State == ballot.SheetOnce {
+	doc.Witness, doc.WitnessUser = witness.Name, witness.User
+	if doc.State == ballot.SheetOnce {
 		doc.Past, doc.State = append(doc.Past, *doc.First), ""
 	}
 }
 
-// byWitness reports whether an entry is the witness's. The name in an entry has a qualifier if the district has a namesake: 张伟（区财政局）.
+// byWitness reports whether an entry is the witness's. Without the witness's account it goes by the name, which in an entry has a
+// qualifier if the district has a namesake: 张伟（区财政局）.
 func (doc *sheetDoc) byWitness(e ballot.Entry) bool {
+	if doc.WitnessUser != "" {
+		return e.By == doc.WitnessUser
+	}
 	return e.Name == doc.Witness || strings.HasPrefix(e.Name, doc.Witness+"（")
+}
+
+// takenBy reports whether a person was one of the two at the door.
+func (doc *sheetDoc) takenBy(a procedure.Actor) bool {
+	return doc.Channel == ballot.Door && (doc.visitor().By == a.User || doc.byWitness(ballot.Entry{By: a.User, Name: a.Name}))
 }
 
 // visitor returns the oldest reading of a sheet.
@@ -141,8 +156,11 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	}
 	c.Signed = cmp.Or(doc.Signed, c.Signed)
 	c.Files = union(doc.Files, c.Files)
-	v, err := p.admit(c)
+	v, err := p.admit(c, p.row.withinEntry(p.at, doc.First != nil))
 	if err != nil {
+		return nil, err
+	}
+	if err := p.noteReceipt(doc, c.Received); err != nil {
 		return nil, err
 	}
 	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
@@ -178,13 +196,30 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	if entry.Choice != doc.First.Choice || entry.Proxy != doc.First.Proxy {
 		return nil, nil
 	}
-	doc.State = ballot.SheetCounted
+	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
 	c.By, c.Second = doc.FirstBy, c.By
 	if err := attended(c); err != nil {
 		return nil, err
 	}
 	receipt, err := p.accept(v, c)
 	return &receipt, err
+}
+
+// noteReceipt refuses a ballot that was received after the close, and records the time of receipt with the first entry.
+func (p *pollBallots) noteReceipt(doc *sheetDoc, stated time.Time) error {
+	closes := db.Moment(p.row.Closes)
+	switch {
+	case !stated.IsZero() && !stated.Before(closes):
+		return db.Conflict(ballot.CodeOver, "截止以后收到的票不能计入")
+	case !doc.Received.IsZero():
+	case !stated.IsZero() && stated.Before(p.at):
+		doc.Received = db.Clean(stated)
+	case p.row.Entering:
+		doc.Received = procedure.LastMoment(closes)
+	default:
+		doc.Received = p.at
+	}
+	return nil
 }
 
 // union adds what is new.
@@ -199,21 +234,24 @@ func union(list, more []string) []string {
 }
 
 // readSheet reads the sheet of a voter, or begins one.
-func (p *pollBallots) readSheet(tx *gorm.DB, c ballot.Cast) (sheetDoc, error) {
+func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, error) {
 	var row sheetRow
-	err := tx.Where("poll = ? AND voter = ?", c.Number, c.Voter).Take(&row).Error
+	err := tx.Where("poll = ? AND voter = ?", number, voter).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return sheetDoc{Sheet: ballot.Sheet{Voter: c.Voter}, Readings: map[string]ballot.Entry{}}, nil
+		return sheetDoc{Sheet: ballot.Sheet{Voter: voter}, Readings: map[string]ballot.Entry{}}, nil
 	}
 	if err != nil {
 		return sheetDoc{}, fmt.Errorf("read the sheet: %w", err)
 	}
-	return rolls.Open[sheetDoc](p.people, row.whose(), row.Body)
+	return rolls.Open[sheetDoc](people, row.whose(), row.Body)
 }
 
-func (p *pollBallots) saveSheet(tx *gorm.DB, doc sheetDoc) (err error) {
-	row := sheetRow{Poll: p.row.Number, Voter: doc.Voter, State: string(doc.State)}
-	if row.Body, err = p.people.Seal(row.whose(), doc); err != nil {
+func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
+	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late}
+	if doc.State == ballot.SheetAside {
+		row.State, row.Aside = string(ballot.SheetOnce), true
+	}
+	if row.Body, err = people.Seal(row.whose(), doc); err != nil {
 		return err
 	}
 	if err := db.Replace(tx, "poll", "voter").Create(&row).Error; err != nil {
@@ -238,8 +276,14 @@ func (r *Reader) Sheets(
 	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
 ) ([]ballot.Sheet, error) {
 	q := r.db.Read(ctx).Where("poll = ? AND voter > ?", number, after)
-	if state != "" {
-		q = q.Where("state = ?", state)
+	switch state {
+	case "":
+	case ballot.SheetAside:
+		q = q.Where("aside")
+	case ballot.SheetLate:
+		q = q.Where("late")
+	default:
+		q = q.Where("state = ? AND NOT aside", state)
 	}
 	var rows []sheetRow
 	if err := q.Order("voter").Limit(pageOf(limit)).Find(&rows).Error; err != nil {

@@ -1,0 +1,89 @@
+package api
+
+import (
+	"context"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/server/rest"
+)
+
+// DaysView is the voting days of a notice that is published today.
+type DaysView struct {
+	First    calendar.Date `json:"first"`
+	Last     calendar.Date `json:"last"`
+	Earliest calendar.Date `json:"earliest" doc:"the first day after the notice's minimum period"`
+}
+
+// DaysInput is the first and the last day of voting.
+type DaysInput struct {
+	First calendar.Date `json:"first"`
+	Last  calendar.Date `json:"last"`
+}
+
+type daysInput struct {
+	PollPath
+	Body DaysInput
+}
+
+// farthestDay is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
+const farthestDay = 366
+
+// days returns the voting days that the notice would name today, or nil if they can no longer be chosen. p comes from Handlers.dated.
+func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
+	_, papers := h.procedure(kind)
+	if papers == nil || p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
+		return nil, nil
+	}
+	f, err := h.Cases.Filed(ctx, p.Number)
+	if err != nil || len(f.Facts) == 0 {
+		return nil, err
+	}
+	schedule, err := papers.Schedule(f)
+	if err != nil {
+		return nil, err
+	}
+	cal, err := h.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	usual, err := schedule.From(cal, h.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+	schedule.Days = p.Days
+	chosen, err := schedule.From(cal, h.Clock.Now())
+	if err != nil || chosen.Voting == nil {
+		return nil, err
+	}
+	return &DaysView{First: chosen.Notice.Day.AddDays(1), Last: chosen.Voting.Day, Earliest: usual.Notice.Day.AddDays(1)}, nil
+}
+
+// ChooseDays sets the voting days that the notice is going to name.
+func (h *Handlers) ChooseDays(ctx context.Context, in *daysInput) (*rest.Done, error) {
+	m, err := h.organised(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.dated(ctx, m.kase.Kind, m.poll)
+	if err != nil {
+		return nil, err
+	}
+	now, err := h.days(ctx, m.kase.Kind, p)
+	if err != nil {
+		return nil, err
+	}
+	days := procedure.VotingDays(in.Body)
+	switch {
+	case now == nil:
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "表决公告已经发布，或者在官方平台表决，不能在这里选定日期。")
+	case days.First.Before(now.Earliest):
+		return nil, rest.Invalid("poll.days", "公告期满才能表决：今天发布公告，最早%s开始。", now.Earliest.Long())
+	case days.Last.Before(days.First):
+		return nil, rest.Invalid("poll.days", "最后一天不能早于第一天。")
+	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > farthestDay:
+		return nil, rest.Invalid("poll.days", "最后一天在一年以后，请核对年份。")
+	}
+	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)
+}

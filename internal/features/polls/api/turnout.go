@@ -1,0 +1,127 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+// lastMornings is on how many last days of a vote the organiser hears of a short turnout.
+const lastMornings = 3
+
+// sendReminders tells the organisers of running votes about turnout, and updates the tasks of second entries. It is idempotent.
+func (h *Handlers) sendReminders(ctx context.Context) error {
+	numbers, err := h.Store.OpenPolls(ctx)
+	if err != nil {
+		return err
+	}
+	var failures []error
+	for _, number := range numbers {
+		if err := h.remindOf(ctx, number); err != nil {
+			failures = append(failures, fmt.Errorf("reminders of the poll %s: %w", number, err))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+func (h *Handlers) remindOf(ctx context.Context, number string) error {
+	p, err := h.Store.Poll(ctx, number)
+	if err != nil || !p.TakesSheets() {
+		return err
+	}
+	kase, err := h.Reader.Case(ctx, everyCase(), number)
+	if err != nil {
+		return err
+	}
+	if err := h.tellTurnout(ctx, kase, p); err != nil {
+		return err
+	}
+	return h.updateSecondEntry(ctx, kase, p, false)
+}
+
+// tellTurnout tells the organiser once that turnout is enough. Until then it says what is missing: at half time and on the last days.
+func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	now := h.Clock.Now()
+	if p.State != ballot.Open || !now.Before(*p.Closes) {
+		return nil
+	}
+	totals, err := h.Store.Totals(ctx, p.Number)
+	if err != nil {
+		return err
+	}
+	text, enough, err := describeTurnout(p, totals)
+	if err != nil || text == "" {
+		return err
+	}
+	occasion, subject := "half", "参与还不够"
+	text += "。" + lastDay(*p.Closes) + " 24:00 截止。"
+	switch {
+	case enough:
+		occasion, subject = "enough", "参与已达到比例"
+	case now.Sub(*p.Opens) < p.Closes.Sub(now):
+		return nil
+	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < lastMornings:
+		occasion = h.Clock.Today()
+	}
+	message := h.news(kase, "turnout."+occasion, organiserOf(kase))
+	message.Subject, message.Remark = subject, text
+	message.Page = "/polls/" + p.Number
+	if !enough {
+		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
+		message.Page += "?tab=visits"
+	}
+	return h.Messages.Tell(ctx, []notify.Message{message})
+}
+
+// describeTurnout compares participation with each test of the rule that is measured against the whole roll: with fewer ballots the
+// vote cannot pass. The text reveals no choice.
+func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
+	rule := p.Rule
+	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority
+		rule.Silent = rules.SilentAbsent
+	}
+	verdict, err := rules.Judge(rule, totals)
+	if err != nil {
+		return "", false, err
+	}
+	var turnout Turnout
+	turnout.fill(p, totals)
+	var parts []string
+	enough = true
+	for _, t := range verdict.Tests {
+		if t.Whole != rules.Everybody {
+			continue
+		}
+		amount, unit, present := grouped, headUnit(p.Options.Counting), turnout.Cast.Heads
+		if t.Measure == rules.Area {
+			amount, unit, present = squareMetres, "平方米", turnout.Cast.Area
+		}
+		if t.Quorum() {
+			present = t.Left // with those whom the rule counts because they have signed
+		}
+		least := t.Ratio.Least(t.Right)
+		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s", amount(present), amount(t.Right), unit, amount(least), unit)
+		if present < least {
+			part += fmt.Sprintf("，还差 %s %s", amount(least-present), unit)
+			enough = false
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, "；"), enough, nil
+}
+
+// news begins a message about a vote. Nobody gets two with the same occasion.
+func (h *Handlers) news(kase record.Case, occasion string, to procedure.Holder) notify.Message {
+	return notify.Message{
+		Source: "vote." + kase.Number + "." + occasion, Kind: notify.VoteNews, To: to, At: h.Clock.Now(),
+		Case: kase.Number, Title: kase.Title, Procedure: kase.Kind,
+	}
+}

@@ -1,0 +1,83 @@
+package ballot
+
+import (
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// Sheet is a paper ballot with its entries.
+type Sheet struct {
+	Voter   string     `json:"voter"`
+	Channel Channel    `json:"channel,omitempty"` // door, or empty for paper that was handed in
+	First   *Entry     `json:"first"`
+	Second  *Entry     `json:"second,omitempty"`
+	State   SheetState `json:"state"`
+	Files   []string   `json:"files,omitempty"`
+	Past    []Entry    `json:"past,omitempty"` // readings that differed and were made anew, oldest first
+	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty where a
+	// request gave only a name that several have, and in sheets of earlier releases.
+	Witness     string    `json:"witness,omitempty"`
+	WitnessUser string    `json:"witness_user,omitempty"`
+	Received    time.Time `json:"received,omitzero"`
+	Late        bool      `json:"late,omitempty" doc:"counted by an entry after the close"`
+	Aside       *Aside    `json:"aside,omitempty"`
+}
+
+// Aside records why a paper ballot does not count.
+type Aside struct {
+	Reason string    `json:"reason"`
+	By     string    `json:"by,omitempty" doc:"user id; empty: the rule that a web ballot stands"`
+	Name   string    `json:"name,omitempty"`
+	At     time.Time `json:"at"`
+}
+
+// Entry is one person's transcription of a paper ballot.
+type Entry struct {
+	Choice Choice    `json:"choice"`
+	Proxy  string    `json:"proxy,omitempty"` // as in Cast
+	By     string    `json:"by"`              // user id
+	Name   string    `json:"name"`
+	At     time.Time `json:"at"`
+}
+
+// SheetState is the progress of a paper ballot through double entry.
+type SheetState string
+
+// The states of a sheet.
+const (
+	SheetOnce      SheetState = "once"      // waits for the second person
+	SheetDifferent SheetState = "different" // the two read different things: blocked until both have entered it anew
+	SheetCounted   SheetState = "counted"
+	SheetAside     SheetState = "aside" // does not count, unless it is entered anew
+)
+
+// SheetLate is no state. As a filter it selects the counted sheets that were entered after the close.
+const SheetLate SheetState = "late"
+
+// Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
+func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
+
+// SheetCounts counts the paper and door ballots of a poll that need attention.
+type SheetCounts struct {
+	Waiting  int64 `json:"waiting" doc:"entered once, or twice with a difference; they hold up the count"`
+	Late     int64 `json:"late" doc:"received in time, entered after the close"`
+	SetAside int64 `json:"set_aside"`
+}
+
+// WaitingSheet is a sheet that holds up the count, with the actor of its first entry.
+type WaitingSheet struct {
+	Sheet
+	By procedure.Actor
+}
+
+// CodeWaiting refuses to count while a paper ballot waits for its second entry.
+const CodeWaiting = "poll.sheets_waiting"
+
+// SheetsWaiting returns the refusal to count while n paper ballots wait, or nil if none does.
+func SheetsWaiting(n int64) error {
+	if n == 0 {
+		return nil
+	}
+	return refuse(procedure.Conflict, CodeWaiting, "还有 %d 张表决票只录了一遍，或者两遍不一致。请录完，不能计入的写明原因", n)
+}

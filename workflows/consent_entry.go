@@ -1,0 +1,73 @@
+package workflows
+
+import (
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+)
+
+// secondEntry is the state of the one task that a vote has for all its half-entered paper ballots.
+type secondEntry struct {
+	holder procedure.Holder // zero: no ballot waits
+	asking bool             // its lane is running
+	ended  bool             // the ledger is closed
+}
+
+// end closes the task, and opens no other.
+func (s *secondEntry) end() { s.holder, s.ended = procedure.Holder{}, true }
+
+// receiveSheets opens, moves and closes the task of the second entry as procedure.SheetSignal says. It does nothing before the first
+// signal, so it needs no version check.
+func (c consentCase) receiveSheets(ctx workflow.Context, s *secondEntry) {
+	for signals := openInbox(ctx, procedure.SheetSignal); ; {
+		var holder procedure.Holder
+		signals.Receive(ctx, &holder)
+		if s.ended || c.over() {
+			continue
+		}
+		s.holder = holder
+		if s.asking || holder == (procedure.Holder{}) {
+			continue
+		}
+		s.asking = true
+		side := c.apart()
+		c.move(side)
+		workflow.Go(ctx, func(ctx workflow.Context) { Case{ctx: ctx, lane: side, caseState: c.caseState}.askSecondEntry(s) })
+	}
+}
+
+// askSecondEntry keeps the task with its holder until no ballot waits.
+func (c Case) askSecondEntry(s *secondEntry) {
+	for s.holder != (procedure.Holder{}) && !c.over() {
+		holder := s.holder
+		stage := consent.SecondEntry
+		if holder.User == "" {
+			stage.Seat.Role = holder.Role
+		}
+		changed := func() bool { return !s.holder.Same(holder) }
+		c.Decide(stage, To(&holder), counted(""), Until(changed), whenReady(nil))
+		if !changed() {
+			s.holder = procedure.Holder{}
+		}
+		if !c.over() { // a case that has ended records what is left itself
+			c.flush(c.ctx)
+		}
+	}
+	s.asking = false
+	c.rest(c.lane)
+	c.index(c.ctx)
+}
+
+// countEntered has the organiser confirm that every paper ballot is entered, and then counts. It asks again if one was begun between
+// the answer and the count.
+func (c consentCase) countEntered() *ballot.Tally {
+	for why := ""; ; {
+		c.by(consent.SealedCount(), About(why), whenReady(nil))
+		t := c.count()
+		if why = t.Why; why == "" {
+			return &t
+		}
+	}
+}

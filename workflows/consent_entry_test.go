@@ -1,0 +1,75 @@
+package workflows
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+)
+
+// awaitsEntry is a scene in which the vote learns who is to make the second entry.
+func awaitsEntry(moment string, holder procedure.Holder) scene {
+	s := passes(moment)
+	s.signal, s.news = procedure.SheetSignal, holder
+	return s
+}
+
+func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
+	t.Parallel()
+	filing := consentFiling(func(f *consent.Form) { f.VoteOnly = true })
+	var facts consent.Facts
+	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+	facts.EntryDays = 3
+	var err error
+	filing.Facts, err = json.Marshal(facts)
+	require.NoError(t, err)
+	late := passed
+	late.Marks = "计入的票中有 5 张是截止前收到、截止后录入的"
+	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
+	c := perform(t, script{name: "consent-entry", start: monday, filing: filing, state: procedure.Completed,
+		poll: fakePoll{
+			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
+			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
+		},
+		scenes: []scene{
+			says("2026-09-07 09:30", "committee-advice", procedure.Agree, director("0103")),
+			says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
+			says("2026-09-07 11:00", "roll", procedure.Publish, chair),
+			passes("2026-09-23 01:00"),
+			says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
+			says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // vote until 11-09
+			passes("2026-10-09 01:00"),
+			awaitsEntry("2026-10-20 10:00", witness),
+			awaitsEntry("2026-10-20 11:00", witness),
+			awaitsEntry("2026-10-20 12:00", procedure.Holder{}),
+			awaitsEntry("2026-11-09 20:00", witness), // the signal that ends this one is lost
+			passes("2026-11-10 01:00"),
+			refused(ballot.CodeWaiting, says("2026-11-10 09:00", "count", procedure.Submit, chair)),
+			says("2026-11-10 10:00", "count", procedure.Submit, chair), // a ballot is begun at the same moment
+			says("2026-11-10 11:00", "count", procedure.Submit, chair),
+			awaitsEntry("2026-11-10 12:00", witness),
+			says("2026-11-10 13:00", "witness", procedure.Agree, watcher),
+			passes("2026-11-18 01:00"),
+			says("2026-11-18 09:00", "settle", procedure.Submit, chair),
+		}})
+
+	var tasks []string
+	left := 0
+	for _, e := range c.events {
+		var o struct{ Stage, Subject string }
+		require.NoError(t, json.Unmarshal(e.Data, &o))
+		if e.Type == procedure.TaskOpened && slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, o.Stage) {
+			tasks = append(tasks, o.Stage+" "+o.Subject)
+		}
+		if e.Type == procedure.StageLeft && o.Stage == procedure.SecondEntryStage {
+			left++
+		}
+	}
+	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + late.Marks}, tasks)
+	require.Equal(t, 2, left)
+}

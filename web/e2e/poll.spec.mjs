@@ -240,6 +240,7 @@ for (const size of ["wide", "phone"]) {
         await choose(page, form.getByRole("button", { name: "选择文件" }), photo);
         await form.getByRole("link", { name: photo.name }).waitFor();
         await form.getByLabel("见证人").fill(await nameOf(page, witness));
+        await form.getByLabel("见证人").press("Enter");
         await form.getByRole("button", { name: "录入，等见证人确认" }).click();
         await form.getByText("0013 号（不同意）已录入").waitFor();
         await board(page, witness, vote, "ballots");

@@ -44,6 +44,7 @@ async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy 
     await pick(page, box.getByLabel("签名表决票的照片").getByRole("button", { name: "选择文件" }), photos);
     await box.getByRole("link", { name: photos.name }).waitFor();
     await box.getByLabel("见证人").fill(seenBy);
+    await box.getByLabel("见证人").press("Enter");
   }
   if (proxy) {
     await box.getByText("受托代投").click();

@@ -80,6 +80,7 @@ export type DoorResult = S["DoorResult"];
 export type VoteProof = S["Proof"];
 export type VoteReceipt = S["ReceiptView"];
 export type Voter = S["VoterView"];
+export type DoorView = S["DoorView"];
 export type VoteSheet = S["Sheet"];
 
 // Elections.

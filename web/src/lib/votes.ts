@@ -145,3 +145,11 @@ export function parseArea(input: string): number | undefined {
   const match = /^(\d{1,3}(?:,\d{3})+|\d{1,11})(?:\.(\d{0,2}))?$/.exec(input.trim());
   return match ? Number(`${(match[1] ?? "").replace(/,/g, "")}${(match[2] ?? "").padEnd(2, "0")}`) : undefined;
 }
+
+/** Says how many ballots of a result were entered after the close or set aside; empty if there are none. */
+export function sheetMarks({ late, set_aside }: { late?: number; set_aside?: number }): string {
+  return (
+    (late ? `计入的票中有 ${late} 张是截止前收到、截止后录入的。` : "") +
+    (set_aside ? `另有 ${set_aside} 张纸质票写明原因，没有计入。` : "")
+  );
+}

@@ -1,11 +1,17 @@
 import { Alert } from "antd";
 import { useRef } from "react";
+import { Link } from "react-router";
 import type { Board } from "../../api/types";
+import { Loaded } from "../../components/Loaded";
 import { endMoment, moment } from "../../lib/dates";
+import { AsideForm } from "./AsideForm";
+import { useDoor } from "./api";
+import { Canvassers } from "./Canvassers";
 import { DoorForm } from "./DoorForm";
 import type { EntryFormHandle } from "./EntryForm";
+import { EntryStatus } from "./EntryStatus";
 import { PaperForm } from "./PaperForm";
-import { AwaitingSecondEntry, SheetLists } from "./SheetLists";
+import { AwaitingSecondEntry, MarkedSheets, SheetLists } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
 
 /** The tab for paper and door-to-door ballots, and for the ballot history of one voter. */
@@ -15,25 +21,35 @@ export function BallotsTab({ board }: { board: Board }) {
   const take = (voter: string) => paper.current?.take(voter);
   return (
     <div className="stack">
+      {poll.entering && <EntryStatus board={board} linked={false} />}
       {may.enter ? (
         <>
           {may.people && <AwaitingSecondEntry poll={poll} take={take} />}
           <div className="bars">
             <PaperForm poll={poll} ref={paper} />
-            <DoorForm told={board.secrecy.told} poll={poll} />
+            <Door number={poll.number} />
           </div>
+          <AsideForm number={poll.number} />
         </>
+      ) : may.door ? (
+        <Link to={`/polls/${encodeURIComponent(poll.number)}/door`}>录入、确认入户票</Link>
       ) : (
         <Alert type="info" showIcon title={whyNot(board)} />
       )}
+      {may.canvassers && <Canvassers board={board} />}
       {may.people && (
         <>
           <SheetLists poll={poll} />
+          <MarkedSheets poll={poll} />
           <VoterBallots poll={poll} />
         </>
       )}
     </div>
   );
+}
+
+function Door({ number }: { number: string }) {
+  return <Loaded query={useDoor(number)}>{(door) => <DoorForm door={door} />}</Loaded>;
 }
 
 function whyNot({ poll }: Board): string {

@@ -17,7 +17,11 @@ export interface Entry {
   files: string[];
   proxy?: string;
   signed?: string;
+  received?: string;
 }
+
+/** What the form needs to know of a vote. */
+export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering">;
 
 export interface EntryFeedback {
   text: string;
@@ -31,7 +35,7 @@ export interface EntryFormHandle {
 
 interface Props<R> {
   ref?: Ref<EntryFormHandle> | undefined;
-  poll: Poll;
+  poll: EntryPoll;
   name: string;
   title: string;
   hint: string;
@@ -53,6 +57,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
   const [proxy, setProxy] = useState("");
   const [mandate, setMandate] = useState<Attachment[]>([]);
   const [list, setList] = useState<Attachment[]>([]);
+  const [received, setReceived] = useState("");
   const [replacing, setReplacing] = useState(false);
   const [busyMandate, setBusyMandate] = useState(false);
   const [busyList, setBusyList] = useState(false);
@@ -89,6 +94,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
       files: mandate.map((f) => f.id),
       ...(proxy.trim() ? { proxy: proxy.trim() } : {}),
       ...(list[0] ? { signed: list[0].id } : {}),
+      ...(received ? { received: `${received}:00+08:00` } : {}),
     };
     try {
       const result = await save.mutateAsync(entry);
@@ -100,6 +106,7 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
       setProxy("");
       setMandate([]);
       setList([]);
+      setReceived("");
       setReplacing(false);
       number.current?.focus();
     } catch (error) {
@@ -174,6 +181,18 @@ export function EntryForm<R>({ ref, poll, name, title, hint, action, missing, bu
             />
           </div>
         </details>
+        {poll.entering && (
+          <details>
+            <summary>收到的时间：{received ? received.replace("T", " ") : "截止以前"}</summary>
+            <div className="details-body">
+              <Field label="票上记有收到时间的，可以填上">
+                {(id) => (
+                  <Input id={id} type="datetime-local" value={received} onChange={(e) => setReceived(e.target.value)} />
+                )}
+              </Field>
+            </div>
+          </details>
+        )}
         {problem && <Alert type="warning" showIcon role="alert" title={problem} />}
         <Button type="primary" htmlType="submit" loading={save.isPending} disabled={busy || busyMandate || busyList}>
           {action}

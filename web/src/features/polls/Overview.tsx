@@ -9,6 +9,7 @@ import { moment } from "../../lib/dates";
 import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";
 import { Certified } from "./Certified";
+import { EntryStatus } from "./EntryStatus";
 import { LetterRuns } from "./LetterRuns";
 import { Secrecy } from "./Secrecy";
 import { Verdict } from "./Verdict";
@@ -20,6 +21,7 @@ export function Overview({ board }: { board: Board }) {
   const { poll } = board;
   return (
     <div className="stack">
+      <EntryStatus board={board} />
       {poll.result && <Verdict result={poll.result} />}
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}

@@ -1,5 +1,5 @@
 import type { Ref } from "react";
-import type { Poll, SheetResult } from "../../api/types";
+import type { Poll, VoteSheet } from "../../api/types";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterSheet } from "./api";
 import { type Entry, type EntryFeedback, EntryForm, type EntryFormHandle } from "./EntryForm";
@@ -16,15 +16,16 @@ export function PaperForm({ poll, ref }: { poll: Poll; ref?: Ref<EntryFormHandle
       action="录入"
       missing={[]}
       send={(entry, header) => enterSheet(poll.number, entry, header)}
-      done={sentence}
+      done={(entry, { sheet, receipt }) => describeEntry(entry, sheet, receipt?.tracker)}
     />
   );
 }
 
-function sentence({ voter, choice }: Entry, { sheet, receipt }: SheetResult): EntryFeedback {
-  if (receipt) {
+/** Says what became of an entry. tracker is that of the receipt, if the ballot now counts. */
+export function describeEntry({ voter, choice }: Entry, sheet: VoteSheet, tracker?: string): EntryFeedback {
+  if (tracker) {
     return {
-      text: `${voter} 号两遍一致：${choiceLabels[choice]}，已计票，回执 ${groupedCode(receipt.tracker)}`,
+      text: `${voter} 号两遍一致：${choiceLabels[choice]}，已计票，回执 ${groupedCode(tracker)}`,
       good: true,
     };
   }

@@ -5,7 +5,7 @@ import { useMe } from "../../app/session";
 import { Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { moment } from "../../lib/dates";
-import { useSheets } from "./api";
+import { type SheetFilter, useSheets } from "./api";
 
 /** How many numbers stand in the line above the forms; the list below them has all. */
 const shown = 8;
@@ -14,9 +14,16 @@ const shown = 8;
 export function AwaitingSecondEntry({ poll, take }: { poll: Poll; take: (voter: string) => void }) {
   const me = useMe();
   const sheets = (useSheets(poll.number, "once").data ?? []).filter((s) => s.first?.by !== me.user.id);
-  if (sheets.length === 0) {
-    return null;
-  }
+  return sheets.length > 0 && <SheetButtons sheets={sheets} take={take} />;
+}
+
+interface ButtonsProps {
+  sheets: Pick<VoteSheet, "voter" | "channel">[];
+  take: (voter: string) => void;
+}
+
+/** Shows the first numbers that await the user's entry as buttons. */
+export function SheetButtons({ sheets, take }: ButtonsProps) {
   return (
     <Alert
       type="info"
@@ -29,7 +36,7 @@ export function AwaitingSecondEntry({ poll, take }: { poll: Poll; take: (voter: 
               {s.voter} 号{s.channel === "door" && "（入户）"}
             </Button>
           ))}
-          {sheets.length > shown && <span className="muted">还有更多，见下方清单</span>}
+          {sheets.length > shown && <span className="muted">还有更多，录完这几张再列出</span>}
         </div>
       }
     />
@@ -46,9 +53,19 @@ export function SheetLists({ poll }: { poll: Poll }) {
   );
 }
 
+/** Lists what the witness has to look at: the ballots that were entered after the close, and those that were set aside. */
+export function MarkedSheets({ poll }: { poll: Poll }) {
+  return (
+    <>
+      <List poll={poll} state="late" title="截止后录入" hint="录入人说是截止以前收到的，已经计票。请监票人对照原票。" />
+      <List poll={poll} state="aside" title="不计入" hint="请监票人核对原因。开票以前重新录入两遍的，仍然计票。" />
+    </>
+  );
+}
+
 interface Props {
   poll: Poll;
-  state: "once" | "different";
+  state: SheetFilter;
   title: string;
   hint: string;
 }
@@ -90,11 +107,13 @@ function List({ poll, state, title, hint }: Props) {
 }
 
 /** Who read the paper and when. Nobody learns here what the other has read. */
-function readings({ first, second, past }: VoteSheet): string {
+function readings({ first, second, past, aside, late, received }: VoteSheet): string {
   return [
+    late && received && `${moment(received)} 以前收到`,
     ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（已重录）`),
     first && `${first.name} ${moment(first.at)} 录第一遍`,
     second && `${second.name} ${moment(second.at)} 录第二遍`,
+    aside && `${aside.name ?? "开票时"} ${moment(aside.at)} 登记不计入：${aside.reason}`,
   ]
     .filter(Boolean)
     .join("，");

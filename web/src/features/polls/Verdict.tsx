@@ -1,7 +1,7 @@
 import { CheckCircleOutlined, CloseCircleOutlined } from "@ant-design/icons";
 import type { Poll } from "../../api/types";
 import { moment } from "../../lib/dates";
-import { outcomeLabels } from "../../lib/votes";
+import { outcomeLabels, sheetMarks } from "../../lib/votes";
 
 type Result = NonNullable<Poll["result"]>;
 
@@ -26,6 +26,7 @@ export function Verdict({ result }: { result: Result }) {
         ))}
       </ul>
       {verdict.conditions && verdict.conditions.length > 0 && <p>另须：{verdict.conditions.join("；")}。</p>}
+      {sheetMarks(result) && <p>{sheetMarks(result)}</p>}
       {verdict.warning && <p>{verdict.warning}</p>}
       {verdict.art278 && <p>{verdict.art278.text}</p>}
       <p className="muted">

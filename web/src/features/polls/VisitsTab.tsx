@@ -124,7 +124,7 @@ function List({ board, filter }: { board: Board; filter: { building?: string; te
                         of={v}
                         number={poll.number}
                         area={poll.options.counting === "owner"}
-                        enter={may.enter}
+                        enter={may.enter && !poll.entering}
                       />
                     ))}
                   </tbody>

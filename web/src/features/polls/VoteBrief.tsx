@@ -4,8 +4,11 @@ import { Loaded } from "../../components/Loaded";
 import { endMoment, longDay } from "../../lib/dates";
 import { amount, choiceLabels, formatRatio, grouped, outcomeLabels, squareMetres } from "../../lib/votes";
 import { useBoard } from "./api";
+import { EntryStatus } from "./EntryStatus";
 import { NoticeText } from "./NoticeText";
 import { AreaAdvice } from "./Secrecy";
+import { MarkedSheets } from "./SheetLists";
+import { VotingDays } from "./VotingDays";
 import "../../components/notice.css";
 import "./poll.css";
 
@@ -25,7 +28,10 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
   return (
     <>
       {counted.includes(stage) && poll.result && <Figures board={board} result={poll.result} />}
+      {counted.includes(stage) && <EntryStatus board={board} />}
+      {counted.includes(stage) && board.may.people && <MarkedSheets poll={poll} />}
       {stage === "scheme" && <AreaAdvice board={board} />}
+      {stage === "scheme" && board.days && <VotingDays number={poll.number} days={board.days} />}
       {paper && (!answer || paper.answer === answer) && (
         <details className="paper-preview" open={stage !== "witness" && stage !== "settle"}>
           <summary>公告将这样张贴</summary>

@@ -15,7 +15,7 @@ export function useBoard(number: string) {
   return useQuery({
     queryKey: keys.poll(number, "board"),
     queryFn: () => data(api.GET("/api/v1/polls/{number}", { params: { path: { number } } })),
-    refetchInterval: (q) => (q.state.data?.poll.state === "open" ? askEvery : false),
+    refetchInterval: (q) => (q.state.data?.poll.state === "open" || q.state.data?.poll.entering ? askEvery : false),
   });
 }
 
@@ -73,7 +73,9 @@ export function usePrintedVoters(number: string, filter: VoterFilter) {
   return usePages(["papers", "visits", number, filter], read, true, printQueryOptions);
 }
 
-export function useSheets(number: string, state: "once" | "different") {
+export type SheetFilter = "once" | "different" | "aside" | "late";
+
+export function useSheets(number: string, state: SheetFilter) {
   return usePages(keys.poll(number, "sheets", state), (after) =>
     data(
       api.GET("/api/v1/polls/{number}/sheets", {
@@ -130,6 +132,7 @@ interface SheetEntry {
   files: string[];
   proxy?: string;
   signed?: string;
+  received?: string;
 }
 
 export function enterSheet(number: string, body: SheetEntry, header: ReturnType<typeof once>): Promise<SheetResult> {
@@ -137,12 +140,30 @@ export function enterSheet(number: string, body: SheetEntry, header: ReturnType<
 }
 
 interface DoorEntry extends SheetEntry {
-  witness: string;
+  /** Left out by the witness who confirms. */
+  witness_user?: string;
 }
 
 export function enterDoor(number: string, body: DoorEntry, header: ReturnType<typeof once>): Promise<DoorResult> {
   return data(api.POST("/api/v1/polls/{number}/door", { params: { path: { number }, header }, body }));
 }
+
+export function useDoor(number: string) {
+  return useQuery({
+    queryKey: keys.poll(number, "door"),
+    queryFn: () => data(api.GET("/api/v1/polls/{number}/door", { params: { path: { number } } })),
+    refetchInterval: askEvery,
+  });
+}
+
+export const setAside = (number: string, body: { voter: string; reason: string }) =>
+  data(api.POST("/api/v1/polls/{number}/sheets/aside", { params: { path: { number }, header: once() }, body }));
+
+export const nameCanvassers = (number: string, users: string[]) =>
+  api.POST("/api/v1/polls/{number}/canvassers", { params: { path: { number } }, body: { users } });
+
+export const chooseDays = (number: string, body: { first: string; last: string }) =>
+  api.POST("/api/v1/polls/{number}/days", { params: { path: { number } }, body });
 
 /** A mutation that invalidates the queries of a vote. */
 export function usePollWrite<V, T>(number: string, write: (v: V) => Promise<T>) {

@@ -10,6 +10,7 @@ export const polls: Feature = {
   routes: [
     { path: "/polls", lazy: () => import("./PollsPage") },
     { path: "/polls/:number", lazy: () => import("./PollPage") },
+    { path: "/polls/:number/door", lazy: () => import("./DoorPage") },
   ],
   printRoutes: [
     { path: "/polls/:number/letters", lazy: () => import("./print/LettersPage") },

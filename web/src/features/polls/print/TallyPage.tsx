@@ -11,6 +11,7 @@ import {
   outcomeLabels,
   percentFloor,
   pollKindLabels,
+  sheetMarks,
   squareMetres,
 } from "../../../lib/votes";
 import { useBoard } from "../api";
@@ -110,6 +111,7 @@ function Tally({ board, result }: { board: Board; result: NonNullable<Board["pol
         </tbody>
       </table>
       {!poll.imported && <p>途径：{board.channels.map((c) => `${c.label} ${grouped(c.ballots)} 张`).join("，")}。</p>}
+      {sheetMarks(result) && <p>{sheetMarks(result)}</p>}
       <h2>各项比例</h2>
       <table>
         <thead>

@@ -1,0 +1,62 @@
+import { Alert, AutoComplete, Button, Input } from "antd";
+import { useState } from "react";
+import { errorMessage } from "../../api/errors";
+import { Field } from "../../components/Field";
+import { voterNumber } from "../../lib/votes";
+import { setAside, usePollWrite } from "./api";
+
+const reasons = [
+  "本人已在网上表决，以网上的为准",
+  "没有签名",
+  "看不清选了什么",
+  "截止以后才收到",
+  "票号录错了，没有这张票",
+];
+
+/** Records a paper ballot that does not count, with the reason. */
+export function AsideForm({ number }: { number: string }) {
+  const [no, setNo] = useState("");
+  const [reason, setReason] = useState("");
+  const save = usePollWrite(number, () => setAside(number, { voter: voterNumber(no), reason: reason.trim() }));
+  const clear = () => {
+    setNo("");
+    setReason("");
+  };
+  return (
+    <details className="panel panel-pad">
+      <summary>有票不能计入</summary>
+      <form
+        className="stack details-body"
+        onSubmit={(e) => {
+          e.preventDefault();
+          save.mutate(undefined, { onSuccess: clear });
+        }}
+      >
+        <p className="muted">收到而不能计入的票，写明原因。监票人看得到，张数随结果公布。</p>
+        <Field label="不计入的是几号">
+          {(id) => (
+            <Input id={id} value={no} inputMode="numeric" maxLength={20} onChange={(e) => setNo(e.target.value)} />
+          )}
+        </Field>
+        <Field label="原因">
+          {(id) => (
+            <AutoComplete
+              id={id}
+              value={reason}
+              onChange={setReason}
+              options={reasons.map((value) => ({ value }))}
+              maxLength={200}
+              style={{ width: "100%" }}
+            />
+          )}
+        </Field>
+        {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
+        <div>
+          <Button htmlType="submit" loading={save.isPending} disabled={!no.trim() || !reason.trim()}>
+            登记为不计入
+          </Button>
+        </div>
+      </form>
+    </details>
+  );
+}

@@ -1,0 +1,46 @@
+import { Button, Input } from "antd";
+import { useState } from "react";
+import { errorMessage } from "../../api/errors";
+import type { Board } from "../../api/types";
+import { Field } from "../../components/Field";
+import { longDay } from "../../lib/dates";
+import { chooseDays, usePollWrite } from "./api";
+
+type Days = NonNullable<Board["days"]>;
+
+/** Shows the voting days that the notice is going to name, and lets the organiser choose others. */
+export function VotingDays({ number, days }: { number: string; days: Days }) {
+  const [first, setFirst] = useState(days.first);
+  const [last, setLast] = useState(days.last);
+  const save = usePollWrite(number, () => chooseDays(number, { first, last }));
+  const unsaved = first !== days.first || last !== days.last;
+  return (
+    <details>
+      <summary>
+        表决日期：{longDay(days.first)}至{longDay(days.last)}（可以改）
+      </summary>
+      <div className="stack details-body">
+        <p className="muted">最早{longDay(days.earliest)}开始。本地规定或者议事规则对天数有要求的，从其规定。</p>
+        <Field label="第一天">
+          {(id) => (
+            <Input id={id} type="date" min={days.earliest} value={first} onChange={(e) => setFirst(e.target.value)} />
+          )}
+        </Field>
+        <Field label="最后一天">
+          {(id) => <Input id={id} type="date" min={first} value={last} onChange={(e) => setLast(e.target.value)} />}
+        </Field>
+        {save.error && <p role="alert">{errorMessage(save.error)}</p>}
+        <div className="row">
+          <Button
+            loading={save.isPending}
+            disabled={!unsaved || !first || !last}
+            onClick={() => save.mutate(undefined)}
+          >
+            用这两个日期
+          </Button>
+          {unsaved && <span role="status">点了才写进公告。</span>}
+        </div>
+      </div>
+    </details>
+  );
+}

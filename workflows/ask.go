@@ -32,6 +32,7 @@ type asking struct {
 	kept         []*task       // answers that stand when a step is asked again after 撤回
 	undone       *task         // the answer that was taken back: its giver is asked again
 	moot         func() bool   // the question has lost its object
+	mootWhy      string        // how its tasks say so
 	round        **round       // takes the round when it opens
 	precondition precondition
 }
@@ -95,6 +96,9 @@ func DueOn(d calendar.Date) Option { return func(a *asking) { a.on = d } }
 // Until ends the round without an answer once moot returns true.
 func Until(moot func() bool) Option { return func(a *asking) { a.moot = moot } }
 
+// closedAs sets the reason with which the tasks are closed when Until ends the round.
+func closedAs(why string) Option { return func(a *asking) { a.mootWhy = why } }
+
 // Provided refuses answers while their precondition is not met.
 func Provided(p precondition) Option { return func(a *asking) { a.precondition = p } }
 
@@ -143,6 +147,7 @@ func (c Case) ask(stage procedure.Stage, opts ...Option) *round {
 	key := stage.Name + *cmp.Or(a.series, &a.target)
 	c.rounds[key]++
 	r := &round{stage: stage, n: c.rounds[key], lane: c.lane, subject: a.subject, failed: a.failed, set: a.set, moot: a.moot, precondition: a.precondition}
+	r.overtaken = a.mootWhy
 	r.step = fmt.Sprintf("%s#%d", stage.Title, r.n)
 	c.mark(fmt.Sprintf("%s#%d", key, r.n))
 	if !c.enter(r, a) {

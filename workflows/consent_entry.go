@@ -47,7 +47,7 @@ func (c Case) askSecondEntry(s *secondEntry) {
 			stage.Seat.Role = holder.Role
 		}
 		changed := func() bool { return !s.holder.Same(holder) }
-		c.Decide(stage, To(&holder), counted(""), Until(changed), whenReady(nil))
+		c.Decide(stage, To(&holder), counted(""), Until(changed), closedAs("这些票已经录完或者登记为不计入"), whenReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}

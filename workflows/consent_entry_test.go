@@ -19,19 +19,16 @@ func awaitsEntry(moment string, holder procedure.Holder) scene {
 	return s
 }
 
-func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
-	t.Parallel()
+const lateMarks = "计入的票中有 5 张是截止前收到、截止后录入的"
+
+// lateEntryScript is a vote whose paper ballots are entered until after its close.
+func lateEntryScript() script {
 	filing := consentFiling(func(f *consent.Form) { f.VoteOnly = true })
-	var facts consent.Facts
-	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-	facts.EntryDays = 3
-	var err error
-	filing.Facts, err = json.Marshal(facts)
-	require.NoError(t, err)
+	filing.Facts = append([]byte(`{"entry_days":3,`), filing.Facts[1:]...)
 	late := passed
-	late.Marks = "计入的票中有 5 张是截止前收到、截止后录入的"
+	late.Marks = lateMarks
 	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
-	c := perform(t, script{name: "consent-entry", start: monday, filing: filing, state: procedure.Completed,
+	return script{name: "consent-entry", start: monday, filing: filing, state: procedure.Completed,
 		poll: fakePoll{
 			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
 			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
@@ -56,8 +53,12 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 			says("2026-11-10 13:00", "witness", procedure.Agree, watcher),
 			passes("2026-11-18 01:00"),
 			says("2026-11-18 09:00", "settle", procedure.Submit, chair),
-		}})
+		}}
+}
 
+func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
+	t.Parallel()
+	c := perform(t, lateEntryScript())
 	var tasks []string
 	left := 0
 	for _, e := range c.events {
@@ -70,6 +71,6 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 			left++
 		}
 	}
-	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + late.Marks}, tasks)
+	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + lateMarks}, tasks)
 	require.Equal(t, 2, left)
 }

@@ -263,6 +263,7 @@ func consentScripts() []script {
 				says("2026-10-18 09:00", "conditions", procedure.Agree, actors(street, streets...)...),
 				says("2026-10-19 09:00", "permit", procedure.Abandon, chair),
 			)},
+		lateEntryScript(),
 		{name: "consent-unfit", start: start, filing: consentFiling(func(*consent.Form) {}), state: procedure.Rejected,
 			scenes: []scene{says("2026-09-07 10:00", "advice", procedure.Object, secretary)}},
 		{name: "consent-residents", start: start, filing: consentFiling(ofResidents), state: procedure.Completed,

@@ -34,6 +34,28 @@ func (p *simulation) judged(o count.Opening) count.Judged {
 	return j
 }
 
+// countRefusal returns why the next count of a vote was refused, if the record shows that 计票 was asked again at once.
+func (p *simulation) countRefusal() string {
+	played, all := p.countTasks(p.timeline.events), p.countTasks(p.Events)
+	if n := len(played); n > 0 && n < len(all) && all[n-1].Stage == "count" && all[n].Stage == "count" {
+		return all[n].Subject
+	}
+	return ""
+}
+
+// countTasks returns the tasks of 计票 and 监票, in order.
+func (p *simulation) countTasks(events []procedure.Event) (tasks []procedure.Opened) {
+	for _, e := range events {
+		if e.Type != procedure.TaskOpened {
+			continue
+		}
+		if o := payload[procedure.Opened](p.timeline, e); o.Added == "" && (o.Stage == "count" || o.Stage == "witness") {
+			tasks = append(tasks, o)
+		}
+	}
+	return tasks
+}
+
 func answers(events []procedure.Event) (n int) {
 	for _, e := range events {
 		if e.Type == procedure.TaskAnswered {

@@ -106,7 +106,12 @@ func (p *simulation) activity(name string, args []any) (any, error) {
 		return d.Schedule.From(p.Calendar, d.Published)
 	case "QuoratePoll":
 		return recorded(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
+	case "EndVoting":
+		return args[0].(ballot.Ending).LateEntry, nil
 	case "CountPoll":
+		if why := p.countRefusal(); why != "" {
+			return ballot.Tally{Why: why}, nil
+		}
 		if p.Tally != nil {
 			return p.Tally, nil
 		}

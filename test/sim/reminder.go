@@ -263,6 +263,11 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		a.assign(t, p.Holder, p.Deadline, e.At)
 	case procedure.TaskRedated:
 		a.redate(t, p.Redated, e.At)
+		if t.own != nil && t.own.wasLate { // who has had the red card of his own deadline need not get the stage's after a pause
+			for i := range t.pending {
+				t.pending[i].optional = true
+			}
+		}
 	}
 }
 

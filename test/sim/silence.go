@@ -137,7 +137,7 @@ func (s *silence) checkLateDay() {
 	if s.daysLate == toldWithinDays {
 		s.checkAnotherTold()
 		s.next = time.Time{}
-		s.count("late")
+		s.c.W.coverage.reach("silence/late/" + s.stageKey())
 	}
 }
 
@@ -161,7 +161,7 @@ func (s *silence) follow() {
 	case waits:
 	case t.ClosedAt != nil:
 		if !s.ended && t.State != record.TaskDone {
-			s.count("closed")
+			w.coverage.reach("silence/closed/" + s.stageKey())
 		}
 		w.silence = nil
 		s.checkOthersWentOn()
@@ -224,13 +224,12 @@ func (s *silence) appointColleague() *Actor {
 	return s.c.W.Appoint(holders[0].Unit, holders[0].Role)
 }
 
-// count notes how a silence went: "silence/late/admission/handover". The stages of random definitions count as one.
-func (s *silence) count(outcome string) {
-	name := cmp.Or(s.c.driver.Coverage, string(s.c.Case.Kind)) + "/" + s.c.task(s.task).Stage
+// stageKey names the stage of the task in the coverage: "admission/handover". The stages of random definitions count as one.
+func (s *silence) stageKey() string {
 	if s.c.driver.Coverage == NoCoverage {
-		name = "random"
+		return "random"
 	}
-	s.c.W.coverage.reach("silence/" + outcome + "/" + name)
+	return cmp.Or(s.c.driver.Coverage, string(s.c.Case.Kind)) + "/" + s.c.task(s.task).Stage
 }
 
 func (s *silence) failf(rule, format string, args ...any) {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -10,8 +11,15 @@ import (
 	"gongzhi/internal/record"
 )
 
-// lawfulJoins are the stages in which a unit that has answered must wait for the others, each with the reason.
-var lawfulJoins = map[string]string{}
+// lawfulJoins are the stages after which a case may wait for the last of several units.
+var lawfulJoins = []string{
+	// The next step needs the signature of each.
+	"admission/joint-review", "party/vetting", "lh-conference/places_sign", "lh-conference/department_signs",
+	// The next step sums up all units, and begins at a cut-off without those that are missing.
+	"lh-appraisal/read", "lh-appraisal/home", "lh-conference/department_task", "lh-conference/place_task", "lh-survey/seal",
+	// Only the archive is left.
+	"lh-appraisal/verify",
+}
 
 // withSiblings returns a case and the other cases of its parent.
 func (c *Case) withSiblings() []*Case {
@@ -20,17 +28,25 @@ func (c *Case) withSiblings() []*Case {
 	})
 }
 
+// unitOf returns the unit that a task is about, or else that of its holder.
+func (w *World) unitOf(t cases.TaskView) string {
+	return w.successor(cmp.Or(t.Set.Unit, t.Holder.Unit))
+}
+
 // peerTask is a task of the same stage as another, for another unit or in a sibling case.
 type peerTask struct {
 	cases.TaskView
 	c *Case
 }
 
-// peersOf returns the peers of a task that were open at the same time.
+// peersOf returns the peers of a task that were open at the same time. An added signer has none: he is part of another's task.
 func (c *Case) peersOf(task cases.TaskView) (peers []peerTask) {
+	if task.Added != "" {
+		return nil
+	}
 	for _, o := range c.withSiblings() {
 		for _, t := range o.Tasks {
-			own := o == c && c.W.successor(t.Holder.Unit) == c.W.successor(task.Holder.Unit)
+			own := o == c && c.W.unitOf(t) == c.W.unitOf(task)
 			earlier := t.ClosedAt != nil && !t.ClosedAt.After(task.OpenedAt)
 			if o.Case.Kind == c.Case.Kind && t.Stage == task.Stage && t.Added == "" && !own && !earlier {
 				peers = append(peers, peerTask{t, o})
@@ -45,7 +61,7 @@ func (p peerTask) nextTask(silent *Case) (next cases.TaskView, found bool) {
 	w := p.c.W
 	for _, c := range append([]*Case{p.c}, p.c.withSiblings()...) {
 		i := slices.IndexFunc(c.Tasks, func(t cases.TaskView) bool {
-			return w.successor(t.Holder.Unit) == w.successor(p.Holder.Unit) && t.OpenedAt.After(p.ClosedAt.Add(-sameMoment))
+			return w.unitOf(t) == w.unitOf(p.TaskView) && t.OpenedAt.After(p.ClosedAt.Add(-sameMoment))
 		})
 		if i >= 0 && (c == p.c || c.Case.Unit != silent.Case.Unit) {
 			return c.Tasks[i], true
@@ -54,28 +70,49 @@ func (p peerTask) nextTask(silent *Case) (next cases.TaskView, found bool) {
 	return next, false
 }
 
-// checkOthersWentOn checks, when the task has been answered, that no peer has been waiting for that. A peer has been waiting if it was
-// answered before, and its unit gets its next task at this very moment.
+// checkOthersWentOn checks, when the task has been answered, that the work of its peers has not been waiting for that.
 func (s *silence) checkOthersWentOn() {
 	silent := s.c.task(s.task)
 	stage := string(s.c.Case.Kind) + "/" + silent.Stage
-	if silent.State != record.TaskDone || lawfulJoins[stage] != "" {
+	if silent.State != record.TaskDone {
 		return
 	}
 	for _, peer := range s.c.peersOf(silent) {
 		if peer.State != record.TaskDone {
 			continue
 		}
-		s.c.W.coverage.reach("silence/peer")
-		next, found := peer.nextTask(s.c)
-		// The author of a random definition has chosen its joins: only what follows in the peer's own lane must not wait.
-		chosen := s.c.driver.Coverage == NoCoverage && !strings.HasPrefix(next.Lane+".", peer.Lane+".")
-		if found && !chosen && simultaneous(next.OpenedAt, *silent.ClosedAt) {
-			s.failf("join."+stage, "%s answered at %s, and gets %s only when that is answered too, at %s",
+		s.c.W.coverage.reach("silence/peer/" + s.stageKey())
+		next, waited := s.findHeldTask(peer)
+		if waited && !slices.Contains(lawfulJoins, stage) {
+			s.failf("join."+stage, "%s answered at %s, and %s opens only when that is answered too, at %s",
 				peer.Holder.Post(), formatMoment(*peer.ClosedAt), next.Stage, formatMoment(next.OpenedAt))
 		}
 	}
 }
+
+// findHeldTask returns a task that follows an answered peer, and has opened only at the moment of the silent task's answer: the next task of
+// the peer's unit, or a step that is common to both.
+func (s *silence) findHeldTask(peer peerTask) (held cases.TaskView, found bool) {
+	silent := s.c.task(s.task)
+	opensNow := func(t cases.TaskView) bool { return simultaneous(t.OpenedAt, *silent.ClosedAt) }
+	next, found := peer.nextTask(s.c)
+	if s.c.driver.Coverage == NoCoverage { // the author of a random definition has chosen its joins, outside the peer's own lane
+		return next, found && opensNow(next) && peer.Lane != silent.Lane && isInLane(next, peer.Lane)
+	}
+	if found && opensNow(next) {
+		return next, true
+	}
+	for _, t := range s.c.Tasks {
+		common := peer.Lane == silent.Lane || !isInLane(t, silent.Lane)
+		if peer.c == s.c && opensNow(t) && common {
+			return t, true
+		}
+	}
+	return held, false
+}
+
+// isInLane reports whether a task belongs to a line of work, or to one below it.
+func isInLane(t cases.TaskView, lane string) bool { return strings.HasPrefix(t.Lane+".", lane+".") }
 
 // endOfMatter returns the morning after the last day for which the district's list has the work of a case.
 func (c *Case) endOfMatter() (end time.Time, dated bool) {

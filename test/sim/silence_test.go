@@ -83,21 +83,30 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 	})
 }
 
-func TestSilence_AUnitThatHasWaitedIsNoticed(t *testing.T) {
+func TestSilence_AJoinIsNoticed(t *testing.T) {
 	t.Parallel()
 	opened := time.Date(2026, time.March, 2, 9, 0, 0, 0, calendar.Zone)
-	task := func(id, stage, unit string, from, to int) cases.TaskView {
-		return cases.TaskView{Task: record.Task{ID: id, Stage: stage, Holder: procedure.Holder{Unit: unit}, State: record.TaskDone,
+	task := func(id, stage, unit, lane string, from, to int) cases.TaskView {
+		return cases.TaskView{Task: record.Task{ID: id, Stage: stage, Holder: procedure.Holder{Unit: unit}, Lane: lane, State: record.TaskDone,
 			OpenedAt: opened.AddDate(0, 0, from), ClosedAt: new(opened.AddDate(0, 0, to))}}
 	}
-	for nextOpens, rules := range map[int][]string{1: nil, 20: {"silence.join.admission/handover"}, 25: nil} {
+	for name, tc := range map[string]struct {
+		stage  string
+		next   cases.TaskView
+		broken bool
+	}{
+		"the peer goes on at once":       {"handover", task("next", "progress", "0102", "1.2", 1, 30), false},
+		"the peer waits":                 {"handover", task("next", "progress", "0102", "1.2", 20, 30), true},
+		"the peer waits for a later day": {"handover", task("next", "progress", "0102", "1.2", 25, 30), false},
+		"the silent unit's own step":     {"handover", task("next", "funding", "LH-TJJ", "1.1", 20, 30), false},
+		"a common step waits":            {"handover", task("next", "decision", "LH-SGB", "1", 20, 30), true},
+		"a lawful join":                  {"joint-review", task("next", "decision", "LH-SGB", "1", 20, 30), false},
+	} {
 		c := &Case{W: &World{coverage: Coverage{}}}
 		c.W.Cases = []*Case{c}
 		c.Case.Kind = "admission"
-		c.Tasks = []cases.TaskView{
-			task("silent", "handover", "0101", 0, 20), task("peer", "handover", "0102", 0, 1), task("next", "progress", "0102", nextOpens, 30),
-		}
+		c.Tasks = []cases.TaskView{task("silent", tc.stage, "0101", "1.1", 0, 20), task("peer", tc.stage, "0102", "1.2", 0, 1), tc.next}
 		(&silence{c: c, task: "silent"}).checkOthersWentOn()
-		require.Equal(t, rules, rulesOf(c.W.violations), nextOpens)
+		require.Equal(t, tc.broken, slices.Contains(rulesOf(c.W.violations), "silence.join.admission/"+tc.stage), name)
 	}
 }

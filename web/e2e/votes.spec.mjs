@@ -363,3 +363,79 @@ describe("a vote on an official platform", { concurrency: 1 }, () => {
     }),
   );
 });
+
+describe("a vote with paper ballots on the last evening", { concurrency: 1 }, () => {
+  const step = story();
+  const canvasser = "wg0103.yu";
+  let vote;
+
+  async function openTask(page, login, stage) {
+    const task = await vote.until(`a task of ${stage}`, async () => {
+      const { tasks } = await vote.ask(login, "GET", `/cases/${vote.number}`);
+      return tasks.find((t) => t.stage === stage && t.state === "open" && t.my);
+    });
+    await enter(page, login, `/cases/${vote.number}?act=${task.id}`);
+  }
+
+  step("is held on the days that its organiser chooses", async () => {
+    vote = new Vote(at.url);
+    vote.title = "充电桩改造";
+    await vote.propose({ title: vote.title, late_entry: true });
+    await vote.importRoll();
+    await vote.decide(organiser, "roll", "publish");
+    await vote.pass("roll");
+    await vote.decide(organiser, "roll-objections", "submit");
+    const { earliest } = (await vote.board()).days;
+    await on(async (page) => {
+      await openTask(page, organiser, "scheme");
+      await page.getByText(/^表决日期：/).click();
+      await page.getByLabel("最后一天").fill(earliest);
+      await page.getByRole("button", { name: "用这两个日期" }).click();
+      await page.getByText("点了才写进公告。").waitFor({ state: "hidden" });
+    });
+    await vote.decide(organiser, "scheme", "submit", { files: [await vote.attach()] });
+    await vote.pass("notice");
+    await vote.reach("open");
+    const { poll } = await vote.board();
+    assert.equal(Date.parse(poll.closes) - Date.parse(poll.opens), 24 * 3600_000);
+  });
+
+  step("lets a grid worker take a ballot at the door, and asks its witness", async () => {
+    const { user } = await vote.ask(witness, "GET", "/session");
+    await on(async (page) => {
+      await board(page, organiser, vote, "ballots");
+      await page.getByLabel("指定谁上门").fill("俞网");
+      await page.getByRole("option", { name: /俞网/ }).click();
+      await vote.until("the canvasser", async () => (await vote.board()).canvassers?.length === 1);
+      await enter(page, canvasser, `/polls/${vote.number}/door`);
+      const form = await hand(page, "入户表决", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
+      await said(form, "0001 号（同意）已录入");
+      await openTask(page, witness, "second-entry");
+    });
+  });
+
+  step("is counted once the box is entered, and shows the witness what came after the close", async () => {
+    await vote.pass("voting");
+    await waitsFor(vote, "count", /还有 1 张/);
+    await on(async (page) => {
+      await board(page, organiser, vote);
+      await page.getByText("1 张票只录了一遍，或者两遍不一致").waitFor();
+      await page.getByRole("link", { name: "去录入" }).click();
+      await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号已录第一遍");
+      await page.getByText("有票不能计入").click();
+      await page.getByLabel("不计入的是几号").fill("2");
+      await page.getByLabel("原因").fill("签名不是本人的");
+      await page.getByRole("button", { name: "登记为不计入" }).click();
+      await page.getByRole("region", { name: "不计入" }).waitFor();
+      await enter(page, witness, `/polls/${vote.number}/door`);
+      await page.getByRole("button", { name: "0001 号" }).click();
+      await page.keyboard.press("1");
+      await page.getByRole("button", { name: /^确\s*认$/ }).click();
+      await said(page, "0001 号两遍一致");
+      await vote.decide(organiser, "count", "submit");
+      await openTask(page, witness, "witness");
+      await page.getByRole("region", { name: "截止后录入" }).getByText("0001 号").waitFor();
+      await page.getByText(/登记不计入：签名不是本人的/).waitFor();
+    });
+  });
+});

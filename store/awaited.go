@@ -18,18 +18,14 @@ import (
 
 // What open cases wait for. The cost of each query follows what is open, never what is closed.
 
-// AwaitedBy returns every item whose last day is on or before a day, the earliest first. No task is listed twice.
+// AwaitedBy returns every item whose last day is on or before a day, the earliest first. The task of a holder who has let
+// several rounds lapse is an item for that reason, and a second one from its last day.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
 	items, err := r.ExpectedBy(ctx, day.End())
 	if err != nil {
 		return nil, err
 	}
-	listed := map[string]bool{}
-	for _, item := range items {
-		listed[item.Task] = true
-	}
 	due, err := r.DueBy(ctx, day.End())
-	due = slices.DeleteFunc(due, func(item awaited.Item) bool { return listed[item.Task] })
 	return sortItems(append(items, due...)), err
 }
 

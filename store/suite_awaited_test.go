@@ -158,7 +158,9 @@ func testAwaitedLapses(t *testing.T, b storetest.Bundle) {
 	third, items := open(3)
 	require.Len(t, items, 1)
 	require.Equal(t, []any{awaited.Lapses, third, "XW-01"}, []any{items[0].Reason, items[0].Task, items[0].Superior.Unit})
-	require.Len(t, awaitedBy(t, r, september(30)), 1, "its deadline does not list it twice")
+	items = awaitedBy(t, r, september(30))
+	require.Len(t, items, 2)
+	require.Equal(t, []any{awaited.Task, third}, []any{items[1].Reason, items[1].Task}, "on its last day it is due like any other")
 	storetest.Sweep(t, b, september(2).Start(), ops.SilentDetector{Items: r})
 	require.Equal(t, "槐荫社区（社区主任）的「plain」已连续 2 次逾期未反馈，这一次也还没有办。", one(t, b).Sentence.Text)
 

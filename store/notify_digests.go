@@ -55,7 +55,8 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused fun
 }
 
 // readItems fills in the items of a morning and their cases. It leaves out a task that ends by silence and whose deadline has passed:
-// after a stop or a jump of the clock, its workflow is about to close it.
+// after a stop or a jump of the clock, its workflow is about to close it. One that has outlasted its red card is a duty, whatever its
+// stage declares: a workflow may ask a stage on other terms.
 func (r *Reader) readItems(ctx context.Context, m *notify.Morning) (err error) {
 	if m.Items, err = r.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
@@ -76,7 +77,7 @@ func (r *Reader) readItems(ctx context.Context, m *notify.Morning) (err error) {
 	}
 	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
 		p := procedures[i.Case]
-		if p == nil || !i.Deadline || !i.Late(m.Now) {
+		if p == nil || !i.Deadline || !i.Late(m.Now) || i.RedCard {
 			return false
 		}
 		stage, _ := p.Stage(i.Stage)

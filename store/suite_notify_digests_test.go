@@ -192,6 +192,18 @@ func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("sun", notify.Delayed))
 }
 
+// testDutyOfLapsingStage: a task that is still open after its red card is late, also where its stage usually ends by silence.
+func testDutyOfLapsingStage(t *testing.T, b storetest.Bundle) {
+	hearing := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}}}
+	m := newMornings(t, b.Reopen(t, storetest.WithCatalog(hearing)))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	task := dueOn(s, firstDirector, 2)
+	s.SetDay(9, 3, 0).Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
+	storetest.AppendAll(t, m.Bundle, s)
+	m.runDays(1, 4)
+	require.Equal(t, []int{2, 3, 4}, m.days("gui", notify.Digest))
+}
+
 func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "li", To: "zhao", Begin: "2026-09-01", End: "2026-09-30"}))

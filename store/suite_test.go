@@ -122,6 +122,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/EarlyInDigest":      testEarlyInDigest,
 		"Notify/Incidents":          testIncidentMessages,
 		"Notify/Lapsing":            testLapsingNotLate,
+		"Notify/LapsingDuty":        testDutyOfLapsingStage,
 		"Notify/District":           testDistrictChannels,
 		"Notify/Standby":            testStandby,
 		"Notify/Departed":           testDeparted,

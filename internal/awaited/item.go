@@ -60,6 +60,7 @@ type Item struct {
 	Day      calendar.Date // the last day
 	Due      time.Time     // from when it is late
 	Deadline bool          // false: Day is only expected, and missing it brings no card
+	RedCard  bool          // the workflow has recorded that the deadline has passed, and the task is still open
 	Basis    procedure.Basis
 }
 
@@ -76,6 +77,7 @@ func taskItem(t record.Task) Item {
 	item := Item{
 		Cause: t.ID, Reason: Task, Case: t.Case, CaseTitle: t.CaseTitle, Kind: t.Kind, Task: t.ID, Stage: t.Stage, Title: t.Title,
 		Does: t.Asks(), Subject: t.Subject, Holder: t.Holder, ReadAt: t.ReadAt, Since: t.OpenedAt, Basis: t.Basis,
+		RedCard: t.Card == procedure.CardRed,
 	}
 	if t.Suspended != nil {
 		item.Obstacle = Suspended

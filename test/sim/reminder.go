@@ -150,6 +150,10 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	var p procedure.Opened
 	a.c.Decode(e.Data, &p)
 	t := &auditedTask{id: p.Task, title: p.Title + " " + p.Task, stage: a.c.stage(p.Stage), seat: assignedSeat(p), added: p.Added != "", live: true}
+	if a.c.Case.Kind == "recall" && p.Stage == "call" && t.seat.Role == procedure.StreetOffice { // nobody calls the vote in the street's place
+		t.stage.Silence = procedure.Duty
+		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
+	}
 	for _, u := range a.c.W.Communities {
 		// A person who is asked by name may come from another street, and is reported to that of the case.
 		if u.Code == t.seat.Unit && !t.added && t.seat.User == "" {

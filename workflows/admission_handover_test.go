@@ -191,7 +191,7 @@ func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
 }
 
 // The open rounds of the most communities that an application may name stay far below the engine's 2 MiB for an input.
-func TestRollover_OpenHandoversOf200CommunitiesFit(t *testing.T) {
+func TestRollover_TheSizeOfOneOpenHandoverTimes200Fits(t *testing.T) {
 	c := trialHarness(t)
 	c.admit()
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")

@@ -198,7 +198,9 @@ func (c Case) finishRound(r *round, a asking) *round {
 func (c Case) honourSendBack(r *round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == done && t.answer == procedure.Return })
 	if i >= 0 && r.answer != procedure.Return && c.since("sent back from an adviser's task") {
-		r.answer, r.back, r.text = procedure.Return, r.tasks[i], procedure.Option{Answer: procedure.Return}.Word()
+		r.answer = procedure.Return
+		r.back = r.tasks[i]
+		r.text = procedure.Option{Answer: procedure.Return}.Word()
 	}
 }
 

@@ -73,7 +73,8 @@ func (p *purchaseRun) chooseTerms(t *Turn) {
 	}
 	t.Form["no_consortia"] = w.Chance(15)
 	former := p.form.ConsortiumDeduction // a round that did not use the rate has accepted any
-	if w.Chance(50) || former != 0 && (former < 4 || former > 6) {
+	unlawful := former != 0 && (former < 4 || former > 6)
+	if w.Chance(50) || unlawful {
 		t.Form["consortium_deduction"] = w.Between(4, 6)
 	}
 	if w.Upset(4) {

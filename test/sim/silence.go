@@ -136,6 +136,7 @@ func (s *silence) checkLateDay() {
 	s.next = atHour(addWorkingDays(s.c.W.Today(), 1), morningHour)
 	if s.daysLate == toldWithinDays {
 		s.checkAnotherTold()
+		s.checkPeersGoOn()
 		s.next = time.Time{}
 		s.c.W.coverage.reach("silence/late/" + s.stageKey())
 	}

@@ -14,7 +14,7 @@ import (
 // lawfulJoins are the stages after which a case may wait for the last of several units.
 var lawfulJoins = []string{
 	// The next step needs the signature of each.
-	"admission/joint-review", "party/vetting", "lh-conference/places_sign", "lh-conference/department_signs",
+	"admission/joint-review", "party/vetting", "lh-conference/places_sign", "lh-conference/department_signs", "lh-membership/sponsor",
 	// The next step sums up all units, and begins at a cut-off without those that are missing.
 	"lh-appraisal/read", "lh-appraisal/home", "lh-conference/department_task", "lh-conference/place_task", "lh-survey/seal",
 	// Only the archive is left.
@@ -70,10 +70,34 @@ func (p peerTask) nextTask(silent *Case) (next cases.TaskView, found bool) {
 	return next, false
 }
 
+// joinKey names the stage of the task as lawfulJoins does.
+func (s *silence) joinKey() string { return string(s.c.Case.Kind) + "/" + s.c.task(s.task).Stage }
+
+// checkPeersGoOn checks, while the task is still silent, that each answered peer in its case has its next task, or that the case waits
+// for a date. The author of a random definition has chosen its joins.
+func (s *silence) checkPeersGoOn() {
+	if slices.Contains(lawfulJoins, s.joinKey()) || s.c.driver.Coverage == NoCoverage {
+		return
+	}
+	for _, peer := range s.c.peersOf(s.c.task(s.task)) {
+		if peer.State != record.TaskDone || peer.c != s.c {
+			continue
+		}
+		_, goesOn := peer.nextTask(s.c)
+		followsInLane := func(t cases.TaskView) bool {
+			return isInLane(t, peer.Lane) && t.OpenedAt.After(peer.ClosedAt.Add(-sameMoment))
+		}
+		waitsForDate := func(w cases.WaitView) bool { return w.Closed == nil && w.Until != nil }
+		if !goesOn && !slices.ContainsFunc(peer.c.Tasks, followsInLane) && !slices.ContainsFunc(peer.c.Waits, waitsForDate) {
+			s.failf("idle."+s.joinKey(), "%s answered at %s, and nothing follows for it", peer.Holder.Post(), formatMoment(*peer.ClosedAt))
+		}
+	}
+}
+
 // checkOthersWentOn checks, when the task has been answered, that the work of its peers has not been waiting for that.
 func (s *silence) checkOthersWentOn() {
 	silent := s.c.task(s.task)
-	stage := string(s.c.Case.Kind) + "/" + silent.Stage
+	stage := s.joinKey()
 	if silent.State != record.TaskDone {
 		return
 	}
@@ -116,9 +140,6 @@ func isInLane(t cases.TaskView, lane string) bool { return strings.HasPrefix(t.L
 
 // endOfMatter returns the morning after the last day for which the district's list has the work of a case.
 func (c *Case) endOfMatter() (end time.Time, dated bool) {
-	if c.Case.Kind != "admission" {
-		return time.Time{}, false
-	}
 	for _, item := range c.W.listedItems() {
 		day, err := calendar.ParseDate(item.ValidUntil)
 		if item.Case == c.Number && err == nil {

@@ -80,6 +80,14 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 		}
 		refused := plantedFault{on: "POST /tasks/", status: http.StatusConflict}
 		require.Contains(t, violationsWithFault(c, refused, s.stepIn), "silence.remedy")
+
+		require.Empty(t, violationsOf(w, s.checkPeersGoOn))
+		c.Waits = nil
+		c.Tasks = slices.DeleteFunc(c.Tasks, func(task cases.TaskView) bool { return task.Stage == "progress" })
+		require.Contains(t, violationsOf(w, s.checkPeersGoOn), "silence.idle.admission/handover")
+
+		c.Tasks[slices.IndexFunc(c.Tasks, func(task cases.TaskView) bool { return task.ID == s.task })].ClosedAt = new(w.Now())
+		require.Contains(t, violationsOf(w, s.checkForgotten), "silence.still-listed")
 	})
 }
 

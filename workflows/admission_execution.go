@@ -28,7 +28,7 @@ func (c admissionCase) period(n int) period {
 // firstPeriod returns the period with which the reports begin: the one that is running.
 func (c admissionCase) firstPeriod() int {
 	p := c.period(1)
-	for c.run.separate && !p.last && c.day().After(p.end) {
+	for c.run.separateStarts && !p.last && c.day().After(p.end) {
 		p = c.period(p.n + 1)
 	}
 	return p.n
@@ -46,12 +46,13 @@ func (c admissionCase) term() procedure.Waiting {
 // carryOut is the execution: period by period the communities report, complaints are examined, until the matter's day has come.
 func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
 	run := c.run
-	ended, rest := false, false
+	ended, continues := false, false
 	c.Together(func(k Case) {
-		run.revoked = c.onLane(k).examine(func() bool { return ended || rest })
+		run.revoked = c.onLane(k).examine(func() bool { return ended || continues })
 	}, func(k Case) {
 		for ; !k.over() && !run.revoked; n++ {
-			if rest = k.shouldContinueAsNew(run.handovers...); rest {
+			continues = k.shouldContinueAsNew(run.handovers...)
+			if continues {
 				return
 			}
 			p := c.period(n)
@@ -62,7 +63,7 @@ func (c admissionCase) carryOut(n int) (procedure.Outcome, error) {
 		}
 		ended = true
 	})
-	if rest && !run.revoked {
+	if continues && !run.revoked {
 		return c.ContinueAsNew(n, run.handovers...)
 	}
 	c.endHandovers()

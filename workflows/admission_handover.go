@@ -15,15 +15,15 @@ import (
 
 // execution is the state that the lanes of an admitted matter share.
 type execution struct {
-	// separate: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
-	separate bool
-	funded   bool
-	accepted bool  // a community has confirmed its money
-	waiting  *lane // the case's own lane, while it waits to begin the execution
-	begun    bool
+	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
+	separateStarts bool
+	funded         bool
+	accepted       bool  // a community has confirmed its money
+	waitingLane    *lane // the case's own lane, while it waits to begin the execution
+	started        bool  // the execution has begun
 
-	handovers []*resumableRound
-	lanes     int // of handovers, that have not returned
+	handovers     []*resumableRound
+	handoverLanes int // that have not returned
 
 	period      *period // whose reports are open; nil between two
 	lateReports int     // open reports of communities that have started during the period
@@ -33,21 +33,21 @@ type execution struct {
 
 // watchLastDay lets the matter lapse if its last day passes before any community has accepted it. It returns at once.
 //
-// It holds the version check for execution.separate. That is repeated on each day on which something happens in the case, so a case that
+// It holds the version check for execution.separateStarts. That is repeated on each day on which something happens in the case, so a case that
 // already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		side := c.onLane(Case{ctx: ctx, lane: c.apart(), caseState: c.caseState})
-		needless := func() bool { return c.run.begun || side.over() }
+		finished := func() bool { return c.run.started || side.over() }
 		for !side.since("separate-starts@" + side.day().String()) {
 			seq := c.seq
-			if workflow.Await(ctx, func() bool { return c.seq != seq || needless() }) != nil || needless() {
+			if workflow.Await(ctx, func() bool { return c.seq != seq || finished() }) != nil || finished() {
 				return
 			}
 		}
-		c.run.separate = true
+		c.run.separateStarts = true
 		if side.pastLastDay() {
-			side.lapse()
+			side.endUnexecuted()
 			return
 		}
 		c.beginIfReady()
@@ -55,14 +55,14 @@ func (c admissionCase) watchLastDay() {
 			return
 		}
 		defer c.rest(side.lane)
-		if !side.park(ptr(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.begun }) {
-			side.lapse()
+		if !side.park(ptr(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || c.run.started }) {
+			side.endUnexecuted()
 		}
 	})
 }
 
-// lapse ends a matter that no community has carried out, and says how far it has come.
-func (c admissionCase) lapse() {
+// endUnexecuted ends a matter that no community has carried out, and says how far it has come.
+func (c admissionCase) endUnexecuted() {
 	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
 	switch {
 	case c.run.accepted:
@@ -86,10 +86,10 @@ func (c admissionCase) startHandovers() {
 	for _, unit := range c.matter.Communities {
 		c.spawnHandover(&resumableRound{unit: unit})
 	}
-	c.run.waiting = c.lane
+	c.run.waitingLane = c.lane
 	c.rest(c.lane)
-	c.awaitLanes(func() bool { return c.run.waiting == nil })
-	c.run.begun = true
+	c.awaitLanes(func() bool { return c.run.waitingLane == nil })
+	c.run.started = true
 }
 
 // resumeHandovers goes on with the handovers that the previous run has left open.
@@ -108,9 +108,9 @@ func (c admissionCase) awaitLanes(done func() bool) {
 
 // beginIfReady wakes the case's own lane when the execution can begin, or no handover is left.
 func (c admissionCase) beginIfReady() {
-	if run := c.run; run.waiting != nil && (run.lanes == 0 || run.separate && run.accepted) {
-		c.move(run.waiting)
-		run.waiting = nil
+	if run := c.run; run.waitingLane != nil && (run.handoverLanes == 0 || run.separateStarts && run.accepted) {
+		c.move(run.waitingLane)
+		run.waitingLane = nil
 	}
 }
 
@@ -118,7 +118,7 @@ func (c admissionCase) beginIfReady() {
 func (c admissionCase) spawnHandover(h *resumableRound) {
 	side := c.lane.branch()
 	c.move(side)
-	c.run.lanes++
+	c.run.handoverLanes++
 	c.run.handovers = append(c.run.handovers, h)
 	if h.round != nil {
 		h.round.lane = side
@@ -127,7 +127,7 @@ func (c admissionCase) spawnHandover(h *resumableRound) {
 		k := c.onLane(Case{ctx: ctx, lane: side, caseState: c.caseState})
 		k.handOver(h)
 		k.flush(ctx)
-		c.run.lanes--
+		c.run.handoverLanes--
 		c.beginIfReady()
 		c.rest(side)
 		c.index(ctx)
@@ -150,7 +150,7 @@ func (c admissionCase) handOver(h *resumableRound) {
 			r = confirm()
 			continue
 		}
-		h.unitName = h.name()
+		h.unitName = handoverName(h)
 		r = c.ask(admission.Funding, DueOn(c.matter.Start), About("补拨："+h.unitName), Until(ended), h.track())
 	}
 	if c.over() || ended() {
@@ -166,8 +166,8 @@ func (c admissionCase) handOver(h *resumableRound) {
 	c.joinPeriod(h.unit)
 }
 
-// name returns the name of the community of a handover.
-func (r *resumableRound) name() string {
+// handoverName returns the name of the community of a handover.
+func handoverName(r *resumableRound) string {
 	if r.round != nil && r.round.stage.Name == admission.Handover.Name {
 		return r.round.tasks[0].seat.UnitName
 	}
@@ -177,14 +177,14 @@ func (r *resumableRound) name() string {
 // endHandovers closes the handovers that are still open, and waits for their lanes.
 func (c admissionCase) endHandovers() {
 	c.run.ended = true
-	c.awaitLanes(func() bool { return c.run.lanes == 0 })
+	c.awaitLanes(func() bool { return c.run.handoverLanes == 0 })
 }
 
 // unconfirmed returns the names of the communities that have not confirmed their money.
 func (c admissionCase) unconfirmed() (names []string) {
 	for _, h := range c.run.handovers {
 		if !h.done {
-			names = append(names, h.name())
+			names = append(names, handoverName(h))
 		}
 	}
 	return names

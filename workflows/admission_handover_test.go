@@ -96,8 +96,14 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 	}
 }
 
-// A case that waits for all its communities under the earlier code goes on with its first event under this one.
+// A case that waits for all its communities under the earlier code goes on with its first event under this one, such as a nudge.
 func TestHandover_AWaitingCaseIsFreedByItsNextEvent(t *testing.T) {
+	for name, by := range map[string]procedure.Actor{"applicant": clerk, "operator": ops} {
+		t.Run(name, func(t *testing.T) { testNudgeFreesWaitingCase(t, by) })
+	}
+}
+
+func testNudgeFreesWaitingCase(t *testing.T, by procedure.Actor) {
 	c := trialHarness(t)
 	c.RegisterWorkflowWithOptions(Admission, workflow.RegisterOptions{Name: string(admission.Kind)})
 	for day := at("2026-09-17 00:00"); day.Month() < time.November; day = day.AddDate(0, 0, 1) {
@@ -106,7 +112,7 @@ func TestHandover_AWaitingCaseIsFreedByItsNextEvent(t *testing.T) {
 	c.admit()
 	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
 	c.at("2026-11-30 09:00", func() { require.Zero(t, c.count(procedure.CasePhased)) })
-	c.on("2026-11-30 10:00", "handover", "0102", procedure.Command{Action: procedure.ActUrge, Actor: clerk}, "")
+	c.on("2026-11-30 10:00", "handover", "0102", procedure.Command{Action: procedure.ActUrge, Actor: by}, "")
 
 	c.ExecuteWorkflow(string(admission.Kind), two(unchanged))
 
@@ -178,6 +184,28 @@ func TestRollover_OpenHandoversGoOn(t *testing.T) {
 	for _, unit := range []string{"0102", "0103"} {
 		require.Contains(t, second.openedAt("progress", unit)[0].Subject, "第 25 期")
 	}
+}
+
+// An answer that arrives while the old run writes its last events is acted on, and not asked for again.
+func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
+	c := trialHarness(t)
+	c.admit()
+	c.say("2026-10-13 10:00", "handover", director("0101"), procedure.Received, "")
+	c.say("2026-11-20 10:00", "progress", director("0101"), procedure.Report, "")
+	c.at("2026-11-25 23:59", func() {
+		c.SetContinueAsNewSuggested(true)
+		c.failed = 7 // nothing can be written for some seconds after the period has ended
+		missing := procedure.Command{ID: "missing", Action: procedure.ActAnswer, Task: c.task("handover", "0102").Task,
+			Actor: director("0102"), Answer: procedure.Missing}
+		c.RegisterDelayedCallback(func() { c.send(missing, c.must) }, 65*time.Second)
+	})
+	filing := c.rollover(two(unchanged))
+
+	second := newHarness(t, "2026-11-27 00:00")
+	second.events, second.list, second.n = c.events, c.list, 1000
+	require.Equal(t, procedure.Completed, second.run(filing).State)
+	require.Len(t, second.openedAt("handover", "0102"), 1)
+	require.Len(t, second.openedAt("funding", ""), 2)
 }
 
 // A field that is added to one of these types must be passed on in rollover_rounds.go, or be of no use in an open handover.

@@ -29,12 +29,15 @@ func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
 // ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
 // may arrive while it records: their events are recorded too, since the new run numbers on from there.
 func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
+	idle := func() bool {
+		return workflow.AllHandlersFinished(c.ctx) && (c.over() || !slices.ContainsFunc(resumable, (*resumableRound).betweenRounds))
+	}
 	for again := true; again && !c.over(); again = c.recorded < c.seq || c.hasNews() {
 		c.move(c.lane)
 		c.takeNews()
 		c.record(c.ctx)
 		c.rest(c.lane)
-		c.fail(workflow.Await(c.ctx, func() bool { return workflow.AllHandlersFinished(c.ctx) }))
+		c.fail(workflow.Await(c.ctx, idle))
 	}
 	if c.over() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")

@@ -27,11 +27,16 @@ type resumableRound struct {
 // track is the option that keeps round up to date.
 func (r *resumableRound) track() Option { return func(a *asking) { a.round = &r.round } }
 
+// betweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.
+func (r *resumableRound) betweenRounds() bool {
+	return !r.done && (r.round == nil || r.round.settled())
+}
+
 // savedRound is a resumableRound in procedure.Resume. Its stage must have a single seat and no precondition. The format is part of histories.
 type savedRound struct {
 	Unit      string                      `json:"unit"`
 	UnitName  string                      `json:"unit_name"`
-	Stage     string                      `json:"stage,omitempty"` // empty: no round is open
+	Stage     string                      `json:"stage"`
 	N         int                         `json:"n,omitempty"`
 	Subject   string                      `json:"subject,omitempty"`
 	Opened    int64                       `json:"opened,omitempty"`
@@ -96,9 +101,6 @@ func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
 
 func (r *resumableRound) save() savedRound {
 	open := r.round
-	if open == nil || open.settled() {
-		return savedRound{Unit: r.unit, UnitName: r.unitName}
-	}
 	s := savedRound{Unit: r.unit, UnitName: r.unitName, Stage: open.stage.Name, N: open.n, Subject: open.subject, Opened: open.opened,
 		Superior: open.superior, Superiors: open.superiors, Clock: open.clock.save()}
 	for _, t := range open.tasks {
@@ -149,10 +151,7 @@ func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
 }
 
 func (c Case) restoreRound(s savedRound) *round {
-	stage, open := c.def.Stage(s.Stage)
-	if !open {
-		return nil
-	}
+	stage, _ := c.def.Stage(s.Stage)
 	r := &round{stage: stage, n: s.N, step: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
 		superior: s.Superior, superiors: s.Superiors, lane: c.lane}
 	if s.Clock != nil {

@@ -277,6 +277,8 @@ type Stage struct {
 	Lane Lane `json:"-"`
 	// FormOptional: an answer may come without the form although the stage Asks, as clients sent it before the stage had fields.
 	FormOptional bool `json:"-"`
+	// Decides: the stage judges the application. It may change the fields in Writes, but is not there to correct them.
+	Decides bool `json:"-"`
 	// Settled are the read-only fields of a stage that Corrects. Procedure.Described computes them.
 	Settled []string `json:"settled,omitempty"`
 	// Many: an answer that moves forward and needs no input may be given to several cases at once. It is set on stages that check or consult,

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -52,8 +53,7 @@ func (m Loaded) disputes(t record.Task, o procedure.Option) bool {
 	here, _ := m.proc.Stage(t.Stage)
 	return t.Added == "" && t.Owner == nil && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
 		stage, _ := m.proc.Stage(name)
-		decides := stage.FormOptional && len(stage.Asks) == 0 // it may change the form, but is not there to correct it
-		return stage.Corrects && !stage.Revises() && !decides && stage.Seat != here.Seat
+		return stage.Corrects && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
 
@@ -214,9 +214,24 @@ func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Actio
 	}
 	c, err := s.corrected(ctx, m, t, form)
 	if err == nil && !c.check.OK {
-		err = blockedFiling(c.check)
+		err = cmp.Or(m.unresolvedRefusal(t, c.check), blockedFiling(c.check))
 	}
 	return c, err
+}
+
+// unresolvedRefusal returns the refusal of another answer to a deciding task, if the check blocks with the same code: the form has not
+// removed the cause, so both answers get the same response.
+func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
+	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
+		return nil
+	}
+	for _, other := range m.TaskActions(t) {
+		sameCause := func(f procedure.Finding) bool { return IsBlocking(f) && f.Code == other.refusal.Code }
+		if other.refusal != nil && slices.ContainsFunc(check.Findings, sameCause) {
+			return other.refusal
+		}
+	}
+	return nil
 }
 
 // checkUnchanged judges the form in force for an answer that brings none, at a stage that settles some fields: leaving the form out is no
@@ -231,8 +246,11 @@ func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o
 		return err
 	}
 	c, err := s.corrected(ctx, m, t, current)
-	if err == nil && !c.check.OK {
-		err = blockedFiling(c.check)
+	if err != nil || c.check.OK {
+		return err
 	}
-	return err
+	if stage.Decides { // it accepts the application as it was filed
+		return m.unresolvedRefusal(t, c.check)
+	}
+	return blockedFiling(c.check)
 }

@@ -67,14 +67,19 @@ func (k *checker) texts(f Form) {
 		{"not_negative", "不属于负面清单的理由", f.NotNegative, maxText, false},
 		{"impact", "居民影响", f.Impact, maxText, false}, {"exit", "退出条件", f.Exit, maxText, true}, {"contact", "联系人", f.Contact, maxTitle, true},
 	} {
-		switch n := utf8.RuneCountInString(t.text); {
-		case t.need && strings.TrimSpace(t.text) == "":
-			k.Block("form.required", t.field, "请填写%s", t.label)
-		case t.limit == maxTitle && strings.ContainsAny(t.text, "\r\n\u2028\u2029"):
-			k.Block("form.one_line", t.field, "%s只能写一行", t.label)
-		case n > t.limit:
-			k.Block("form.too_long", t.field, "%s最多 %d 字，现在 %d 字", t.label, t.limit, n)
-		}
+		k.text(t.field, t.label, t.text, t.limit, t.need)
+	}
+}
+
+// text checks one text field. One with the limit of a title takes a single line.
+func (k *checker) text(field, label, text string, limit int, need bool) {
+	switch n := utf8.RuneCountInString(text); {
+	case need && strings.TrimSpace(text) == "":
+		k.Block("form.required", field, "请填写%s", label)
+	case limit == maxTitle && strings.ContainsAny(text, "\r\n\u2028\u2029"):
+		k.Block("form.one_line", field, "%s只能写一行", label)
+	case n > limit:
+		k.Block("form.too_long", field, "%s最多 %d 字，现在 %d 字", label, limit, n)
 	}
 }
 

@@ -5,8 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -19,9 +17,7 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	k.decidedDates(decided, applied, today)
 	k.decidedCommunities(decided, applied)
 	k.money(decided)
-	if payer := strings.TrimSpace(decided.Payer); payer == "" || utf8.RuneCountInString(payer) > maxTitle || strings.ContainsAny(payer, "\r\n") {
-		k.Block("form.required", "payer", "请用一行写明经费由谁承担，最多 %d 字", maxTitle)
-	}
+	k.text("payer", "经费承担", decided.Payer, maxTitle, true)
 	return k.Findings
 }
 

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,7 +43,15 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 		undecided, unpublished, unfunded := at("decision"), at("publication"), at("funding")
 		w.Advance(w.Now().AddDate(0, 0, 91))
 		task := undecided.OpenTasks()[0]
-		require.True(t, say(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, procedure.Agree).Says("admission.expired"))
+		for _, refused := range []*Response{
+			say(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, procedure.Agree),
+			sendAnswer(undecided, "decision", procedure.AgreeIf, reply{opinion: "须给经费"}),
+			sendAnswer(undecided, "decision", procedure.AgreeIf, reply{opinion: "须给经费", form: wholeForm(undecided, Object{"fen": 100})}),
+		} {
+			require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
+			require.True(t, refused.Says("admission.expired"), "%s", refused)
+		}
+		sendAnswer(undecided, "decision", procedure.Object, reply{opinion: "已经过期"}).Must()
 		w.PlayOut()
 		require.Equal(t, procedure.Rejected, undecided.Case.State)
 		require.Equal(t, procedure.Lapsed, unpublished.Case.State)

@@ -26,12 +26,6 @@ type Comparer interface {
 	Alike(ctx context.Context, number string) ([]AlikeCase, error)
 }
 
-// Rechecker is an Intake that can repeat the check of a filed application. It serves cases whose warnings were not stored with the filing.
-type Rechecker interface {
-	// Recheck returns the findings for a form of who.Case, as of who.Filed.
-	Recheck(ctx context.Context, form []byte, who Filer) ([]Finding, error)
-}
-
 // Filer is who applies, in which post, for which district.
 type Filer struct {
 	Actor    Actor

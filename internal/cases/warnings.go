@@ -2,7 +2,6 @@ package cases
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -34,30 +33,20 @@ func rewritesApplication(stage procedure.Stage) bool {
 
 // warnings returns what the applicant was warned of in the last version of the application that he wrote.
 func (s *Service) warnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
-	id, form := m.lastApplication(filing)
-	command, err := s.Reader.Command(ctx, id)
+	command, err := s.Reader.Command(ctx, m.lastApplication(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
 		return nil, err
 	}
-	rechecker, can := s.Intakes[m.Case.Kind].(procedure.Rechecker)
-	if command.Warnings != nil || !can || m.Case.State != procedure.Running {
-		return command.Warnings, nil
-	}
-	who := procedure.Filer{Actor: procedure.Actor{Unit: m.Case.Unit, Role: m.Case.InitiatorRole}, District: m.Case.District, Rules: m.filed,
-		Case: m.Case.Number, Filed: m.Case.StartedAt}
-	found, err := rechecker.Recheck(ctx, form, who)
-	return keptWarnings(m.proc, found), err
+	return command.Warnings, nil
 }
 
-// lastApplication returns the command that filed or last corrected an application, and its form.
-func (m Loaded) lastApplication(filing record.Filing) (command string, form json.RawMessage) {
-	if len(filing.Versions) == 0 {
-		return filing.Command, filing.Form
-	}
-	for _, v := range slices.Backward(filing.Versions[1:]) {
-		if stage, _ := m.proc.Stage(v.Stage); rewritesApplication(stage) {
-			return v.Command, v.Form
+// lastApplication returns the command that filed or last corrected an application.
+func (m Loaded) lastApplication(filing record.Filing) string {
+	for i, v := range slices.Backward(filing.Versions) {
+		stage, _ := m.proc.Stage(v.Stage)
+		if i > 0 && rewritesApplication(stage) {
+			return v.Command
 		}
 	}
-	return filing.Command, filing.Versions[0].Form
+	return filing.Command
 }

@@ -30,7 +30,6 @@ var (
 	_ procedure.Comparer    = intake{}
 	_ procedure.Lister      = intake{}
 	_ procedure.Publisher   = intake{}
-	_ procedure.Rechecker   = intake{}
 )
 
 // Intake returns the validator of applications.
@@ -54,8 +53,8 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
 	var derived map[string]any
-	if who.Case == "" && form.Reapplies == "" && form.Renews == "" {
-		if form.Reapplies, err = i.derivedReapplication(ctx, form, c); err != nil {
+	if who.Case == "" && form.Reapplies == "" {
+		if form.Reapplies, err = i.derivedReapplication(ctx, form, who, c); err != nil {
 			return procedure.Check{}, err
 		}
 		if form.Reapplies != "" {
@@ -69,20 +68,6 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived}
 	check.Plan, err = i.plan(ctx, form, who, c, now)
 	return check, err
-}
-
-// Recheck implements procedure.Rechecker. It leaves running cases to Alike.
-func (i intake) Recheck(ctx context.Context, raw []byte, who procedure.Filer) ([]procedure.Finding, error) {
-	form, err := Parse(raw)
-	if err != nil {
-		return nil, nil // a form of another shape has no findings
-	}
-	c, err := i.context(ctx, form, who, who.Filed)
-	if err != nil {
-		return nil, err
-	}
-	c.Earlier, err = i.earlier(ctx, form, who)
-	return Check(form, c), err
 }
 
 // context reads what a form is validated against, except the running cases and those that it names.

@@ -40,22 +40,31 @@ func (f Form) repeats(c Context) string {
 	return ""
 }
 
-// derivedReapplication returns the rejected application that a new form counts as repeating; empty: none. Once the matter has been applied
-// for again, and that application is neither pending nor rejected, the rejection is no longer the last word on it.
-func (i intake) derivedReapplication(ctx context.Context, f Form, c Context) (string, error) {
+// derivedReapplication returns the rejected application that a new form counts as repeating; empty: none. A rejection no longer counts
+// once a later application of the unit for the same matter has been admitted.
+func (i intake) derivedReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
 	number := f.repeats(c)
-	_, followers, err := i.firstApplication(ctx, number)
-	if err != nil || followers == 0 {
-		return number, err
+	if number == "" {
+		return "", nil
 	}
-	rejectedAgain := slices.ContainsFunc(c.Rejected, func(r Rejected) bool {
-		return r.Form.Reapplies == number || r.Number == number && r.Form.Reapplies != ""
-	})
-	pending := slices.ContainsFunc(c.Running, func(r Running) bool { return r.Form.Reapplies == number && r.State == procedure.Running })
-	if rejectedAgain || pending {
-		return number, nil
+	all, err := i.Concerning(ctx, who.Actor.Unit, Kind)
+	if err != nil {
+		return "", err
 	}
-	return "", nil
+	admitted := []procedure.CaseState{procedure.Executing, procedure.Completed, procedure.Revoked}
+	for _, later := range slices.Backward(all) {
+		if later.Number == number {
+			break
+		}
+		if later.Unit != who.Actor.Unit || !slices.Contains(admitted, later.State) {
+			continue
+		}
+		form, err := Parse(later.Form)
+		if err == nil && (form.Reapplies == number || identity.SameReference(f.Title, form.Title)) {
+			return "", nil
+		}
+	}
+	return number, nil
 }
 
 // reapplication checks the limit on applying again, and tells of rejected applications that the form resembles.
@@ -72,8 +81,9 @@ func (k *checker) reapplication(f Form, c Context) {
 	}
 	e, known := c.Earlier[f.Reapplies]
 	rejected := "这件事申请过（" + f.Reapplies + "），联席会议不予准入"
+	explained := rejected // only the applicant sees what blocks; a warning is shown to people who may not open the earlier case
 	if e.Reason != "" {
-		rejected += "，理由：" + e.Reason
+		explained += "，理由：" + e.Reason
 	}
 	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
 	switch {
@@ -83,9 +93,9 @@ func (k *checker) reapplication(f Form, c Context) {
 		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
 		k.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项只能再申请 %d 次%s，不能再申请了"+otherwise,
-			rejected, c.Figures[Reapplications], c.Sources.Note(Reapplications))
+			explained, c.Figures[Reapplications], c.Sources.Note(Reapplications))
 	case strings.TrimSpace(f.NewFacts) == "":
-		k.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, rejected)
+		k.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, explained)
 	default:
 		k.Warn("admission.reapplies", "reapplies", "%s。本件是再次申请", rejected)
 	}

@@ -60,6 +60,7 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		require.Equal(t, "没有对本社区准入", answer.Title)
 		answerStage(c, "funding", procedure.Paid)
 		require.Len(t, c.OpenTasks(), 1)
+		act(w.Operator, openTask(c, "handover").ID, Object{"action": procedure.ActUrge}).Must() // a task without a deadline, too
 		w.PlayOut()
 	})
 }
@@ -91,7 +92,7 @@ func TestAdmissionThatWasRejectedIsRecognised(t *testing.T) {
 	t.Parallel()
 	inCalmDistrict(t, func(w *World) {
 		clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
-		form := sampleform.Override(admissionApplication(w, w.Today().AddDays(150)), Object{"title": "协助燃气安全入户宣传"})
+		form := sampleform.Override(admissionApplication(w, w.Today().AddDays(240)), Object{"title": "协助燃气安全入户宣传"})
 		file := func(change Object) (*Case, *Response) {
 			return w.File(clerk, "admission", sampleform.Override(form, change))
 		}
@@ -100,19 +101,24 @@ func TestAdmissionThatWasRejectedIsRecognised(t *testing.T) {
 			sendAnswer(c, "decision", procedure.Object, reply{opinion: "属部门自身职责。"}).Must()
 			w.Observe()
 		}
+		unrelated := stepTo(apply(w, clerk), "progress")
 		first := mustFile(clerk, "admission", form)
 		reject(first)
 		again := Object{"title": "协助 燃气安全入户宣传。", "new_facts": "经费已经落实"}
 
 		_, unchanged := file(nil)
 		require.True(t, unchanged.Says("admission.new_facts"), "%s", unchanged)
+		require.Contains(t, unchanged.String(), "属部门自身职责")
+		_, asRenewal := file(Object{"renews": unrelated.Number})
+		require.True(t, asRenewal.Says("admission.new_facts"), "%s", asRenewal)
 		withdrawn, r := file(again)
 		r.Must()
 		withdrawn.Act(clerk, Object{"action": procedure.ActWithdraw, "opinion": "填错了"}).Must()
 		second, r := file(again)
 		r.Must()
 		require.Equal(t, first.Number, second.Form()["reapplies"])
-		require.Contains(t, fmt.Sprint(second.Filing.Warnings), "属部门自身职责")
+		require.Contains(t, warningCodes(second), "admission.reapplies")
+		require.NotContains(t, fmt.Sprint(second.Filing.Warnings), "属部门自身职责", "its reviewers may not open the first case")
 		_, beside := file(again)
 		require.True(t, beside.Says("admission.reapplies_again"), "%s", beside)
 
@@ -129,4 +135,30 @@ func TestAdmissionThatWasRejectedIsRecognised(t *testing.T) {
 			require.Contains(t, warningCodes(other), "admission.rejected_alike")
 		}
 	})
+}
+
+func TestAdmissionRejectionCountsUntilTheMatterIsAdmitted(t *testing.T) {
+	t.Parallel()
+	for _, admitted := range []bool{false, true} {
+		inCalmDistrict(t, func(w *World) {
+			clerk := w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk)
+			form := admissionApplication(w, w.Today().AddDays(150))
+			first := mustFile(clerk, "admission", form)
+			bringToDecision(first)
+			sendAnswer(first, "decision", procedure.Object, reply{opinion: "属部门自身职责。"}).Must()
+			w.Observe()
+			second := mustFile(clerk, "admission", sampleform.Override(form, Object{"new_facts": "经费已经落实"}))
+			if admitted {
+				stepTo(second, "handover")
+				answerStage(second, "handover", procedure.Received)
+			} else {
+				sendAnswer(second, "formal-review", procedure.Refuse, reply{opinion: "不予受理"}).Must()
+			}
+			w.Observe()
+
+			_, third := w.File(clerk, "admission", form)
+
+			require.Equal(t, !admitted, third.Says("admission.reapplies_again"), "%s", third)
+		})
+	}
 }

@@ -46,5 +46,5 @@ func TestWhoOrganises(t *testing.T) {
 	servertest.RefusedWith(t, official.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`), 409, ballot.CodeRoll)
 
 	// Before the roll is frozen it may be imported, and nothing printed.
-	require.Equal(t, pollapi.PollRights{People: true, Import: true, Objections: true}, may(pollstest.Preparing(t), "director"))
+	require.Equal(t, pollapi.PollRights{People: true, Import: true, Objections: true, Canvassers: true}, may(pollstest.Preparing(t), "director"))
 }

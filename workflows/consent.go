@@ -267,7 +267,10 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally) {
 	for ; !c.over(); counted = nil {
 		if counted != nil {
 			t = *counted
-		} else if t = c.checkCount(checked); t.Why != "" { // the certified result is not complete
+		} else {
+			t = c.checkCount(checked)
+		}
+		if t.Why != "" { // the certified result is not complete
 			c.by(consent.Certify, About(t.Why), c.needs(resultChecked, nil))
 			continue
 		}

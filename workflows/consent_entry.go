@@ -43,11 +43,9 @@ func (c Case) askSecondEntry(s *secondEntry) {
 	for s.holder != (procedure.Holder{}) && !c.over() {
 		holder := s.holder
 		stage := consent.SecondEntry
-		if holder.User == "" {
-			stage.Seat.Role = holder.Role
-		}
-		changed := func() bool { return !s.holder.Same(holder) }
-		c.Decide(stage, To(&holder), counted(""), Until(changed), closedAs("这些票已经录完或者登记为不计入"), whenReady(nil))
+		stage.Seat.Role = holder.Role
+		changed := func() bool { return s.holder.Role != holder.Role }
+		c.Decide(stage, Until(changed), closedAs("这个岗位没有要录第二遍的票了"), whenReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}
@@ -66,8 +64,9 @@ func (c consentCase) countEntered() *ballot.Tally {
 	for why := ""; ; {
 		c.by(consent.SealedCount(), About(why), whenReady(nil))
 		t := c.count()
-		if why = t.Why; why == "" {
+		if t.Why == "" {
 			return &t
 		}
+		why = t.Why
 	}
 }

@@ -102,6 +102,7 @@ func each(votes []*vote, act func(*vote) error) error {
 // stories are case 3 and case 4 of the worked estate, and the poll of households.
 func stories(p *player) []*vote {
 	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日；预算 60 万元，从住宅专项维修资金列支。")
+	facade.LateEntry = true // as the console files a vote
 	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日；预算 8 万元，从住宅专项维修资金列支。")
 	garage.Hidden = new(false)           // the one vote whose running result the organiser reads
 	garage.Proposer = consent.ByPetition // 18 of 87 owners are a little more than a fifth, in heads and in area

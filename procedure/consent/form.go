@@ -147,6 +147,9 @@ func Check(f Form, c Context) []procedure.Finding {
 	case f.Areas == AreasExact && f.Counting == rules.ByOwner:
 		say(procedure.Warn, "consent.areas", "areas", "各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
 	}
+	if f.LateEntry && f.Hidden != nil && !*f.Hidden && f.Platform == "" {
+		say(procedure.Warn, "consent.late_entry", "hidden", "截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
+	}
 	out = append(out, f.proposed(c.Either)...)
 	rule, err := f.Judged()
 	switch prefixes := map[string]string{Owners278: "cc278.", Resident: "seed75.", UnitLift: "lift."}; {

@@ -8,4 +8,8 @@ ALTER TABLE polls ADD COLUMN days TEXT COLLATE "C" NOT NULL DEFAULT '';
 ALTER TABLE polls ADD COLUMN canvassers TEXT COLLATE "C" NOT NULL DEFAULT '';
 
 ALTER TABLE poll_sheets ADD COLUMN late BOOLEAN NOT NULL DEFAULT FALSE;
-ALTER TABLE poll_sheets ADD COLUMN aside BOOLEAN NOT NULL DEFAULT FALSE; -- then state is 'once' and means nothing
+ALTER TABLE poll_sheets ADD COLUMN aside BOOLEAN NOT NULL DEFAULT FALSE; -- not a state: SQLite cannot change that column's CHECK
+ALTER TABLE poll_sheets ADD COLUMN restored BOOLEAN NOT NULL DEFAULT FALSE; -- entered anew after it was set aside
+
+-- An earlier server would show the totals of a poll whose ballots are still being entered.
+UPDATE settings SET value = '71' WHERE id = 'schema.oldest';

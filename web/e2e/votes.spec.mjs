@@ -400,7 +400,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
     assert.equal(Date.parse(poll.closes) - Date.parse(poll.opens), 24 * 3600_000);
   });
 
-  step("lets a grid worker take a ballot at the door, and asks its witness", async () => {
+  step("lets a grid worker take a ballot at the door, and keeps it on a desk", async () => {
     const { user } = await vote.ask(witness, "GET", "/session");
     await on(async (page) => {
       await board(page, organiser, vote, "ballots");
@@ -410,7 +410,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await enter(page, canvasser, `/polls/${vote.number}/door`);
       const form = await hand(page, "入户表决", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
-      await openTask(page, witness, "second-entry");
+      await openTask(page, organiser, "second-entry");
     });
   });
 

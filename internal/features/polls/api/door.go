@@ -100,6 +100,7 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
 	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.of), m.poll.Unit, units) }
+	anyPost := func(record.Post) bool { return true }
 	var witnesses []record.User
 	for _, f := range filters {
 		users, err := h.Reader.Users(ctx, f)
@@ -108,12 +109,20 @@ func (h *Handlers) doorWitnesses(ctx context.Context, m loadedPoll) ([]record.Us
 		}
 		for _, u := range users {
 			listed := slices.ContainsFunc(witnesses, func(w record.User) bool { return w.ID == u.ID })
-			if !listed && (f.ID != "" || slices.ContainsFunc(u.Posts, enters)) {
+			if !listed && (f.ID != "" && h.holds(u, anyPost) || h.holds(u, enters)) {
 				witnesses = append(witnesses, u)
 			}
 		}
 	}
 	return witnesses, nil
+}
+
+// holds reports whether a user holds a matching post today.
+func (h *Handlers) holds(u record.User, match func(record.Post) bool) bool {
+	today := h.Clock.Today()
+	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
+		return !p.Waits && p.From <= today && (p.To == "" || today <= p.To) && match(p)
+	})
 }
 
 // CastAtDoor records a ballot collected at the door. It needs a photo of the signed sheet and counts only once a
@@ -212,7 +221,7 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*re
 		if err != nil {
 			return nil, err
 		}
-		if id == "" || len(users) == 0 || !slices.ContainsFunc(users[0].Posts, inDistrict) {
+		if id == "" || len(users) == 0 || !h.holds(users[0], inDistrict) {
 			return nil, rest.Invalid("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})

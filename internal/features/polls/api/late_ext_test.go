@@ -155,10 +155,17 @@ func TestSecondEntryIsAskedOfAnotherPerson(t *testing.T) {
 	require.Equal(t, []procedure.Holder{witness, {}}, signals)
 
 	require.Equal(t, 200, w.As("director").Do(http.MethodPost, pollPath+"/door", `{"voter":"0003","choice":"no","files":["p1"],"witness_user":"street"}`).Code)
-	require.Zero(t, signals[len(signals)-1], "no second task within the hour")
+	require.Len(t, signals, 2, "no second task within the hour")
 	w.Later(2 * time.Hour)
 	remind()
-	require.Equal(t, "street", signals[len(signals)-1].User)
+	require.Equal(t, procedure.CommunityDirector, signals[2].Role)
+
+	passedOn := procedure.Holder{Unit: "0101", User: "street"}
+	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 2, Holder: passedOn})
+	remind()
+	w.Later(2 * time.Hour)
+	remind()
+	require.Len(t, signals, 3, "a task that was passed on stays")
 }
 
 func TestOrganiserHearsOfTurnout(t *testing.T) {
@@ -186,8 +193,24 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	}
 	require.Equal(t, []int{11, 18, 19, 20}, days)
 	require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
-	require.Contains(t, told.list[0].Remark, "已参与 1/12 人，至少须 8 人，还差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，还差 560.00 平方米")
+	require.Contains(t, told.list[0].Remark, "已参与 1/12 人，至少须 8 人，参与还差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与还差 560.00 平方米")
 	require.Equal(t, "参与已达到比例", told.list[3].Subject)
+}
+
+func TestTurnoutIsNeverEnoughWhereMostOfAllMustAgree(t *testing.T) {
+	t.Parallel()
+	rule, err := rules.FindConsentRule("seed75.of_all")
+	require.NoError(t, err)
+	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Rule = rule })
+	told := new(outbox)
+	w.API.Messages = told
+	for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009"} {
+		w.Votes(no, ballot.Yes)
+	}
+	w.Later(20 * time.Hour)
+	require.NoError(t, w.API.Module().Remind(t.Context()))
+	require.Equal(t, "还需要走访", told.list[0].Subject)
+	require.Contains(t, told.list[0].Remark, "已参与 9/12 人，至少须 9 人同意。")
 }
 
 func TestOrganiserChoosesTheDays(t *testing.T) {

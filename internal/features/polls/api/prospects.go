@@ -89,7 +89,7 @@ func resting(p ballot.Poll) Prospects {
 	case ballot.Closed:
 		o.Text = "表决已经截止，票不再变动，能否通过以计票为准。"
 		if p.Entering {
-			o.Text = "表决已经截止。截止前收到的纸质票可以录到" + lastDay(*p.EntryUntil) + "，录完开票以前谁也看不到票数。"
+			o.Text = "表决已经截止，纸质票录完才开票，开票以前不显示票数。"
 		}
 	case ballot.Counted:
 		o.Certain = false // until 询异 is over the count may be looked at again

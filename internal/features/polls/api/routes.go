@@ -37,7 +37,7 @@ func (h *Handlers) routes() []rest.Route {
 			Described("两个人各录一次，一致才计入，这时有 receipt；一致以前谁也看不到对方录了什么。signed 是签字清单，有它才能替代网上票；" +
 				"proxy 是受托人，须在 files 附委托书。poll.entering 时，截止前收到的票可以录到 entry_until，录过一遍的可以录到开票。"),
 		rest.Post("/polls/{number}/sheets/aside", "setSheetAside", access.Enters, "登记不计入的表决票", rest.Once(h.SetAside)).
-			Described("录过没录过都可以，已经计票的不行。开票以前重新录入两遍的，仍然计票。"),
+			Described("录过没录过都可以，已经计票的不行。可以重新录入，期限同录入纸质票；原来的登记保留在 former。"),
 		rest.Get("/polls/{number}/door", "door", access.Enters, "入户表决的见证人和待确认的票", rest.Bind(h.Door)).
 			Described("组织者指定的入户人员，在表决结束以前也可以读取，并录入自己经手的入户票。"),
 		rest.Post("/polls/{number}/canvassers", "nameCanvassers", access.Organises, "指定入户人员", rest.Bind(h.NameCanvassers)).WithoutKey().

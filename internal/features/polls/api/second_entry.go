@@ -29,7 +29,7 @@ func (h *Handlers) afterEntry(ctx context.Context, m loadedPoll) {
 }
 
 // updateSecondEntry opens, moves or closes the task. After an entry, a task that was just opened may not be recorded yet.
-func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ballot.Poll, afterEntry bool) error {
+func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil
 	}
@@ -51,55 +51,31 @@ func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ba
 	paused := last.ID != "" && h.Clock.Now().Sub(last.OpenedAt) < secondEntryPause
 	var holder procedure.Holder
 	switch {
-	case open && slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return maySecond(last.Holder, kase, s) }):
+	case len(sheets) > 0 && (paused || open && !misplaced(last.Holder, kase, sheets)):
 		return nil
-	case len(sheets) > 0 && !paused:
-		if holder, err = h.named(ctx, secondEnterer(kase, sheets[0])); err != nil {
-			return err
-		}
-	case !open && (paused || !afterEntry):
+	case len(sheets) > 0:
+		holder = procedure.Holder{Unit: kase.Unit, Role: secondEnterer(kase, sheets[0])}
+	case !open && (paused || !justEntered):
 		return nil
 	}
 	return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, holder)
 }
 
-// secondEnterer returns who is asked to enter a sheet again: the other person at the door, else the witness of the count. The organiser
-// is asked if that witness has entered it first, or if two entries differ.
-func secondEnterer(kase record.Case, s ballot.WaitingSheet) procedure.Holder {
-	user := secondAtDoor(s.Sheet)
-	switch {
-	case s.State == ballot.SheetOnce && user != "":
-		return procedure.Holder{Unit: kase.Unit, User: user}
-	case s.State == ballot.SheetOnce && s.Channel != ballot.Door && s.By.Role != procedure.Witness:
-		return procedure.Holder{Unit: kase.Unit, Role: procedure.Witness}
+// secondEnterer returns the post that is asked to enter a sheet again: the witness of the count. The organiser is asked if that witness
+// has entered it first, if two entries differ, and for a door ballot, whose own witness gets a message and need not see the case.
+func secondEnterer(kase record.Case, s ballot.WaitingSheet) procedure.Role {
+	if s.State == ballot.SheetOnce && s.Channel != ballot.Door && s.By.Role != procedure.Witness {
+		return procedure.Witness
 	}
-	return organiserOf(kase)
+	return kase.InitiatorRole
 }
 
-// maySecond reports whether a sheet is work for the holder of the task. If he has passed the task on, the workflow ignores
-// the repeated signal.
-func maySecond(h procedure.Holder, kase record.Case, s ballot.WaitingSheet) bool {
-	asked := secondEnterer(kase, s)
-	if h.User == "" {
-		return h.Role == asked.Role
+// misplaced reports whether the task is with one of the two posts, and no sheet waits for that one. A task that was passed on stays.
+func misplaced(h procedure.Holder, kase record.Case, sheets []ballot.WaitingSheet) bool {
+	if h.User != "" || h.Role != procedure.Witness && h.Role != kase.InitiatorRole {
+		return false
 	}
-	return h.User == asked.User
-}
-
-// named fills in the names of a holder who is a person. The workflow finds those of a post.
-func (h *Handlers) named(ctx context.Context, holder procedure.Holder) (procedure.Holder, error) {
-	if holder.User == "" {
-		return holder, nil
-	}
-	users, err := h.Reader.Users(ctx, record.UserFilter{ID: holder.User})
-	if err != nil || len(users) == 0 {
-		return holder, err
-	}
-	holder.UserName = users[0].Name
-	if posts := users[0].Posts; len(posts) > 0 {
-		holder.Unit, holder.UnitName = posts[0].Unit, posts[0].UnitName
-	}
-	return holder, nil
+	return !slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return secondEnterer(kase, s) == h.Role })
 }
 
 func organiserOf(kase record.Case) procedure.Holder {

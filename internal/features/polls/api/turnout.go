@@ -61,7 +61,7 @@ func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.P
 	if err != nil || text == "" {
 		return err
 	}
-	occasion, subject := "half", "参与还不够"
+	occasion, subject := "half", "还需要走访"
 	text += "。" + lastDay(*p.Closes) + " 24:00 截止。"
 	switch {
 	case enough:
@@ -77,12 +77,15 @@ func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.P
 	if !enough {
 		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
 		message.Page += "?tab=visits"
+		if p.Extension > 0 && p.Extended == 0 {
+			message.Remark += "是否延长，按截止时已经录完的票判断。"
+		}
 	}
 	return h.Messages.Tell(ctx, []notify.Message{message})
 }
 
 // describeTurnout compares participation with each test of the rule that is measured against the whole roll: with fewer ballots the
-// vote cannot pass. The text reveals no choice.
+// vote cannot pass. The text reveals no choice, so turnout is never enough for a test of agreement.
 func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
 	rule := p.Rule
 	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority
@@ -109,8 +112,12 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		}
 		least := t.Ratio.Least(t.Right)
 		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s", amount(present), amount(t.Right), unit, amount(least), unit)
+		if !t.Quorum() {
+			part += "同意"
+			enough = false
+		}
 		if present < least {
-			part += fmt.Sprintf("，还差 %s %s", amount(least-present), unit)
+			part += fmt.Sprintf("，参与还差 %s %s", amount(least-present), unit)
 			enough = false
 		}
 		parts = append(parts, part)

@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -22,6 +23,15 @@ type Sheet struct {
 	Received    time.Time `json:"received,omitzero"`
 	Late        bool      `json:"late,omitempty" doc:"counted by an entry after the close"`
 	Aside       *Aside    `json:"aside,omitempty"`
+	// Former are the times it was set aside before it was entered anew, oldest first.
+	Former []FormerSheet `json:"former,omitempty"`
+}
+
+// FormerSheet is what a sheet had when it was set aside. Its entries are without their choices.
+type FormerSheet struct {
+	Aside   Aside    `json:"aside"`
+	Entries []Entry  `json:"entries,omitempty"`
+	Files   []string `json:"files,omitempty"`
 }
 
 // Aside records why a paper ballot does not count.
@@ -57,6 +67,28 @@ const SheetLate SheetState = "late"
 
 // Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
 func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
+
+// Begun reports whether anybody has ever entered the sheet.
+func (s Sheet) Begun() bool {
+	return s.First != nil || slices.ContainsFunc(s.Former, func(f FormerSheet) bool { return len(f.Entries) > 0 })
+}
+
+// History returns Former, followed by the present sheet if that is set aside.
+func (s Sheet) History() []FormerSheet {
+	if s.Aside == nil {
+		return s.Former
+	}
+	entries := slices.Clone(s.Past)
+	for _, e := range []*Entry{s.First, s.Second} {
+		if e != nil {
+			entries = append(entries, *e)
+		}
+	}
+	for i := range entries {
+		entries[i].Choice, entries[i].Proxy = "", ""
+	}
+	return append(slices.Clip(s.Former), FormerSheet{Aside: *s.Aside, Entries: entries, Files: s.Files})
+}
 
 // SheetCounts counts the paper and door ballots of a poll that need attention.
 type SheetCounts struct {

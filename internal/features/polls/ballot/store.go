@@ -29,8 +29,8 @@ type Store interface {
 	OpenPoll(ctx context.Context, number string, opens, closes time.Time) error
 	// ExtendPoll postpones the close, at most once for each n (1, 2 …).
 	ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error
-	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering until a moment;
-	// otherwise it is closed as by ClosePoll. It is idempotent.
+	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering; otherwise it is
+	// closed as by ClosePoll. Only with lateEntry are new ballots entered, until the given moment. It is idempotent.
 	EndVoting(ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time) (entering bool, err error)
 	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock and while a paper ballot waits, and
 	// is idempotent.

@@ -17,7 +17,8 @@ func (w *Writer) EndVoting(
 	ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
 ) (entering bool, err error) {
 	err = w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		if entering = p.Entering; entering || p.ledgerClosed() {
+		entering = p.Entering
+		if entering || p.ledgerClosed() {
 			return nil
 		}
 		at, err := w.closingTime(tx, p, clock)
@@ -28,12 +29,16 @@ func (w *Writer) EndVoting(
 		if err != nil {
 			return err
 		}
-		if entering = lateEntry || waiting > 0; !entering {
+		entering = lateEntry || waiting > 0
+		if !entering {
 			return w.closeLedger(tx, p, at)
 		}
 		p.State = string(ballot.Closed)
 		p.Entering = true
-		p.EntryUntil = db.Micros(db.Clean(until))
+		p.EntryUntil = p.Closes // its notice has announced no later entry
+		if lateEntry {
+			p.EntryUntil = db.Micros(db.Clean(until))
+		}
 		p.LastAt = db.Micros(at) // no later entry is dated before the close
 		return nil
 	})

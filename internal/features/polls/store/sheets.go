@@ -19,12 +19,13 @@ import (
 )
 
 type sheetRow struct {
-	Poll  string `gorm:"primaryKey"`
-	Voter string `gorm:"primaryKey"`
-	State string
-	Late  bool
-	Aside bool // then State means nothing
-	Body  string
+	Poll     string `gorm:"primaryKey"`
+	Voter    string `gorm:"primaryKey"`
+	State    string
+	Late     bool
+	Aside    bool // then State means nothing
+	Restored bool // entered anew after it was set aside
+	Body     string
 }
 
 func (sheetRow) TableName() string { return "poll_sheets" }
@@ -73,13 +74,14 @@ func (w *Writer) EnterSheet(
 			}
 			return err
 		}
+		if c.DoorOnly && (doc.Aside != nil || doc.Waiting() && !doc.takenBy(c.By)) {
+			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
+		}
 		if doc.Waiting() {
-			if c.DoorOnly && !doc.takenBy(c.By) {
-				return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票等着录第二遍，请交给组织者", c.Voter)
-			}
 			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // of the sheet that lies there, wherever the second person enters it
 		} else {
-			doc = sheetDoc{Sheet: ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User}, Readings: doc.Readings}
+			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Former: doc.History()}
+			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
 		if err := b.papers.usable(c); err != nil {
 			return err
@@ -156,7 +158,7 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	}
 	c.Signed = cmp.Or(doc.Signed, c.Signed)
 	c.Files = union(doc.Files, c.Files)
-	v, err := p.admit(c, p.row.withinEntry(p.at, doc.First != nil))
+	v, err := p.admit(c, p.row.withinEntry(p.at, doc.Begun()))
 	if err != nil {
 		return nil, err
 	}
@@ -247,7 +249,7 @@ func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, 
 }
 
 func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
-	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late}
+	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late, Restored: len(doc.Former) > 0}
 	if doc.State == ballot.SheetAside {
 		row.State, row.Aside = string(ballot.SheetOnce), true
 	}
@@ -271,7 +273,8 @@ func countedSheet(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	return &receipt, err
 }
 
-// Sheets lists sheets in the order of voters, after a voter; all for the empty state.
+// Sheets lists sheets in the order of voters, after a voter; all for the empty state. ballot.SheetAside includes those
+// that were entered anew.
 func (r *Reader) Sheets(
 	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
 ) ([]ballot.Sheet, error) {
@@ -279,7 +282,7 @@ func (r *Reader) Sheets(
 	switch state {
 	case "":
 	case ballot.SheetAside:
-		q = q.Where("aside")
+		q = q.Where("(aside OR restored)")
 	case ballot.SheetLate:
 		q = q.Where("late")
 	default:

@@ -127,7 +127,7 @@ func (w *Writer) SetAside(
 		if err := saveSheet(tx, people, number, doc); err != nil {
 			return err
 		}
-		return p.audit(tx, "登记不计入的表决票", record.AuditChange{Name: "票号", After: voter})
+		return p.audit(tx, "登记不计入的表决票", record.AuditChange{Name: "第 " + voter + " 号", After: reason})
 	})
 	return doc.Sheet, err
 }

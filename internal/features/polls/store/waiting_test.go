@@ -114,6 +114,8 @@ func testWaitingSheetsHoldTheCount(t *testing.T, b bundle) {
 		_, err = b.SetAside(ctx, number, voter, "没有签名", reader1, at(closes))
 		require.NoError(t, err)
 	}
+	_, err = enter(t, b, number, 5, reader1, closes)
+	requireRefusal(t, err, ballot.CodeOver) // nobody had begun it, and this vote has no late entry
 	require.Equal(t, ballot.SheetOnce, mustEnter(t, b, number, 2, reader2, closes).State, "it needs two new entries")
 	require.Equal(t, ballot.SheetCounted, mustEnter(t, b, number, 2, reader3, closes).State)
 
@@ -121,8 +123,15 @@ func testWaitingSheetsHoldTheCount(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	aside, err := b.Sheets(ctx, number, ballot.SheetAside, "", 10)
 	require.NoError(t, err)
+	require.Len(t, aside, 4)
 	by := map[string]string{}
 	for _, s := range aside {
+		if s.Voter == "0002" {
+			require.Equal(t, "没有签名", s.Former[0].Aside.Reason)
+			require.Equal(t, reader1.User, s.Former[0].Entries[0].By)
+			require.Empty(t, s.Former[0].Entries[0].Choice)
+			continue
+		}
 		require.NotEmpty(t, s.Aside.Reason)
 		by[s.Voter] = s.Aside.By
 	}

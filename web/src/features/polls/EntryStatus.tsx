@@ -20,6 +20,7 @@ export function EntryStatus({ board: { poll, sheets, may }, linked = true }: { b
           {sheets.waiting > 0 && consequence}
           {entering &&
             poll.entry_until &&
+            poll.entry_until !== poll.closes &&
             `截止以前收到的纸质票，可以录到 ${endMoment(poll.entry_until)}。开票以后不能再录，请先清点票箱。`}
           {linked && may.enter && <Link to={`/polls/${encodeURIComponent(poll.number)}?tab=ballots`}>去录入</Link>}
         </>

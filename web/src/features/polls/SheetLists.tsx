@@ -57,8 +57,20 @@ export function SheetLists({ poll }: { poll: Poll }) {
 export function MarkedSheets({ poll }: { poll: Poll }) {
   return (
     <>
+      {!poll.hidden && poll.entry_until && (
+        <Alert
+          type="warning"
+          showIcon
+          title="这次表决截止前看得到票数，录入的人可能知道还差几票。请监票人逐张核对原票。"
+        />
+      )}
       <List poll={poll} state="late" title="截止后录入" hint="录入人说是截止以前收到的，已经计票。请监票人对照原票。" />
-      <List poll={poll} state="aside" title="不计入" hint="请监票人核对原因。开票以前重新录入两遍的，仍然计票。" />
+      <List
+        poll={poll}
+        state="aside"
+        title="不计入"
+        hint="请监票人核对原因。登记错了的可以重新录入，原来的登记仍列在这里。"
+      />
     </>
   );
 }
@@ -107,8 +119,12 @@ function List({ poll, state, title, hint }: Props) {
 }
 
 /** Who read the paper and when. Nobody learns here what the other has read. */
-function readings({ first, second, past, aside, late, received }: VoteSheet): string {
+function readings({ first, second, past, aside, late, received, former }: VoteSheet): string {
   return [
+    ...(former ?? []).flatMap((f) => [
+      ...(f.entries ?? []).map((e) => `${e.name} ${moment(e.at)} 录过`),
+      `${f.aside.name} ${moment(f.aside.at)} 曾登记不计入（${f.aside.reason}），后来重新录入`,
+    ]),
     late && received && `${moment(received)} 以前收到`,
     ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（已重录）`),
     first && `${first.name} ${moment(first.at)} 录第一遍`,

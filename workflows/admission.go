@@ -68,10 +68,13 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	}
 	c.publish(decision)
 	c.tellLeftOut(heard)
+	if c.since("admitted communities are told") {
+		c.CopyTo("这项工作已经准入；经费拨付以后请确认，经费到位以前不用开始", admission.CommunityHearing.Seat, "")
+	}
 	regularised()
 
 	// The money comes first: no community takes the matter on before it has arrived.
-	c.Decide(admission.Funding, DueOn(c.matter.Start))
+	c.Decide(admission.Funding, DueOn(c.matter.Start), About(c.fundingSubject()))
 	if c.expired("expired-unfunded") {
 		c.cleanUp(leaveList, "到期自动退出")
 		return c.Close(procedure.Lapsed, "拨付经费时已经过了事项的结束日期，没有交给社区执行")
@@ -80,6 +83,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	c.Phase(procedure.Executing, c.startText())
 	c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: ptr(c.matter.Start.Start()),
 		Basis: admission.Handover.Basis}, never)
+	c.tellUnconfirmed()
 	c.Expect(c.term())
 	return c.carryOut(c.firstPeriod())
 }

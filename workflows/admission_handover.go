@@ -198,16 +198,45 @@ func (c admissionCase) startText() string {
 	return "经费到位，社区已接收，进入执行"
 }
 
+// fundingSubject says how much is to be paid; empty if the facts name no money.
+func (c admissionCase) fundingSubject() string {
+	if c.matter.Fen == 0 {
+		return ""
+	}
+	n := len(c.matter.Communities)
+	return fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
+}
+
+// tellUnconfirmed tells the applicant and the office which communities the work begins without.
+func (c admissionCase) tellUnconfirmed() {
+	names := c.unconfirmed()
+	if len(names) == 0 || !c.since("unconfirmed communities are reported") {
+		return
+	}
+	why := "事项已经开始；" + listCommunities(names) + "还没有确认经费到位，没有开始执行"
+	c.CopyTo(why, admission.Funding.Seat, "")
+	c.CopyTo(why, admission.Office(), "")
+}
+
 // endText is the result of a matter that was carried out until its last day.
 func (c admissionCase) endText() string {
-	const named = 10
 	names := c.unconfirmed()
 	if len(names) == 0 {
 		return "到期自动退出"
 	}
-	who := strings.Join(names[:min(len(names), named)], "、")
-	if len(names) > named {
-		who += fmt.Sprintf("等 %d 个社区", len(names))
+	text := "到期自动退出；" + listCommunities(names) + "没有确认经费到位，没有执行"
+	if c.matter.Fen > 0 {
+		text += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"
 	}
-	return "到期自动退出；" + who + "没有确认经费到位，没有执行"
+	return text
+}
+
+// listCommunities joins the first names, and counts all if there are more.
+func listCommunities(names []string) string {
+	const named = 10
+	text := strings.Join(names[:min(len(names), named)], "、")
+	if len(names) > named {
+		text += fmt.Sprintf("等 %d 个社区", len(names))
+	}
+	return text
 }

@@ -33,9 +33,16 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	c.order("2026-11-02 11:00", complaining(director("0101")), "")
 	c.say("2026-11-04 10:00", "inquiry", office, procedure.Keep, "")
 
-	o := c.run(two(unchanged))
+	o := c.run(two(func(f *admission.Facts) { f.Fen = 200_000 }))
 
-	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区没有确认经费到位，没有执行"}, o)
+	require.Equal(t, procedure.Completed, o.State)
+	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
+	require.Equal(t, "2 个社区，合计 4,000.00 元", c.openedAt("funding", "")[0].Subject)
+	require.Equal(t, []string{
+		"09-18 10:00 community.director", "09-18 10:00 community.director",
+		"10-26 00:00 " + string(procedure.DepartmentClerk), "10-26 00:00 " + string(procedure.AdmissionOffice), "11-02 11:00 supervision",
+	}, moments(c.events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
+	require.Contains(t, all[procedure.Copied](c, procedure.CaseCopied)[2].Why, "石榴巷社区还没有确认")
 	require.Len(t, c.openedAt("progress", "0101"), 2)
 	require.Empty(t, c.openedAt("progress", "0102"))
 	require.Equal(t, "2026-12-21 00:00", when(c.events[len(c.events)-1]))
@@ -136,7 +143,8 @@ func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
 	require.Equal(t, "2026-11-21 00:00", when(c.events[len(c.events)-1]))
 	require.Empty(t, c.openedAt("handover", "0102"))
 	copies := all[procedure.Copied](c, procedure.CaseCopied)
-	require.Len(t, copies, 1)
+	require.Len(t, copies, 2)
+	require.Equal(t, "0101", copies[1].To.Unit)
 	require.Equal(t, "准入的范围不含石榴巷社区，不用承担这项工作", copies[0].Why)
 }
 

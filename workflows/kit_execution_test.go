@@ -106,7 +106,7 @@ func TestExecution_AComplaintIsExamined(t *testing.T) {
 	require.Equal(t, "2026-12-02 10:00", when(c.events[len(c.events)-1]))
 	require.Equal(t, 3, c.count(procedure.CaseComplained))
 	require.Zero(t, c.items(), "the matter is off the list")
-	for _, e := range c.of(procedure.CaseCopied) {
+	for _, e := range c.of(procedure.CaseCopied)[2:] { // after the two of the publication
 		require.Equal(t, procedure.Supervision, payload[procedure.Copied](e).To.Role)
 	}
 	c.lastIsClose(procedure.SystemEngine)

@@ -46,7 +46,7 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	require.Equal(t, int64(len(c.events)), filing.Resume.Seq)
 	require.Equal(t, 2, filing.Resume.Period)
 	require.ElementsMatch(t, []string{"0101", "0102"}, filing.Resume.Executing)
-	require.Len(t, filing.Resume.Copies, 1)
+	require.Len(t, filing.Resume.Copies, 3, "with the two of the publication")
 
 	second := newHarness(t, "2026-11-26 00:00")
 	second.events, second.list, second.n = c.events, c.list, 1000

@@ -89,7 +89,7 @@ var (
 		}}
 	// With 附条件准入 the meeting may change the scope. All that follows reads the form in force, and the earlier version stays on record.
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Corrects: true, Decides: true, Writes: []string{"communities", "term", "start", "end", "fen", "payer"},
+		Corrects: true, Decides: true, Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 3, EscalateTo: government,

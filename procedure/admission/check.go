@@ -45,7 +45,7 @@ func Check(f Form, c Context) []procedure.Finding {
 	k.offerStart(f, c)
 	k.money(f)
 	k.communities(f, c)
-	k.demands(f)
+	k.demands(f, "要求社区%s属于加重负担，会审时须说明理由")
 	k.renewal(f, c)
 	k.reapplication(f, c)
 	k.lists(f, c)
@@ -196,7 +196,8 @@ func (k *checker) communities(f Form, c Context) {
 	}
 }
 
-func (k *checker) demands(f Form) {
+// demands warns of each burden that a form asks for. format takes its name.
+func (k *checker) demands(f Form, format string) {
 	for _, d := range []struct {
 		on    bool
 		field string
@@ -206,7 +207,7 @@ func (k *checker) demands(f Form) {
 		{f.Demands.Appraisal, "appraisal", "考核排名"},
 	} {
 		if d.on {
-			k.Warn("admission.demand", "demands."+d.field, "要求社区%s属于加重负担，会审时须说明理由", d.text)
+			k.Warn("admission.demand", "demands."+d.field, format, d.text)
 		}
 	}
 }

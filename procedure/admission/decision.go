@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // CheckDecision validates the scope that the joint meeting sets with 附条件准入. applied is the scope that the communities were heard on.
@@ -17,6 +18,9 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	k.decidedDates(decided, applied, today)
 	k.decidedCommunities(decided, applied)
 	k.money(decided)
+	k.demands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
+	k.text("content", "社区做什么", decided.Content, maxText, true)
+	k.text("systems", "台账与系统", decided.Systems, maxText, false)
 	k.text("payer", "经费承担", decided.Payer, maxTitle, true)
 	return k.Findings
 }
@@ -75,8 +79,28 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 			applied.Communities = append(applied.Communities, code)
 		}
 	}
-	return procedure.Check{Findings: withMissingFunds(CheckDecision(form, applied, today), raw),
-		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, nil
+	forbidden, err := i.addedNegativeWork(ctx, form, who, today)
+	return procedure.Check{Findings: append(withMissingFunds(CheckDecision(form, applied, today), raw), forbidden...),
+		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
+}
+
+// addedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
+func (i intake) addedNegativeWork(ctx context.Context, decided Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+	_, reviewed, err := i.filed(ctx, who.Case)
+	if err != nil || reviewed.Content == decided.Content {
+		return nil, err
+	}
+	list, err := i.CurrentList(ctx, who.District)
+	if err != nil {
+		return nil, err
+	}
+	var k checker
+	for _, hit := range rules.Match(list.On(today), decided.Text()) {
+		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
+			k.Block("admission.negative_list", "content", "改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
+		}
+	}
+	return k.Findings, nil
 }
 
 // applied returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Form is the 准入申请表 as filed. Money is in fen (分).
@@ -62,12 +63,16 @@ type Facts struct {
 	Urgent      bool          `json:"urgent,omitempty"`
 	PersonDays  int64         `json:"person_days"`
 	Legal       string        `json:"legal"`
+	Fen         int64         `json:"fen,omitempty"` // for each community; the facts of earlier releases lack it
 }
+
+// Total returns the money of a number of communities, in yuan.
+func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(communities)) }
 
 // Facts returns what the workflow needs; texts stay in the database.
 func (f Form) Facts(department string) Facts {
 	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
-		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal}
+		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen}
 }
 
 // Text returns the text that is matched against the lists.

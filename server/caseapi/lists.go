@@ -199,7 +199,11 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	case on("duty"):
 		return ListAnswer{Is: "yes", Title: "已在职责清单中", Text: "属于社区的法定职责，无需申请准入。"}
 	case on("assist"):
-		return ListAnswer{Is: "yes", Title: "已在协助清单中", Text: "社区按清单写明的方式和频次协助，无需申请准入；超出的部分须另行申请。"}
+		text := "社区按清单写明的方式和频次协助，无需申请准入；超出的部分须另行申请。"
+		if slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Item.Case != "" && !h.Near }) {
+			text += "经准入的事项，社区确认经费到位以后才开始。"
+		}
+		return ListAnswer{Is: "yes", Title: "已在协助清单中", Text: text}
 	case len(hits) > 0:
 		return ListAnswer{Is: "ask", Title: "清单中有相近的事项，请核对", Text: "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。"}
 	}

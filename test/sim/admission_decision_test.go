@@ -39,11 +39,13 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 			return sendAnswer(c, "decision", procedure.AgreeIf, reply{opinion: "只在一个街道", form: wholeForm(c, change)})
 		}
 		require.True(t, decide(Object{"communities": []string{"0102"}}).Says("admission.not_heard"))
-		require.True(t, decide(Object{"content": "另一件事"}).Says("form.fixed"))
+		require.True(t, decide(Object{"content": forbiddenWork}).Says("admission.negative_list"))
+		require.True(t, decide(Object{"title": "另一件事"}).Says("form.fixed"))
 		require.True(t, decide(Object{"start": start.AddDays(-9).String(), "end": start.AddDays(-3).String()}).Says("admission.expired"))
 		require.True(t, sendAnswer(c, "decision", procedure.Agree, reply{form: wholeForm(c, Object{"fen": 1})}).Says("form.unexpected"))
 
-		decide(Object{"communities": []string{"0201"}, "start": start.String(), "end": end.String(), "fen": 9_600_000}).Must()
+		decide(Object{"communities": []string{"0201"}, "start": start.String(), "end": end.String(), "fen": 9_600_000,
+			"content": "只发放告知书", "demands": Object{"ledger": false}}).Must()
 		answerStage(c, "publication", procedure.Publish)
 
 		require.EqualValues(t, 9_600_000, admissionFormOf(c).Fen)
@@ -52,15 +54,20 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		require.Equal(t, applied, first, "the record keeps what was applied for")
 		require.Equal(t, start.String(), openTask(c, "funding").Day)
 		require.Contains(t, c.Notices[0].Text, end.Long())
-		require.Len(t, c.Copies, 1)
+		require.Contains(t, c.Notices[0].Text, "社区做什么：只发放告知书\n")
+		require.Len(t, c.Copies, 2)
+		require.Equal(t, "0201", c.Copies[1].To.Unit)
 		require.Equal(t, "0101", c.Copies[0].To.Unit)
 		require.NotContains(t, c.Notices[0].Text, c.Copies[0].To.UnitName)
-		var answer struct{ Title string }
+		var answer struct{ Title, Text string }
 		w.Actor("0101", procedure.CommunityDirector).Get("/lists/" + DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
 		require.Equal(t, "没有对本社区准入", answer.Title)
 		answerStage(c, "funding", procedure.Paid)
 		require.Len(t, c.OpenTasks(), 1)
 		act(w.Operator, openTask(c, "handover").ID, Object{"action": procedure.ActUrge}).Must() // a task without a deadline, too
+		w.Advance(atHour(start, 11))
+		w.Actor("0201", procedure.CommunityDirector).Get("/lists/" + DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
+		require.Contains(t, answer.Text, "确认经费到位以后才开始")
 		w.PlayOut()
 	})
 }

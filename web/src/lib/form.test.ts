@@ -156,6 +156,14 @@ it("says what differs between two wordings, as a person reads both", () => {
   expect(changesOf(urgent, {}, {}, { urgent: false }, (code) => code)).toEqual([]);
 });
 
+it("names only the units that a change removes or adds", () => {
+  const schema = { properties: { communities: { title: "涉及社区", type: "array" } } };
+  const changed = (communities: string[]) =>
+    changesOf(schema, { widgets: { communities: "units:community" } }, { communities: ["甲", "乙", "丙"] }, { communities }, String);
+  expect(changed(["甲", "乙"])).toMatchObject([{ before: "丙", after: "其余 2 个不变" }]);
+  expect(changed(["甲", "丁"])).toMatchObject([{ before: "乙、丙", after: "增加丁；其余 1 个不变" }]);
+});
+
 describe("a copy of an application", () => {
   it("leaves out days, what is named, and what the form does not know", () => {
     const form = { title: "摸底", start: "2026-11-16", fen: 5, extra: "见附件", demands: { plaque: false }, gone: 1 };

@@ -221,7 +221,22 @@ export function changesOf(
   return linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(after, before)), unitName)
     .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text ?? "", after: l.text }))
     .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（换了文件）` } : c))
-    .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))); // a new row is in the table already
+    .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
+    .map((c) => (hints.widgets?.[c.field]?.startsWith("units:") ? changedUnits(c, before[c.field], after[c.field], unitName) : c));
+}
+
+/** Names only the units that were removed or added, if others stay. */
+function changedUnits(change: Change, before: unknown, after: unknown, unitName: (code: string) => string): Change {
+  if (!Array.isArray(before) || !Array.isArray(after)) {
+    return change;
+  }
+  const kept = after.filter((code) => before.includes(code));
+  if (kept.length === 0) {
+    return change;
+  }
+  const names = (codes: string[]) => codes.filter((code) => !kept.includes(code)).map((code) => unitName(code)).join("、");
+  const added = names(after);
+  return { ...change, before: names(before), after: `${added && `增加${added}；`}其余 ${kept.length} 个不变` };
 }
 
 /** A form without the rows of units and periods that another version has too. */

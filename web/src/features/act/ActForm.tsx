@@ -17,6 +17,7 @@ import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { useUploadingPapers } from "../launch/uploading";
 import { ActionFields } from "./ActionFields";
+import { AdmissionCondition } from "./AdmissionCondition";
 import { AnswerChoice } from "./AnswerChoice";
 import { AskedNote } from "./AskedNote";
 import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
@@ -192,6 +193,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         <UnsentOpinion draft={ownDraft} open={openDraft} />
         {isAnswer && task?.asked && <AskedNote asked={task.asked} detail={detail} />}
         {isAnswer && task && <TaskRequest detail={detail} task={task} />}
+        {isAnswer && <AdmissionCondition detail={detail} />}
         {task?.values && <SetValues detail={detail} task={task} />}
         {isAnswer && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {facts && <ChildResults detail={detail} />}

@@ -12,7 +12,8 @@ import (
 )
 
 // A review is a stage whose holder can turn the case down. A case is accepted when it passes its first review. It is decided when it
-// passes the last one, goes into execution or closes, whichever comes first.
+// passes the last one, goes into execution or closes, whichever comes first. testdata/news.txt shows what that means for each
+// stage of the built-in procedures and templates.
 
 // decisionSource is the source that those three messages share, so that each recipient gets only the first.
 func decisionSource(number string) string { return number + ".decision" }
@@ -27,25 +28,56 @@ func chosenOption(t record.Task) procedure.Option {
 	return o
 }
 
-// passes reports whether a task is a review whose answer lets the case go on, and does not send it back for correction.
+// passes reports whether a task is a review whose answer lets the case go on, and does not send it back, at once or after a correction.
 func (s CaseState) passes(t record.Task) bool {
 	o := chosenOption(t)
 	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
 		return false
 	}
-	returns := func(o procedure.Option) bool { return slices.Contains(o.Then, t.Stage) }
-	return !slices.ContainsFunc(o.Then, func(name string) bool {
+	isEarlier := func(name string) bool {
+		place := s.placeOf(name)
+		return place >= 0 && place <= s.placeOf(t.Stage)
+	}
+	returns := func(o procedure.Option) bool { return slices.ContainsFunc(o.Then, isEarlier) }
+	return !returns(o) && !slices.ContainsFunc(o.Then, func(name string) bool {
 		next, _ := s.Procedure.Stage(name)
 		return next.Corrects && slices.ContainsFunc(next.Options, returns)
 	})
 }
 
-// leadsToReview reports whether a review or a vote may still follow an answer.
-func (s CaseState) leadsToReview(o procedure.Option) bool {
-	if s.Procedure.Voters != "" {
+// placeOf returns the index of a stage in its procedure, or -1.
+func (s CaseState) placeOf(stage string) int {
+	return slices.IndexFunc(s.Procedure.Stages, func(other procedure.Stage) bool { return other.Name == stage })
+}
+
+// inRound reports whether a task is one of those that a round of a stage has opened.
+func inRound(t record.Task, stage string, round int) bool {
+	return t.Stage == stage && t.Round == round && t.Added == ""
+}
+
+// passedBefore reports whether the case has passed a review in a round before the given one.
+func (s CaseState) passedBefore(stage string, round int) bool {
+	for earlier := 1; earlier < round; earlier++ {
+		last, found := s.lastAnswered(func(t record.Task) bool { return inRound(t, stage, earlier) })
+		if found && s.passes(last) {
+			return true
+		}
+	}
+	return false
+}
+
+// leadsToReview reports whether a review or a vote may still follow an answer, or runs beside it.
+func (s CaseState) leadsToReview(answered record.Task) bool {
+	openReview := func(t record.Task) bool { return t.Unfinished() && isReview(t.Options) }
+	if s.Procedure.Voters != "" || slices.ContainsFunc(s.Tasks, openReview) {
 		return true
 	}
-	names := slices.Clone(o.Then)
+	names := slices.Clone(chosenOption(answered).Then)
+	if s.Procedure.Definition != "" { // its answers name no stage beyond a notice, a wait or a linked case
+		for _, later := range s.Procedure.Stages[s.placeOf(answered.Stage)+1:] {
+			names = appendOnce(names, later.Name)
+		}
+	}
 	for i := 0; i < len(names); i++ {
 		stage, _ := s.Procedure.Stage(names[i])
 		if isReview(stage.Options) {
@@ -66,9 +98,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return nil, err
 	}
-	t, found := s.lastAnswered(func(t record.Task) bool {
-		return t.Stage == p.Stage && t.Round == p.Round && t.Added == "" && t.Answer == p.Answer
-	})
+	t, found := s.lastAnswered(func(t record.Task) bool { return inRound(t, p.Stage, p.Round) && t.Answer == p.Answer })
 	if !found || !isReview(t.Options) {
 		return nil, nil
 	}
@@ -79,12 +109,11 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if s.Case.State == procedure.Executing {
 		return s.toComplainant(m, p.Round)
 	}
-	o := chosenOption(t)
-	if !s.passes(t) || o.Last { // the case closes, and that is reported
+	if !s.passes(t) || chosenOption(t).Last { // the case closes, and that is reported
 		return nil, nil
 	}
-	if !s.leadsToReview(o) {
-		if p.Round == 1 { // a later round may have another result
+	if !s.leadsToReview(t) {
+		if !s.passedBefore(p.Stage, p.Round) { // a review that is repeated may have another result
 			m.Source = decisionSource(e.Case)
 		}
 		return s.toApplicantAndObjectors(m), nil

@@ -120,6 +120,27 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
 }
 
+func TestADecisionAfterAReturnIsToldOnce(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
+	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Return))
+	require.Len(t, s.decide(admission.Decision, "联席会议", 2, procedure.Agree), 2)
+	require.Len(t, s.decide(admission.Decision, "联席会议", 3, procedure.AgreeIf), 2, "another decision is news again")
+	require.Empty(t, s.execute("进入执行"))
+	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
+}
+
+func TestTheLastOfParallelReviewsDecides(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
+	other := admission.Decision
+	other.Name = "other"
+	s.open(other, "住建局", 1)
+	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Agree))
+}
+
 func TestObjectorsHearOfARefusal(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())

@@ -1,0 +1,76 @@
+package notify_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/flow"
+)
+
+var update = flag.Bool("update", false, "write testdata/news.txt anew")
+
+const newsTableHead = `# Who is told of an answer, for every built-in procedure and template. An answer that is not listed is no news.
+# accepted: the applicant gets 办件进展, if this is the first review that the case passes.
+# decided:  the applicant and the objectors get 已有结果.
+# objects:  who gave the answer is an objector.
+# Once a case is in execution, accepted and decided do not apply: the result of a review goes only to a unit that has complained (反映加码).
+# After a deliberate change: go test ./internal/notify -run TestNewsOfEveryAnswer -update
+`
+
+// describeNews returns what follows for the messages from one answer to a stage.
+func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a procedure.Answer) (effects []string) {
+	s := newStory(t, p)
+	s.Case.InitiatorRole = procedure.CommunityDirector // a resident would be told nothing
+	s.answer(stage, "holder", 1, a)
+	list, err := s.News(procedure.NewEvent(procedure.StageLeft, s.now, procedure.SystemEngine, "",
+		procedure.Left{Stage: stage.Name, Round: 1, Answer: a}))
+	require.NoError(t, err)
+	if len(list) > 0 {
+		effects = append(effects, string(list[0].Kind))
+	}
+	list, err = s.News(procedure.NewEvent(procedure.CaseClosed, s.now, procedure.SystemEngine, "", procedure.Closed{}))
+	require.NoError(t, err)
+	if len(list) > 0 {
+		require.Equal(t, notify.Decided, list[0].Kind)
+		effects = append(effects, "objects")
+	}
+	return effects
+}
+
+// Who is told is derived from the options of a stage. The table makes a change of an option that changes the messages visible.
+func TestNewsOfEveryAnswer(t *testing.T) {
+	t.Parallel()
+	all := catalog.All()
+	for _, name := range flow.Templates() {
+		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind("template-"+name), 1)
+		require.NoError(t, err)
+		all = append(all, published.Procedure)
+	}
+	var table strings.Builder
+	table.WriteString(newsTableHead)
+	for _, p := range all {
+		fmt.Fprintf(&table, "\n%s %s\n", p.Kind, p.Name)
+		for _, stage := range p.Stages {
+			for _, o := range stage.Options {
+				for _, effect := range describeNews(t, p, stage, o.Answer) {
+					fmt.Fprintf(&table, "  %-8s %s：%s\n", effect, stage.Title, o.Label)
+				}
+			}
+		}
+	}
+	const path = "testdata/news.txt"
+	if *update {
+		require.NoError(t, os.WriteFile(path, []byte(table.String()), 0o644))
+	}
+	want, err := os.ReadFile(path)
+	require.NoError(t, err)
+	require.Equal(t, string(want), table.String())
+}

@@ -85,11 +85,11 @@ func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 		work  sync.WaitGroup
 		slots = make(chan struct{}, maxDestinations)
 	)
-	for _, l := range p.groupByStation(list) {
+	for _, to := range p.groupByDestination(list) {
 		slots <- struct{}{}
 		work.Go(func() {
 			defer func() { <-slots }()
-			results, failing := p.deliver(ctx, l)
+			results, failing := p.deliver(ctx, to)
 			// What left must be written down even when this program is told to stop.
 			settling, cancel := context.WithTimeout(context.WithoutCancel(ctx), settleLimit)
 			defer cancel()
@@ -134,16 +134,16 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 	return ctx, cancel
 }
 
-// load is what goes to one destination: a parcel for each delivery.
-type load struct {
+// destination holds what goes to one server or robot: a parcel for each delivery.
+type destination struct {
 	sender     notify.Sender // nil: the channel is not set up any more
 	parcels    []notify.Parcel
 	deliveries []notify.Delivery
 }
 
-// groupByStation groups deliveries by destination, in their order.
-func (p *Notifier) groupByStation(list []notify.Delivery) map[string]*load {
-	loads := map[string]*load{}
+// groupByDestination groups deliveries by destination, in their order.
+func (p *Notifier) groupByDestination(list []notify.Delivery) map[string]*destination {
+	destinations := map[string]*destination{}
 	for _, d := range list {
 		parcel := p.parcel(d)
 		sender := p.Senders[d.Channel]
@@ -153,14 +153,14 @@ func (p *Notifier) groupByStation(list []notify.Delivery) map[string]*load {
 		} else if sender != nil {
 			station += " " + sender.Station(parcel)
 		}
-		l := loads[station]
-		if l == nil {
-			l = &load{sender: sender}
-			loads[station] = l
+		to := destinations[station]
+		if to == nil {
+			to = &destination{sender: sender}
+			destinations[station] = to
 		}
-		l.parcels, l.deliveries = append(l.parcels, parcel), append(l.deliveries, d)
+		to.parcels, to.deliveries = append(to.parcels, parcel), append(to.deliveries, d)
 	}
-	return loads
+	return destinations
 }
 
 // unaddressed refuses the parcels of a channel whose address was removed or lost after they were queued.
@@ -216,29 +216,29 @@ func (p *Notifier) link(number string) string {
 }
 
 // deliver sends a destination's load and returns the result of each delivery. failing reports that some are to be retried.
-func (p *Notifier) deliver(ctx context.Context, l *load) (results []notify.Result, failing bool) {
+func (p *Notifier) deliver(ctx context.Context, to *destination) (results []notify.Result, failing bool) {
 	var errs []error
-	if l.sender == nil {
-		for _, d := range l.deliveries {
+	if to.sender == nil {
+		for _, d := range to.deliveries {
 			errs = append(errs, &notify.PermanentError{Reason: notify.Unconfigured(d.Channel)})
 		}
 	} else {
 		sending, cancel := context.WithTimeout(ctx, destinationLimit)
 		defer cancel()
-		switch l.deliveries[0].Channel {
+		switch to.deliveries[0].Channel {
 		case notify.Webhook:
-			l.urgentFirst()
-			errs = SendToRobot(sending, p.Outbox, l.sender, l.parcels, p.Now)
+			to.urgentFirst()
+			errs = SendToRobot(sending, p.Outbox, to.sender, to.parcels, p.Now)
 		case notify.Mail:
-			l.urgentFirst()
-			errs = rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, l.sender, l.parcels, p.Now())
+			to.urgentFirst()
+			errs = rateLimit{"邮件服务器", "smtp", p.MailsPerMinute}.send(sending, p.Outbox, to.sender, to.parcels, p.Now())
 		default:
-			errs = l.sender.Send(sending, l.parcels)
+			errs = to.sender.Send(sending, to.parcels)
 		}
 	}
 	now := p.Now()
 	at := p.Clock().Case(now)
-	for i, d := range l.deliveries {
+	for i, d := range to.deliveries {
 		r := notify.Settle(d, errs[i], now, at)
 		failing = failing || r.State == notify.Queued && !full(errs[i])
 		results = append(results, r)

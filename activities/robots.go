@@ -75,11 +75,11 @@ func full(err error) bool {
 }
 
 // urgentFirst puts what cannot wait before everything else that goes to the same robot.
-func (l *load) urgentFirst() {
-	sort.Stable(byUrgency{l})
+func (to *destination) urgentFirst() {
+	sort.Stable(byUrgency{to})
 }
 
-type byUrgency struct{ *load }
+type byUrgency struct{ *destination }
 
 func (l byUrgency) Len() int { return len(l.parcels) }
 

@@ -154,6 +154,7 @@ type demoClock struct{ *services }
 // Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
+		c.tryDigests(ctx)
 		if _, err := c.fanOut(ctx); err != nil {
 			return procedure.Clock{}, err
 		}

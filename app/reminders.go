@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
@@ -15,9 +16,16 @@ type digestDay struct {
 	day calendar.Date
 }
 
-// queueReminders queues the messages that no event causes: those about new incidents, and once a day the digests.
-func (c *services) queueReminders(ctx context.Context) error {
-	return errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueDigests(ctx))
+// digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
+const digestLimit = 10 * time.Minute
+
+// tryDigests queues today's digests if they are due. After a failure the next call tries again.
+func (c *services) tryDigests(running context.Context) {
+	ctx, cancel := context.WithTimeout(running, digestLimit)
+	defer cancel()
+	if err := c.queueDigests(ctx); err != nil && running.Err() == nil {
+		c.log.WarnContext(ctx, "digests were not queued", "error", err)
+	}
 }
 
 func (c *services) queueDigests(ctx context.Context) error {
@@ -35,17 +43,17 @@ func (c *services) queueDigests(ctx context.Context) error {
 	return nil
 }
 
-// fanOut queues the reminders that are due, and makes the deliveries of waiting messages. If the former fails, the next call retries it.
+// fanOut queues the news of incidents, and makes the deliveries of waiting messages. If the former fails, the next call retries it.
 func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
-	if err := c.queueReminders(ctx); err != nil && ctx.Err() == nil {
-		c.log.WarnContext(ctx, "reminders were not queued", "error", err)
+	if err := c.store.QueueIncidents(ctx, c.caseClock.Now()); err != nil && ctx.Err() == nil {
+		c.log.WarnContext(ctx, "news of incidents were not queued", "error", err)
 	}
 	return c.notifier.FanOutMessages(ctx)
 }
 
-// remindInApp is fanOut for a program without a worker. It makes only in-app deliveries, and goes on until no message waits.
+// remindInApp is tryDigests and fanOut for a program without a worker. It makes only in-app deliveries, until no message waits.
 func (c *services) remindInApp(ctx context.Context) error {
-	err := c.queueReminders(ctx)
+	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueDigests(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {
 		f, err = c.store.FanOut(ctx, notify.Tick{Engine: c.caseClock.engineNow(), Case: c.caseClock.Now()})
 	}

@@ -67,7 +67,8 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 			_, err := notifier.SendDeliveries(ctx)
 			return err
 		}
-		return []runner{w, h, messages, prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
+		digests := &worker.Ticker{Every: tellEvery, Do: built.tryDigests} // apart, so that a long run delays no other message
+		return []runner{w, h, messages, digests, prompter(worker.Chores, sweepEvery, choresDue(s, k))}, nil
 	}
 	if err := hands.Start(); err != nil {
 		return fmt.Errorf("workers: %w", err)

@@ -178,10 +178,5 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 
 // covers tells whether a delegation is for a procedure: an empty list is for every one.
 func covers(kinds []procedure.Kind, kind procedure.Kind) bool {
-	for _, k := range kinds {
-		if k == kind {
-			return true
-		}
-	}
-	return len(kinds) == 0
+	return len(kinds) == 0 || slices.Contains(kinds, kind)
 }

@@ -16,26 +16,32 @@ import (
 	"gongzhi/store/db"
 )
 
+// RecusalReader returns, by task id, the users who must stay out of the open tasks of some cases.
+type RecusalReader func(ctx context.Context, numbers []string) (map[string][]string, error)
+
 // QueueDigests puts the digests of a working day into the outbox, from 08:30 in case time. Any process may repeat it: nobody gets two
-// for one day or week. readRecused returns, by task id, the users who must stay out of it.
-func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused func(context.Context) (map[string][]string, error)) error {
+// for one day or week.
+func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader) error {
 	today := calendar.DateOf(now)
 	cal, err := s.reads.Calendar(ctx, "")
 	if err != nil || !cal.IsWorkday(today) || now.Before(notify.DigestTime(today)) {
 		return err
 	}
-	m := notify.Morning{Now: now, Calendar: cal}
+	tx := s.db.Read(ctx)
+	var queued bool
+	err = tx.Raw("SELECT EXISTS (SELECT 1 FROM outbox WHERE source = ?)", notify.DailySource(today)).Row().Scan(&queued)
+	if err != nil || queued {
+		return err
+	}
+	m := notify.DigestInput{Now: now, Calendar: cal}
 	if err := s.reads.readItems(ctx, &m); err != nil {
 		return err
 	}
-	var recused map[string][]string
-	if len(m.Items) > 0 {
-		if recused, err = readRecused(ctx); err != nil {
-			return err
-		}
+	recused, err := readRecused(ctx, casesOf(m.Audience()))
+	if err != nil {
+		return err
 	}
-	tx := s.db.Read(ctx)
-	if m.Reminders, err = readReminders(tx, m.Since()); err != nil {
+	if m.Reminders, err = readReminders(tx, m.Monday().Start()); err != nil {
 		return err
 	}
 	people, err := readAudience(tx, m.Audience(), today.String())
@@ -47,17 +53,17 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused fun
 	if err != nil {
 		return err
 	}
-	m.Operators = func(unit string) []notify.Person { return staff.over(unit, procedure.Operator) }
+	m.Operators = func(unit string) []notify.Officer { return staff.over([]string{unit}, procedure.Operator) }
 	if m.Incidents, err = readOpenIncidents(liveIncidents(tx), staff); err != nil {
 		return err
 	}
 	return s.Tell(ctx, m.Messages())
 }
 
-// readItems fills in the items of a morning and their cases. It leaves out a task that ends by silence and whose deadline has passed:
+// readItems fills in the items of the digests and their cases. It leaves out a task that ends by silence and whose deadline has passed:
 // after a stop or a jump of the clock, its workflow is about to close it. One that has outlasted its red card is a duty, whatever its
 // stage declares: a workflow may ask a stage on other terms.
-func (r *Reader) readItems(ctx context.Context, m *notify.Morning) (err error) {
+func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err error) {
 	if m.Items, err = r.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}
@@ -86,11 +92,11 @@ func (r *Reader) readItems(ctx context.Context, m *notify.Morning) (err error) {
 	return nil
 }
 
-// readReminders returns the escalations and the early reminders kept for a digest that people have got about open tasks since a time.
+// readReminders returns the in-app deliveries about open tasks that are early reminders kept for a digest, or escalations since a time.
 func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	var rows []deliveryRow
-	err := tx.Raw(`SELECT * FROM deliveries WHERE case_number IN (SELECT case_number FROM tasks WHERE open = TRUE)
-		AND channel = 'inapp' AND at >= ? AND (digest OR kind = ?) ORDER BY n`, db.Micros(since), string(notify.Escalated)).Scan(&rows).Error
+	err := tx.Raw(`SELECT * FROM deliveries WHERE task IN (SELECT id FROM tasks WHERE open = TRUE)
+		AND channel = 'inapp' AND (digest OR at >= ? AND kind = ?) ORDER BY n`, db.Micros(since), string(notify.Escalated)).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the latest reminders: %w", err)
 	}
@@ -99,22 +105,44 @@ func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 
 // supersedeDigests marks the unread digests of those who get a newer one of the kind as obsolete, so that the bell counts one.
 func supersedeDigests(c *db.Script, messages []notify.Message) error {
-	type issue struct {
-		kind   notify.Kind
-		source string
+	type run struct {
+		kind notify.Kind
+		at   int64
 	}
-	users := map[issue][]string{}
+	users := map[run][]string{}
 	for _, m := range messages {
 		if m.Kind.Periodic() {
-			key := issue{m.Kind, m.Source}
+			key := run{m.Kind, db.Micros(m.At)}
 			users[key] = append(users[key], m.To.User)
 		}
 	}
-	for i, list := range users { // a source ends in its day
+	for r, list := range users {
 		err := c.Add(`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
-			AND kind = ? AND source < ?`, list, string(i.kind), i.source)
+			AND kind = ? AND at < ?`, list, string(r.kind), r.at)
 		if err != nil {
 			return fmt.Errorf("mark older digests: %w", err)
+		}
+	}
+	return nil
+}
+
+// releaseEarlyReminders stops keeping the early reminders that daily digests have listed. One for which a digest had no room, or that has
+// missed a digest, stays for the next.
+func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Time) error {
+	var listed db.Tuples
+	for _, m := range messages {
+		if m.Kind != notify.Daily || m.Overtaken(now) {
+			continue
+		}
+		for _, task := range m.ListedTasks() {
+			listed = append(listed, []any{task, m.To.User})
+		}
+	}
+	for some := range slices.Chunk(listed, fanBatch) {
+		err := c.Add(`UPDATE deliveries SET digest = FALSE FROM (VALUES ?) v
+			WHERE task = v.column1 AND user_id = v.column2 AND channel = 'inapp' AND digest`, some)
+		if err != nil {
+			return fmt.Errorf("release the early reminders: %w", err)
 		}
 	}
 	return nil

@@ -67,14 +67,13 @@ func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notif
 	var dropped []notify.Result
 	for _, d := range claimed {
 		if len(d.Message.Lines) > 0 {
-			rest, needed := d.Message.Without(ended)
-			if !needed || rest.Overtaken(t.Case) {
+			if d.Message.Obsolete(ended) || d.Message.Overtaken(t.Case) {
 				dropped = append(dropped, notify.Result{
 					ID: d.ID, State: notify.Dropped, Attempts: d.Attempts - 1, Next: t.Engine, Held: d.Held, Reason: "内容已经过时，不再发送",
 				})
 				continue
 			}
-			if d.Letter, err = words[d.Kind].Write(notify.FieldsOf(rest, d.Person)); err != nil {
+			if d.Letter, err = words[d.Kind].Write(notify.FieldsOf(d.Message.Without(ended), d.Person)); err != nil {
 				return nil, fmt.Errorf("template %s: %w", d.Kind, err)
 			}
 		}

@@ -61,6 +61,9 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			if err := supersedeDigests(c, messages); err != nil {
 				return err
 			}
+			if err := releaseEarlyReminders(c, messages, t.Case); err != nil {
+				return err
+			}
 		}
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
@@ -156,10 +159,10 @@ func (f *fanOut) fan(m notify.Message) error {
 		f.nobody++
 	}
 	f.settle(m, len(people))
-	m, needed := m.Without(f.ended)
-	if !needed {
+	if m.Obsolete(f.ended) {
 		return nil
 	}
+	m = m.Without(f.ended)
 	for _, p := range people {
 		if slices.Contains(m.Except, p.User) {
 			continue

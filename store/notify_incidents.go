@@ -61,7 +61,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		if err != nil {
 			return nil, err
 		}
-		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Unit: i.Unit, Opened: i.Opened}
+		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Opened: i.Opened}
 		roles := []procedure.Role{procedure.Operator}
 		switch i.Kind {
 		case ops.Unmanned:
@@ -69,8 +69,26 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
 		}
-		open.Recipients = staff.over(i.Unit, roles...)
+		units, err := readIncidentUnits(fresh(q), i)
+		if err != nil {
+			return nil, err
+		}
+		open.Recipients = staff.over(units, roles...)
 		list = append(list, open)
 	}
 	return list, nil
+}
+
+// readIncidentUnits returns the units that an incident concerns: its own, or else those that filed its cases. A failure of the whole
+// platform has none.
+func readIncidentUnits(tx *gorm.DB, i ops.Incident) (units []string, err error) {
+	if i.Unit != "" {
+		return []string{i.Unit}, nil
+	}
+	err = tx.Raw(`SELECT DISTINCT cases.unit FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
+		WHERE incident_cases.incident = ?`, i.ID).Scan(&units).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the units of incident %s: %w", i.ID, err)
+	}
+	return units, nil
 }

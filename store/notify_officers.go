@@ -18,14 +18,14 @@ type officers struct {
 	paths map[string]string // by code
 }
 
-type officerPost struct{ Role, UserID, Name, Path, District string }
+type officerPost struct{ Role, Unit, UserID, Name, Path, District string }
 
 func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	o := officers{paths: map[string]string{}}
-	err := fresh(tx).Table("posts").Select("posts.role, posts.user_id, users.name, units.path, units.district").
+	err := fresh(tx).Table("posts").Select("posts.role, posts.unit, posts.user_id, users.name, units.path, units.district").
 		Joins("JOIN units ON units.code = posts.unit").Joins("JOIN users ON users.id = posts.user_id").
 		Where("posts.role IN ? AND NOT users.disabled", []procedure.Role{procedure.Operator, procedure.Admin}).
-		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.user_id").Scan(&o.posts).Error
+		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.user_id, posts.unit").Scan(&o.posts).Error
 	if err != nil {
 		return o, fmt.Errorf("read the officers: %w", err)
 	}
@@ -39,14 +39,19 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	return o, nil
 }
 
-// over returns the officers of some roles whose area contains a unit. Without a unit it returns those of all areas.
-func (o officers) over(unit string, roles ...procedure.Role) (people []notify.Person) {
+// over returns the officers of some roles whose area contains one of some units, each once. Without units it returns those of all areas.
+func (o officers) over(units []string, roles ...procedure.Role) (list []notify.Officer) {
+	listed := map[string]bool{}
 	for _, post := range o.posts {
+		if listed[post.UserID] || !slices.Contains(roles, procedure.Role(post.Role)) {
+			continue
+		}
 		area := record.AreaOf(record.Unit{Path: post.Path, District: post.District})
-		p := notify.Person{User: post.UserID, Name: post.Name}
-		if slices.Contains(roles, procedure.Role(post.Role)) && (unit == "" || strings.HasPrefix(o.paths[unit], area)) && !slices.Contains(people, p) {
-			people = append(people, p)
+		inArea := func(unit string) bool { return strings.HasPrefix(o.paths[unit], area) }
+		if len(units) == 0 || slices.ContainsFunc(units, inArea) {
+			listed[post.UserID] = true
+			list = append(list, notify.Officer{Person: notify.Person{User: post.UserID, Name: post.Name}, Unit: post.Unit})
 		}
 	}
-	return people
+	return list
 }

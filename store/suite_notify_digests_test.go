@@ -55,7 +55,7 @@ func (m *mornings) run(at notify.Tick) {
 		if err := m.QueueIncidents(m.t.Context(), at.Case); err != nil {
 			return err
 		}
-		return m.QueueDigests(m.t.Context(), at.Case, func(context.Context) (map[string][]string, error) { return m.recused, nil })
+		return m.QueueDigests(m.t.Context(), at.Case, func(context.Context, []string) (map[string][]string, error) { return m.recused, nil })
 	})
 	fanOut(m.t, m.Bundle, at)
 }
@@ -102,10 +102,10 @@ func testDailyDigest(t *testing.T, b storetest.Bundle) {
 	tasks := []string{dueOn(s, firstDirector, 3), dueOn(s, storetest.StreetB, 4), dueOn(s, secondDirector, 4)}
 	storetest.AppendAll(t, b, s)
 	m.run(septemberTick(3, 8))
-	require.Empty(t, m.days("gui", notify.Digest), "not before 08:30")
+	require.Empty(t, m.days("gui", notify.Daily), "not before 08:30")
 	m.runDays(1, 7)
 	m.runDays(11, 11) // after a stop
-	list, days := m.received("gui", notify.Digest)
+	list, days := m.received("gui", notify.Daily)
 	require.Equal(t, []int{3, 4, 7, 11}, days, "once on each working day, for all posts and delegations")
 	require.Equal(t, "今日汇总：1 件已超期，2 件今天到期", list[1].Subject)
 	require.Contains(t, list[1].Text, "的「确认」已于 2026年9月3日（周四） 到期，请确认经费。")
@@ -119,7 +119,7 @@ func testDailyDigest(t *testing.T, b storetest.Bundle) {
 	}
 	storetest.AppendAll(t, b, s)
 	m.runDays(14, 14)
-	require.Equal(t, days, m.days("gui", notify.Digest))
+	require.Equal(t, days, m.days("gui", notify.Daily))
 }
 
 func testDigestBounded(t *testing.T, b storetest.Bundle) {
@@ -130,7 +130,7 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 	}
 	m.runDays(15, 15)
-	list, _ := m.received("gui", notify.Digest)
+	list, _ := m.received("gui", notify.Daily)
 	require.Equal(t, "今日汇总：13 件已超期", list[0].Subject)
 	require.Len(t, list[0].Message.Lines, 10)
 	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
@@ -148,7 +148,7 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	dueOn(s, secondDirector, 0)
 	storetest.AppendAll(t, b, s)
 	m.runDays(1, 22)
-	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 22}, m.days("gui", notify.Digest), "Sunday the 20th is a working day")
+	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 22}, m.days("gui", notify.Daily), "Sunday the 20th is a working day")
 	weekly, days := m.received("zhou", notify.Weekly)
 	require.Equal(t, []int{16, 21}, days)
 	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前办完，还在等桂花社区、银杏社区确认经费。")
@@ -188,7 +188,7 @@ func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
 	dueOn(s, firstDirector, 2)
 	storetest.AppendAll(t, m.Bundle, s)
 	m.runDays(1, 4)
-	require.Equal(t, []int{2}, m.days("gui", notify.Digest))
+	require.Equal(t, []int{2}, m.days("gui", notify.Daily))
 	require.Empty(t, m.days("sun", notify.Delayed))
 }
 
@@ -201,7 +201,7 @@ func testDutyOfLapsingStage(t *testing.T, b storetest.Bundle) {
 	s.SetDay(9, 3, 0).Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	storetest.AppendAll(t, m.Bundle, s)
 	m.runDays(1, 4)
-	require.Equal(t, []int{2, 3, 4}, m.days("gui", notify.Digest))
+	require.Equal(t, []int{2, 3, 4}, m.days("gui", notify.Daily))
 }
 
 func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
@@ -217,9 +217,9 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	suspended.Add(procedure.CaseSuspended, storetest.Officer, "", procedure.Suspended{Since: storetest.Now})
 	storetest.AppendAll(t, b, suspended)
 	m.runDays(4, 4)
-	require.Len(t, m.days("wang", notify.Digest), 1)
+	require.Len(t, m.days("wang", notify.Daily), 1)
 	for user, why := range map[string]string{"li": "recused", "zhao": "his deputy", "gui": "kept from his community", "yin": "suspended"} {
-		require.Empty(t, m.days(user, notify.Digest), why)
+		require.Empty(t, m.days(user, notify.Daily), why)
 	}
 	require.Empty(t, m.days("zhou", notify.Weekly))
 }
@@ -254,7 +254,7 @@ func testHeldDigest(t *testing.T, b storetest.Bundle) {
 	m.runDays(3, 3)
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(second)))
 	require.Empty(t, m.claimMail(septemberTick(3, 11)))
-	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'digest' AND state = 'dropped'"), 2)
+	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'daily' AND state = 'dropped'"), 2)
 }
 
 // testEarlyInDigest: for who has chosen so, an early reminder leaves the platform once, in the next digest.
@@ -272,13 +272,76 @@ func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
 		m.runDays(day, day)
 		for _, d := range m.claimMail(septemberTick(day, 10)) {
 			sent = append(sent, fmt.Sprint(day, " ", d.Person.User, " ", d.Kind))
-			if d.Kind == notify.Digest {
+			if d.Kind == notify.Daily {
 				require.Equal(t, "今日汇总：1 件即将到期", d.Subject)
 			}
 		}
 	}
-	require.Equal(t, []string{"1 wang early", "2 li digest"}, sent)
+	require.Equal(t, []string{"1 wang early", "2 li daily"}, sent)
 	require.Len(t, m.days("li", notify.Early), 1)
+}
+
+// testEarlyIsNotLost: a kept reminder outlasts a morning without a run and a digest that is full. A stored template of the kind digest
+// does not word the daily one.
+func testEarlyIsNotLost(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	edited := notify.Default(notify.Digest)
+	edited.Subject = "快到期了"
+	require.NoError(t, b.SaveNotifyTemplate(t.Context(), edited, "root", storetest.Now))
+	choice := mailing()
+	choice.Digest = true
+	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", choice))
+	for i := range 12 {
+		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
+		s.Remind(dueOn(s, storetest.Office, 18), procedure.RungEarly)
+		storetest.AppendAll(t, b, s)
+	}
+	m.runDays(1, 1)
+	m.runDays(4, 9)
+	list, days := m.received("li", notify.Daily)
+	require.Equal(t, []int{4, 7}, days)
+	require.Equal(t, []string{"今日汇总：12 件即将到期", "今日汇总：2 件即将到期"}, []string{list[0].Subject, list[1].Subject})
+	require.Equal(t, []string{"XW-ZR-2026-011", "XW-ZR-2026-012"}, list[1].Message.ListedCases())
+}
+
+// testDigestAfterLapses: who has let two rounds end by silence is reminded of the third on its last day.
+func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	s := storetest.NewScript("XW-ZR-2026-001")
+	last := calendar.Date{Year: 2026, Month: 9, Day: 4}
+	for round := 1; round <= 3; round++ {
+		task := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
+		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+			Task: task, Stage: "confirm", Title: "确认", Round: round, Holder: firstDirector, Due: new(last.End()), Day: last.String(),
+		})
+		if round < 3 {
+			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
+		}
+	}
+	storetest.AppendAll(t, b, s)
+	m.runDays(2, 4)
+	require.Equal(t, []int{4}, m.days("gui", notify.Daily))
+	weekly, _ := m.received("zhou", notify.Weekly)
+	require.Equal(t, "本周汇总：1 件多次没有反馈", weekly[0].Subject)
+}
+
+// testDigestWork: recusals are read once a day, and only for the cases that are due.
+func testDigestWork(t *testing.T, b storetest.Bundle) {
+	newMornings(t, b)
+	for number, day := range map[string]int{"XW-ZR-2026-001": 2, "XW-ZR-2026-002": 9} {
+		s := storetest.NewScript(number)
+		dueOn(s, firstDirector, day)
+		storetest.AppendAll(t, b, s)
+	}
+	var asked []string
+	readRecused := func(_ context.Context, numbers []string) (map[string][]string, error) {
+		asked = append(asked, numbers...)
+		return nil, nil
+	}
+	for _, hour := range []int{9, 10} {
+		require.NoError(t, b.QueueDigests(t.Context(), septemberTick(2, hour).Case, readRecused))
+	}
+	require.Equal(t, []string{"XW-ZR-2026-001"}, asked)
 }
 
 // fixedDetector reports the same findings at every sweep.
@@ -311,9 +374,25 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 
 	storetest.Sweep(t, b, septemberTick(2, 12).Case, fixedDetector{kind: ops.Unmanned})
 	m.runDays(3, 3)
-	list, days := m.received("ops", notify.Digest)
+	list, days := m.received("ops", notify.Daily)
 	require.Equal(t, []int{2, 3}, days)
 	require.Equal(t, []string{"今日汇总：2 件卡住待处置", "今日汇总：1 件卡住待处置"}, []string{list[0].Subject, list[1].Subject})
 	require.Equal(t, "/ops", list[0].Message.Page)
-	require.Equal(t, []int{2}, m.days("root", notify.Digest))
+	require.Equal(t, []int{2}, m.days("root", notify.Daily))
+}
+
+// testIncidentDistrict: a failure of cases is told to the operators of their district, by its routes.
+func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	storetest.SaveUsers(t, b, "far")
+	m.appoint("far", procedure.Holder{Unit: "LH-CZ", Role: procedure.Operator})
+	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
+	finding := ops.Finding{Cause: "c", Sentence: procedure.Sentence{Text: "程序出错。"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-001"}}}
+	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Code, []ops.Finding{finding}})
+	m.runDays(1, 2)
+	told, _ := m.received("ops", notify.Incident)
+	require.Len(t, told, 1)
+	require.Equal(t, "XW-GV", told[0].Message.To.Unit)
+	require.Empty(t, m.days("far", notify.Incident))
+	require.Empty(t, m.days("far", notify.Daily))
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"sync"
 	"time"
 
 	enumspb "go.temporal.io/api/enums/v1"
@@ -86,27 +85,18 @@ type Prompter struct {
 	Log      *slog.Logger
 
 	retimed bool
-	stop    context.CancelFunc
-	done    sync.WaitGroup
+	ticker  Ticker
 }
 
 // Start polls in the background until Stop.
 func (p *Prompter) Start() error {
-	ctx, stop := context.WithCancel(context.Background())
-	p.stop = stop
-	p.done.Go(func() {
-		for tick := time.Tick(p.Every); ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-tick:
-			}
-			if err := p.prompt(ctx); err != nil && ctx.Err() == nil {
-				p.Log.WarnContext(ctx, "a schedule was not prompted", "kind", p.Name, "error", err)
-			}
+	p.ticker.Every = p.Every
+	p.ticker.Do = func(ctx context.Context) {
+		if err := p.prompt(ctx); err != nil && ctx.Err() == nil {
+			p.Log.WarnContext(ctx, "a schedule was not prompted", "kind", p.Name, "error", err)
 		}
-	})
-	return nil
+	}
+	return p.ticker.Start()
 }
 
 func (p *Prompter) prompt(running context.Context) error {
@@ -132,7 +122,4 @@ func (p *Prompter) prompt(running context.Context) error {
 }
 
 // Stop ends the polling and waits for a poll in progress.
-func (p *Prompter) Stop() {
-	p.stop()
-	p.done.Wait()
-}
+func (p *Prompter) Stop() { p.ticker.Stop() }

@@ -3,6 +3,7 @@ package cases_test
 import (
 	"context"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -45,7 +46,7 @@ func TestAPartyDoesNotActAndHisColleagueDoes(t *testing.T) {
 func TestRecusedUsers(t *testing.T) {
 	t.Parallel()
 	w := withParty(t, procedure.Party{User: "member"})
-	recused, err := w.App.Cases.RecusedUsers(t.Context())
+	recused, err := w.App.Cases.RecusedUsers(t.Context(), []string{w.TaskID[:strings.LastIndexByte(w.TaskID, '.')]})
 	require.NoError(t, err)
 	require.Contains(t, recused[w.TaskID], "member")
 	require.NotContains(t, recused[w.TaskID], "colleague")

@@ -8,23 +8,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// RecusedUsers returns, by task id, who must stay out of an open task: people in its post, and the applicant, who might get it as a deputy.
-func (s *Service) RecusedUsers(ctx context.Context) (map[string][]string, error) {
-	desks, err := s.Reader.OpenDesks(ctx)
-	if err != nil {
-		return nil, err
-	}
+// RecusedUsers returns, by task id, who must stay out of the open tasks of some cases: people in a task's post, and the applicant, who
+// might get it as a deputy.
+func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[string][]string, error) {
 	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
 	recused := map[string][]string{}
-	for _, desk := range desks {
-		if s.confirming(desk) { // the tasks that have been answered matter too
-			if desk, err = s.Reader.CaseDesk(ctx, access.Everything, desk.Case.Number); err != nil {
-				return nil, err
-			}
+	for _, number := range numbers {
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+		if err != nil {
+			return nil, err
 		}
 		m, err := s.loadFrom(ctx, desk)
 		if err != nil { // one case that cannot be read must not hold up the reminders of all others
-			s.Logger.WarnContext(ctx, "recusals are unknown", "case", desk.Case.Number, "error", err)
+			s.Logger.WarnContext(ctx, "recusals are unknown", "case", number, "error", err)
 			continue
 		}
 		for _, t := range m.Tasks {

@@ -18,20 +18,21 @@ const digestAt = 8*time.Hour + 30*time.Minute
 // DigestTime returns when the digests of a working day are made.
 func DigestTime(day calendar.Date) time.Time { return day.Start().Add(digestAt) }
 
-// Morning is what the digests of one working day are made of. They are derived from what is open now, so days that were missed leave
+// DigestInput is what the digests of one working day are made of. They are derived from what is open now, so days that were missed leave
 // nothing to catch up.
-type Morning struct {
+type DigestInput struct {
 	Now      time.Time // case time
 	Calendar *calendar.Calendar
 	Items    []awaited.Item         // whose day is today or earlier, oldest first
 	Cases    map[string]record.Case // of the items
-	// Reminders are the in-app deliveries about open tasks since Morning.Since: escalations, and early reminders that were kept for the digest.
+	// Reminders are the in-app deliveries about open tasks that bear on the digests: this week's escalations, and the early
+	// reminders that are kept for a digest and that none has listed yet.
 	Reminders []Delivery
 	Incidents []OpenIncident
 	// People returns who gets a message that is addressed to a holder or to a superior of an item: see Audience.
 	People func(Message) []Person
 	// Operators returns the people who may act in 运行监控 for a unit.
-	Operators func(unit string) []Person
+	Operators func(unit string) []Officer
 }
 
 func toHolder(i awaited.Item) Message {
@@ -44,35 +45,26 @@ func toSuperior(i awaited.Item) Message {
 }
 
 // Audience returns the addresses for which People is called.
-func (m Morning) Audience() (list []Message) {
+func (m DigestInput) Audience() (list []Message) {
 	for _, i := range m.Items {
 		list = append(list, toHolder(i), toSuperior(i))
 	}
 	return list
 }
 
-// Since returns the time from which reminders bear on today's digests.
-func (m Morning) Since() time.Time {
-	return slices.MinFunc([]time.Time{m.monday().Start(), m.lastDigestTime()}, time.Time.Compare)
-}
+// DailySource returns the source of the daily digests of a day.
+func DailySource(day calendar.Date) string { return "daily." + day.String() }
 
-func (m Morning) today() calendar.Date { return calendar.DateOf(m.Now) }
+func (m DigestInput) today() calendar.Date { return calendar.DateOf(m.Now) }
 
-func (m Morning) monday() calendar.Date { return mondayOf(m.today()) }
+// Monday returns the first day of the week.
+func (m DigestInput) Monday() calendar.Date { return mondayOf(m.today()) }
 
 func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday()) + 6) % 7)) }
 
-func (m Morning) lastDigestTime() time.Time {
-	day := m.today().AddDays(-1)
-	for !m.Calendar.IsWorkday(day) {
-		day = day.AddDays(-1)
-	}
-	return DigestTime(day)
-}
-
 // Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Their sources name
 // the day, the week and the step, so that the outbox takes each only once.
-func (m Morning) Messages() []Message {
+func (m DigestInput) Messages() []Message {
 	return slices.Concat(m.daily(), m.weekly(), m.delays())
 }
 
@@ -107,7 +99,7 @@ func (m Message) digestPage() string {
 	cases := m.ListedCases()
 	overdue := func(l Line) bool { return l.Urgency == Overdue }
 	switch {
-	case m.Kind == Digest && len(m.ListedTasks()) > 0:
+	case m.Kind == Daily && len(m.ListedTasks()) > 0:
 		return "/desk"
 	case len(cases) == 0:
 		return "/ops"
@@ -121,11 +113,11 @@ func (m Message) digestPage() string {
 	return "/cases"
 }
 
-func (m Morning) lineOf(i awaited.Item) Line {
+func (m DigestInput) lineOf(i awaited.Item) Line {
 	l := Line{
 		Urgency: Expected, Case: i.Case, Title: i.CaseTitle, Step: i.Title, Subject: i.Subject, Does: i.Does,
 		Day:     lastOf(record.Task{Day: i.Day.String(), Due: &i.Due}),
-		Holders: []Holder{{Name: i.Holder.Title(), Task: i.Task}},
+		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
 	}
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"
@@ -142,17 +134,17 @@ func (m Morning) lineOf(i awaited.Item) Line {
 }
 
 // daily returns a digest for each person who has something due or late, or an incident to look after.
-func (m Morning) daily() []Message {
+func (m DigestInput) daily() []Message {
 	all := digests{}
 	for _, i := range m.Incidents {
 		if i.Opened.Before(m.today().Start()) { // of a newer one he has just been told
-			for _, p := range i.Recipients {
-				all.add(p, i.Unit, i.line())
+			for _, o := range i.Recipients {
+				all.add(o.Person, o.Unit, i.line())
 			}
 		}
 	}
 	for _, i := range m.Items {
-		if i.Obstacle == "" && i.Reason != awaited.Lapses { // the present round of that one is not due
+		if i.Obstacle == "" && i.Reason != awaited.Lapses { // its present round is an item of its own when it is due
 			for _, p := range m.People(toHolder(i)) {
 				all.add(p, i.Holder.Unit, m.lineOf(i))
 			}
@@ -160,27 +152,26 @@ func (m Morning) daily() []Message {
 	}
 	for _, d := range m.Reminders {
 		early := d.Message
-		kept := d.Kind == Early && !d.At.Before(m.lastDigestTime()) && d.At.Before(DigestTime(m.today()))
-		if kept && early.Day >= m.today().AddDays(1).String() {
+		if d.Kind == Early && early.Day >= m.today().AddDays(1).String() {
 			all.add(d.Person, early.To.Unit, Line{
 				Urgency: DueSoon, Case: early.Case, Title: early.Title, Step: early.TaskTitle, Subject: early.Subject, Day: early.Day,
-				Does: "安排办理", Holders: []Holder{{Name: early.To.Title(), Task: early.Task}},
+				Does: "安排办理", Holders: []LineHolder{{Name: early.To.Title(), Task: early.Task}},
 			})
 		}
 	}
-	return all.messages(Digest, "digest."+m.today().String(), m.Now)
+	return all.messages(Daily, DailySource(m.today()), m.Now)
 }
 
 // isDelay reports whether an item is late, in a case that is neither suspended nor failing. Those are the operators' to resolve.
-func (m Morning) isDelay(i awaited.Item) bool {
+func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
 // weekly returns a digest for each superior of somebody who is late. It leaves out what is reported to him (上报) today or was this week.
-func (m Morning) weekly() []Message {
+func (m DigestInput) weekly() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
-		if d.Kind == Escalated && !d.At.Before(m.monday().Start()) {
+		if d.Kind == Escalated {
 			reported[[2]string{d.Task, d.Person.User}] = true
 		}
 	}
@@ -195,11 +186,11 @@ func (m Morning) weekly() []Message {
 			}
 		}
 	}
-	return all.messages(Weekly, "weekly."+m.monday().String(), m.Now)
+	return all.messages(Weekly, "weekly."+m.Monday().String(), m.Now)
 }
 
 // superiors returns who hears that an item is late: the people of the post above, or the operators if that would be nobody but its holders.
-func (m Morning) superiors(i awaited.Item) []Person {
+func (m DigestInput) superiors(i awaited.Item) []Person {
 	holders := m.People(toHolder(i))
 	holds := func(p Person) bool {
 		return slices.ContainsFunc(holders, func(h Person) bool { return h.User == p.User && h.For == "" })
@@ -207,12 +198,16 @@ func (m Morning) superiors(i awaited.Item) []Person {
 	if others := slices.DeleteFunc(m.People(toSuperior(i)), holds); len(others) > 0 {
 		return others
 	}
-	return slices.DeleteFunc(m.Operators(i.Holder.Unit), holds)
+	var operators []Person
+	for _, o := range m.Operators(i.Holder.Unit) {
+		operators = append(operators, o.Person)
+	}
+	return slices.DeleteFunc(operators, holds)
 }
 
 // delays returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or
 // superior hears of it as such.
-func (m Morning) delays() (list []Message) {
+func (m DigestInput) delays() (list []Message) {
 	places := map[string]int{}
 	for _, i := range m.Items {
 		c := m.Cases[i.Case]

@@ -93,7 +93,7 @@ func Fan(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 // a digest after its day or week.
 func (m Message) Overtaken(now time.Time) bool {
 	switch m.Kind {
-	case Digest:
+	case Daily:
 		return calendar.DateOf(now).After(calendar.DateOf(m.At))
 	case Weekly:
 		return mondayOf(calendar.DateOf(now)).After(calendar.DateOf(m.At))

@@ -11,31 +11,31 @@ type Urgency string
 
 // The urgencies.
 const (
-	Overdue  Urgency = "overdue"  // its deadline has passed
-	DueToday Urgency = "today"    // its deadline is today
-	Expected Urgency = "expected" // it has no deadline, and its expected day has come
-	Lapsing  Urgency = "lapsing"  // its holder has let several rounds in a row end by silence
-	DueSoon  Urgency = "soon"     // an early reminder, for those who have chosen to get them in the digest
-	Stuck    Urgency = "stuck"    // an incident
+	Overdue    Urgency = "overdue"  // its deadline has passed
+	DueToday   Urgency = "today"    // its deadline is today
+	Expected   Urgency = "expected" // it has no deadline, and its expected day has come
+	Lapsing    Urgency = "lapsing"  // its holder has let several rounds in a row end by silence
+	DueSoon    Urgency = "soon"     // an early reminder, for those who have chosen to get them in the digest
+	Unresolved Urgency = "incident" // an incident
 )
 
 // Line is one entry of a message that lists what is open: a step of a case with those who hold it, or an incident. A message with lines
 // is rendered again when it is sent, without what has ended since.
 type Line struct {
-	Urgency  Urgency  `json:"urgency"`
-	Case     string   `json:"case,omitempty"`
-	Title    string   `json:"title"` // of the case; of an incident: what is wrong
-	Step     string   `json:"step,omitempty"`
-	Subject  string   `json:"subject,omitempty"`
-	Does     string   `json:"does,omitempty"` // what its holders have to do
-	Day      string   `json:"day,omitempty"`  // as Message.Day
-	For      string   `json:"for,omitempty"`  // whom the recipient represents (代理)
-	Holders  []Holder `json:"holders,omitempty"`
-	Incident string   `json:"incident,omitempty"` // id
+	Urgency  Urgency      `json:"urgency"`
+	Case     string       `json:"case,omitempty"`
+	Title    string       `json:"title"` // of the case; of an incident: what is wrong
+	Step     string       `json:"step,omitempty"`
+	Subject  string       `json:"subject,omitempty"`
+	Does     string       `json:"does,omitempty"` // what its holders have to do
+	Day      string       `json:"day,omitempty"`  // as Message.Day
+	For      string       `json:"for,omitempty"`  // whom the recipient represents (代理)
+	Holders  []LineHolder `json:"holders,omitempty"`
+	Incident string       `json:"incident,omitempty"` // id
 }
 
-// Holder is one of those for whom a line's step waits.
-type Holder struct {
+// LineHolder is one of those for whom a line's step waits.
+type LineHolder struct {
 	Name string `json:"name"`
 	Task string `json:"task,omitempty"` // id; empty where he only follows up a wait
 }
@@ -92,20 +92,22 @@ func (m Message) ListedCases() (numbers []string) {
 	return numbers
 }
 
-// Without returns a message without the tasks and incidents that have ended, by their ids. needed is false if nothing is left to tell.
-func (m Message) Without(ended map[string]bool) (rest Message, needed bool) {
-	if len(m.Lines) == 0 {
-		return m, !ended[m.Task]
-	}
+// Obsolete reports whether everything that a message is about has ended. ended holds the ids of tasks and incidents.
+func (m Message) Obsolete(ended map[string]bool) bool {
+	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0
+}
+
+// Without returns a message whose lines leave out the tasks and incidents that have ended.
+func (m Message) Without(ended map[string]bool) Message {
 	var lines []Line
 	for _, l := range m.Lines {
-		l.Holders = slices.DeleteFunc(slices.Clone(l.Holders), func(h Holder) bool { return ended[h.Task] })
+		l.Holders = slices.DeleteFunc(slices.Clone(l.Holders), func(h LineHolder) bool { return ended[h.Task] })
 		if len(l.Holders) > 0 || l.Incident != "" && !ended[l.Incident] {
 			lines = append(lines, l)
 		}
 	}
 	m.Lines = lines
-	return m, len(lines) > 0
+	return m
 }
 
 // summary counts the lines of a message by their urgency: 2 件已超期，1 件今天到期.
@@ -116,7 +118,7 @@ func (m Message) summary() string {
 		words   string
 	}{
 		{Overdue, "件已超期"}, {DueToday, "件今天到期"}, {Expected, "件已到预计的日子"}, {Lapsing, "件多次没有反馈"}, {DueSoon, "件即将到期"},
-		{Stuck, "件卡住待处置"},
+		{Unresolved, "件卡住待处置"},
 	} {
 		n := m.Rest[u.urgency]
 		for _, l := range m.Lines {
@@ -166,7 +168,7 @@ func (l Line) sentence(k Kind) string {
 	if k != Delayed {
 		text = l.Case + "「" + l.Title + "」的" + text
 	}
-	if k == Digest {
+	if k == Daily {
 		text += "，请" + l.Does
 	} else {
 		text += "，还在等" + l.holderNames() + l.Does

@@ -41,7 +41,7 @@ const (
 	Verify    Kind = "verify"    // 两人办理的事被拦下，等核实本人
 	Reset     Kind = "reset"     // 本人的密码或者动态口令被别人重置
 	System    Kind = "system"    // 对接系统的令牌或者推送要负责人处理
-	Digest    Kind = "digest"    // 每日汇总：本人到期、超期的事
+	Digest    Kind = "digest"    // 提前提醒汇总：不发送，提前提醒列在 Daily 里；模板仍可以按名字读写
 	Trial     Kind = "trial"     // 测试消息：本人试一试自己的机器人；没有模板，不留送达记录
 
 	Feedback       Kind = "feedback"        // 投诉建议等答复
@@ -51,24 +51,26 @@ const (
 	Accepted Kind = "accepted"  // 告知申请人：已受理
 	Delayed  Kind = "delayed"   // 告知申请人：超期、逾期未反馈、延期、暂停
 	Decided  Kind = "decided"   // 告知申请人和提过不同意见的人：已有结果
+	Daily    Kind = "daily"     // 每日汇总：本人到期、超期的事
 	Weekly   Kind = "weekly"    // 每周汇总：告知上级超期未办的事
 	Incident Kind = "incident"  // 告知运行监控、系统管理：岗位空缺、办件出错
 	VoteNews Kind = "vote_news" // 告知表决的组织者和入户的人：参与情况、要办的事
 )
 
-// Kinds lists all kinds in the order of the page of templates.
+// Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
 	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Accepted, Delayed, Decided, Closed,
 		Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
-		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Digest, Weekly}
+		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
 }
 
 var titles = map[Kind]string{
 	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
-	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "每日汇总",
+	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "提前提醒汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
-	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展", Weekly: "每周汇总", Incident: "运行监控",
+	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
+	Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控",
 }
 
 // Title returns the display name of the kind.
@@ -81,7 +83,7 @@ func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }
 
 // Periodic reports whether a kind is a digest: a newer one replaces the last.
-func (k Kind) Periodic() bool { return k == Digest || k == Weekly }
+func (k Kind) Periodic() bool { return k == Daily || k == Weekly }
 
 // Personal reports whether a kind is made for one person, whose deputies get their own.
 func (k Kind) Personal() bool { return k.Periodic() || k == Incident }
@@ -194,7 +196,7 @@ type Delivery struct {
 	State    State      `json:"state"`
 	At       time.Time  `json:"at"`               // case time of the message
 	Held     time.Time  `json:"held"`             // case time before which it is not sent
-	Digest   bool       `json:"digest,omitempty"` // of an in-app delivery: the next digest takes it to the other channels
+	Digest   bool       `json:"digest,omitempty"` // of an in-app delivery: a daily digest has yet to take it to the other channels
 	Attempts int        `json:"attempts"`
 	Began    *time.Time `json:"began,omitempty"` // engine time of the first attempt
 	Next     *time.Time `json:"next,omitempty"`  // engine time of the next attempt, after one that failed

@@ -98,6 +98,7 @@ var defaults = map[Kind][2]string{
 	Verify:    {"请核实本人：{{.Title}}", "{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。"},
 	Reset:     {"您的账号已被{{.Title}}", "{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。"},
 	System:    {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
+	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" + aboutWhat + "\n{{end}}"},
 
 	Feedback:       {"有投诉建议等您答复", "{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。"},
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
@@ -106,7 +107,7 @@ var defaults = map[Kind][2]string{
 	Accepted: {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已通过「{{.Task}}」：{{.Remark}}。有了结果会再告诉您。" + onBehalf},
 	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。详情请打开办件查看。" + onBehalf},
-	Digest:   {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
+	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
 	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，您督办的事有 {{.Remark}}：" + lineList + "请打开办件催办。"},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
 	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
@@ -349,11 +350,11 @@ func Samples(k Kind) []Fields {
 			list[i].Items = []Fields{{Title: name, Day: full.Day}}
 		}
 	}
-	if k.Periodic() {
+	if k.Periodic() || k == Digest {
 		for i, s := range list {
 			m := Message{Kind: k, Lines: []Line{{
 				Urgency: Overdue, Case: s.Case, Title: s.Title, Step: s.Task, Subject: s.Subject, Does: "填报意见", Day: "2026-09-28",
-				Holders: []Holder{{Name: full.Who}},
+				Holders: []LineHolder{{Name: full.Who}},
 			}}}
 			list[i].fillLines(m)
 		}

@@ -189,5 +189,5 @@ type messageKind string
 
 // Schema implements huma.SchemaProvider.
 func (messageKind) Schema(huma.Registry) *huma.Schema {
-	return rest.OneOf(append(notify.Kinds(), notify.Received, notify.Progress))
+	return rest.OneOf(append(notify.Kinds(), notify.Digest, notify.Received, notify.Progress))
 }

@@ -105,7 +105,7 @@ func (w *World) readMessages(a *Actor) []notifyapi.MessageView {
 	a.Get("/me/messages?limit=50").Into(&page)
 	digests := map[calendar.Date]int{}
 	for _, m := range page.Items {
-		if m.Kind == notify.Digest {
+		if m.Kind == notify.Daily {
 			digests[calendar.DateOf(m.At)]++
 		}
 		if digests[calendar.DateOf(m.At)] > 1 {

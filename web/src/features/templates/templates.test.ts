@@ -6,7 +6,7 @@ describe("placeholders", () => {
   it("have lines only where the message has any", () => {
     const fields = ["Name", "Items"].map((field) => ({ field, means: "" }));
     expect(fieldsFor("urged", fields).map((f) => f.field)).toEqual(["Name"]);
-    expect(fieldsFor("digest", fields).map((f) => f.field)).toEqual(["Name", "Items"]);
+    expect(fieldsFor("daily", fields).map((f) => f.field)).toEqual(["Name", "Items"]);
   });
 
   it("go where the caret is, in the place of what is chosen", () => {

@@ -8,7 +8,7 @@ export const partNames: Record<Part, string> = { subject: "标题", text: "正�
 
 /** The fields that can be put into a template: only digests and a reminder before terms end have lines. */
 export function fieldsFor(kind: MessageTemplate["kind"], fields: TemplateField[]): TemplateField[] {
-  const lists = kind === "digest" || kind === "weekly" || kind === "term_ends";
+  const lists = kind === "daily" || kind === "weekly" || kind === "term_ends";
   return lists ? fields : fields.filter((f) => f.field !== "Items" && f.field !== "More");
 }
 

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -62,16 +63,23 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 			return nil, err
 		}
 		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Opened: i.Opened}
+		open.Acknowledged = i.State != ops.Open
+		number, units, err := readIncidentCases(fresh(q), i.ID)
+		if err != nil {
+			return nil, err
+		}
+		if i.Unit != "" {
+			units = []string{i.Unit}
+		}
 		roles := []procedure.Role{procedure.Operator}
 		switch i.Kind {
 		case ops.Unmanned:
 			roles = append(roles, procedure.Admin)
+			if number != "" {
+				open.Text += "在等的办件有 " + number + "。"
+			}
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
-		}
-		units, err := readIncidentUnits(fresh(q), i)
-		if err != nil {
-			return nil, err
 		}
 		open.Recipients = staff.over(units, roles...)
 		list = append(list, open)
@@ -79,16 +87,17 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 	return list, nil
 }
 
-// readIncidentUnits returns the units that an incident concerns: its own, or else those that filed its cases. A failure of the whole
-// platform has none.
-func readIncidentUnits(tx *gorm.DB, i ops.Incident) (units []string, err error) {
-	if i.Unit != "" {
-		return []string{i.Unit}, nil
-	}
-	err = tx.Raw(`SELECT DISTINCT cases.unit FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
-		WHERE incident_cases.incident = ?`, i.ID).Scan(&units).Error
+// readIncidentCases returns the first of an incident's cases, and the units that filed them. A failure of the whole platform has none.
+func readIncidentCases(tx *gorm.DB, id string) (first string, units []string, err error) {
+	var rows []struct{ Unit, Number string }
+	err = tx.Raw(`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
+		WHERE incident_cases.incident = ? GROUP BY cases.unit ORDER BY 2`, id).Scan(&rows).Error
 	if err != nil {
-		return nil, fmt.Errorf("read the units of incident %s: %w", i.ID, err)
+		return "", nil, fmt.Errorf("read the cases of incident %s: %w", id, err)
 	}
-	return units, nil
+	for _, row := range rows {
+		first = cmp.Or(first, row.Number)
+		units = append(units, row.Unit)
+	}
+	return first, units, nil
 }

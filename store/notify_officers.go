@@ -25,7 +25,8 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	err := fresh(tx).Table("posts").Select("posts.role, posts.unit, posts.user_id, users.name, units.path, units.district").
 		Joins("JOIN units ON units.code = posts.unit").Joins("JOIN users ON users.id = posts.user_id").
 		Where("posts.role IN ? AND NOT users.disabled", []procedure.Role{procedure.Operator, procedure.Admin}).
-		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.user_id, posts.unit").Scan(&o.posts).Error
+		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).
+		Order("posts.user_id, posts.role, posts.unit").Scan(&o.posts).Error
 	if err != nil {
 		return o, fmt.Errorf("read the officers: %w", err)
 	}
@@ -40,6 +41,7 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 }
 
 // over returns the officers of some roles whose area contains one of some units, each once. Without units it returns those of all areas.
+// One who is both administrator and operator counts as the former.
 func (o officers) over(units []string, roles ...procedure.Role) (list []notify.Officer) {
 	listed := map[string]bool{}
 	for _, post := range o.posts {
@@ -50,7 +52,8 @@ func (o officers) over(units []string, roles ...procedure.Role) (list []notify.O
 		inArea := func(unit string) bool { return strings.HasPrefix(o.paths[unit], area) }
 		if len(units) == 0 || slices.ContainsFunc(units, inArea) {
 			listed[post.UserID] = true
-			list = append(list, notify.Officer{Person: notify.Person{User: post.UserID, Name: post.Name}, Unit: post.Unit})
+			person := notify.Person{User: post.UserID, Name: post.Name}
+			list = append(list, notify.Officer{Person: person, Unit: post.Unit, Admin: post.Role == string(procedure.Admin)})
 		}
 	}
 	return list

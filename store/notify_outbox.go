@@ -49,21 +49,38 @@ func newOutboxRow(m notify.Message) (outboxRow, error) {
 // outbox takes the messages of events while they are folded: a message says what is true after its event. A rebuild has none:
 // what was sent stays sent.
 type outbox struct {
-	rows   []outboxRow
-	public func(caseDoc) (bool, error) // whether residents file the case's procedure
-	cases  func(numbers []string) ([]caseDoc, error)
-	state  func(*fold, procedure.Event) (notify.CaseState, error)
+	rows      []outboxRow
+	procedure func(caseDoc) (*procedure.Procedure, error) // nil if it is unknown
+	cases     func(numbers []string) ([]caseDoc, error)
+	state     func(*fold, procedure.Event) (notify.CaseState, error)
 }
 
 func (r *Reader) newOutbox(tx *gorm.DB) outbox {
-	return outbox{public: func(c caseDoc) (bool, error) {
-		p, err := r.procedureOf(tx, c)
-		return p != nil && p.Public, err
+	return outbox{procedure: func(c caseDoc) (*procedure.Procedure, error) {
+		return r.procedureOf(tx, c)
 	}, cases: func(numbers []string) ([]caseDoc, error) {
 		return readCaseDocs(tx, numbers)
 	}, state: func(f *fold, e procedure.Event) (notify.CaseState, error) {
 		return r.caseState(tx, f, e)
 	}}
+}
+
+// public reports whether residents file a case's procedure.
+func (o *outbox) public(c caseDoc) (bool, error) {
+	p, err := o.procedure(c)
+	return p != nil && p.Public, err
+}
+
+// markOptional marks the message about a new task by the task's stage.
+func (o *outbox) markOptional(m *notify.Message, c caseDoc, task func(id string) (record.Task, error)) error {
+	p, err := o.procedure(c)
+	if err != nil || p == nil {
+		return err
+	}
+	t, err := task(m.Task)
+	stage, _ := p.Stage(t.Stage)
+	m.MarkOptional(stage)
+	return err
 }
 
 func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
@@ -92,12 +109,12 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
 		state.Tasks = append(state.Tasks, it.value.Task)
 	}
-	state.Complaints = func() ([]procedure.Event, error) {
+	state.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) {
 		var rows []eventRow
-		err := fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(procedure.CaseComplained)).
+		err := fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(kind)).
 			Order("seq").Find(&rows).Error
 		if err != nil {
-			return nil, fmt.Errorf("read the complaints: %w", err)
+			return nil, fmt.Errorf("read the events of type %s: %w", kind, err)
 		}
 		return events(rows)
 	}
@@ -144,6 +161,11 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 		m, err := notify.Of(e, f.c.Case, task)
 		if err != nil {
 			return fmt.Errorf("message of event %d: %w", e.Seq, err)
+		}
+		if m.Kind == notify.Opened {
+			if err := o.markOptional(&m, f.c, task); err != nil {
+				return err
+			}
 		}
 		if m.MarksEmergency() {
 			if m.Emergency, err = o.public(f.c); err != nil {

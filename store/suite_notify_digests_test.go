@@ -99,19 +99,20 @@ func testDailyDigest(t *testing.T, b storetest.Bundle) {
 	m.appoint("gui", storetest.StreetB)
 	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "yin", To: "gui", Begin: "2026-09-01", End: "2026-09-30"}))
 	s := storetest.NewScript("XW-ZR-2026-001")
-	tasks := []string{dueOn(s, firstDirector, 3), dueOn(s, storetest.StreetB, 4), dueOn(s, secondDirector, 4)}
+	tasks := []string{dueOn(s, firstDirector, 2), dueOn(s, storetest.StreetB, 4), dueOn(s, secondDirector, 4)}
 	storetest.AppendAll(t, b, s)
-	m.run(septemberTick(3, 8))
+	m.runDays(1, 3)
+	m.run(septemberTick(4, 8))
 	require.Empty(t, m.days("gui", notify.Daily), "not before 08:30")
-	m.runDays(1, 7)
+	m.runDays(4, 7)
 	m.runDays(11, 11) // after a stop
 	list, days := m.received("gui", notify.Daily)
-	require.Equal(t, []int{3, 4, 7, 11}, days, "once on each working day, for all posts and delegations")
-	require.Equal(t, "今日汇总：1 件已超期，2 件今天到期", list[1].Subject)
-	require.Contains(t, list[1].Text, "的「确认」已于 2026年9月3日（周四） 到期，请确认经费。")
-	require.Contains(t, list[1].Text, "今天到期，请确认经费。您是示例-yin的代理人。")
-	require.Equal(t, tasks, list[1].Message.ListedTasks())
-	require.Equal(t, "/desk", list[1].Message.Page)
+	require.Equal(t, []int{4, 7, 11}, days, "once on each working day, except on those of 今天到期 and of the red card")
+	require.Equal(t, "今日汇总：1 件已超期，2 件今天到期", list[0].Subject)
+	require.Contains(t, list[0].Text, "的「确认」已于 2026年9月2日（周三） 到期，请确认经费。")
+	require.Contains(t, list[0].Text, "今天到期，请确认经费。您是示例-yin的代理人。")
+	require.Equal(t, tasks, list[0].Message.ListedTasks())
+	require.Equal(t, "/desk", list[0].Message.Page)
 	require.Equal(t, 3+1, countUnread(t, b, "gui"), "the tasks, and the newest digest")
 
 	for _, task := range tasks {
@@ -156,6 +157,7 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	delayed, days := m.received("sun", notify.Delayed)
 	require.Equal(t, []int{16}, days)
 	require.Contains(t, delayed[0].Text, "还在等桂花社区、银杏社区")
+	require.Equal(t, []int{21}, m.days("sun", notify.Weekly), "a delay that lasts")
 	require.Empty(t, m.days("ops", notify.Weekly))
 }
 
@@ -188,7 +190,7 @@ func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
 	dueOn(s, firstDirector, 2)
 	storetest.AppendAll(t, m.Bundle, s)
 	m.runDays(1, 4)
-	require.Equal(t, []int{2}, m.days("gui", notify.Daily))
+	require.Empty(t, m.days("gui", notify.Daily))
 	require.Empty(t, m.days("sun", notify.Delayed))
 }
 
@@ -201,7 +203,7 @@ func testDutyOfLapsingStage(t *testing.T, b storetest.Bundle) {
 	s.SetDay(9, 3, 0).Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	storetest.AppendAll(t, m.Bundle, s)
 	m.runDays(1, 4)
-	require.Equal(t, []int{2, 3, 4}, m.days("gui", notify.Daily))
+	require.Equal(t, []int{4}, m.days("gui", notify.Daily))
 }
 
 func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
@@ -242,18 +244,18 @@ func testHeldDigest(t *testing.T, b storetest.Bundle) {
 	choice.To = "11:00"
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "gui", choice))
 	s := storetest.NewScript("XW-ZR-2026-001")
-	first, second := dueOn(s, firstDirector, 1), dueOn(s, firstDirector, 2)
+	first, second := dueOn(s, firstDirector, 1), dueOn(s, firstDirector, 8)
 	storetest.AppendAll(t, b, s)
-	m.runDays(1, 2)
-	require.Empty(t, m.claimMail(septemberTick(2, 10)), "yesterday's is outdated, and today's is held")
+	m.runDays(7, 8)
+	require.Empty(t, m.claimMail(septemberTick(8, 10)), "yesterday's is outdated, and today's is held")
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(first)))
-	sent := m.claimMail(septemberTick(2, 11))
+	sent := m.claimMail(septemberTick(8, 11))
 	require.Len(t, sent, 1)
 	require.Equal(t, "今日汇总：1 件今天到期", sent[0].Subject)
 
-	m.runDays(3, 3)
+	m.runDays(10, 10)
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(second)))
-	require.Empty(t, m.claimMail(septemberTick(3, 11)))
+	require.Empty(t, m.claimMail(septemberTick(10, 11)))
 	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'daily' AND state = 'dropped'"), 2)
 }
 
@@ -318,9 +320,12 @@ func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
 			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Why: procedure.WhySilent})
 		}
 	}
+	dueOn(s, firstDirector, 2)
 	storetest.AppendAll(t, b, s)
 	m.runDays(2, 4)
-	require.Equal(t, []int{4}, m.days("gui", notify.Daily))
+	daily, _ := m.received("gui", notify.Daily)
+	require.Len(t, daily, 1)
+	require.Equal(t, "今日汇总：1 件已超期，1 件今天到期", daily[0].Subject)
 	weekly, _ := m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：1 件多次没有反馈", weekly[0].Subject)
 }
@@ -339,7 +344,7 @@ func testDigestWork(t *testing.T, b storetest.Bundle) {
 		return nil, nil
 	}
 	for _, hour := range []int{9, 10} {
-		require.NoError(t, b.QueueDigests(t.Context(), septemberTick(2, hour).Case, readRecused))
+		require.NoError(t, b.QueueDigests(t.Context(), septemberTick(4, hour).Case, readRecused))
 	}
 	require.Equal(t, []string{"XW-ZR-2026-001"}, asked)
 }
@@ -369,16 +374,50 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, want, m.days(user, notify.Incident), user)
 	}
 	vacancy, _ := m.received("root", notify.Incident)
-	require.Equal(t, "示例-root，岗位空缺。请打开「运行监控」查看处置办法。", vacancy[0].Text)
-	require.Regexp(t, "^/ops/.+", vacancy[0].Message.Page)
+	require.Equal(t, "示例-root，岗位空缺。请在「管理」的「账号与岗位」里任命人员。", vacancy[0].Text)
+	require.Equal(t, "/admin/users", vacancy[0].Message.Page)
 
-	storetest.Sweep(t, b, septemberTick(2, 12).Case, fixedDetector{kind: ops.Unmanned})
-	m.runDays(3, 3)
-	list, days := m.received("ops", notify.Daily)
-	require.Equal(t, []int{2, 3}, days)
-	require.Equal(t, []string{"今日汇总：2 件卡住待处置", "今日汇总：1 件卡住待处置"}, []string{list[0].Subject, list[1].Subject})
-	require.Equal(t, "/ops", list[0].Message.Page)
-	require.Equal(t, []int{2}, m.days("root", notify.Daily))
+	m.runDays(3, 8)
+	storetest.Sweep(t, b, septemberTick(8, 12).Case, fixedDetector{kind: ops.Unmanned})
+	m.runDays(14, 14)
+	list, days := m.received("ops", notify.Weekly)
+	require.Equal(t, []int{7, 14}, days)
+	require.Equal(t, "本周汇总：2 项岗位空缺或故障没有解决", list[0].Subject)
+	require.Len(t, list[1].Message.Lines, 1)
+	require.Regexp(t, "^/ops/.+", list[1].Message.Page)
+	require.Equal(t, []int{7}, m.days("root", notify.Weekly))
+	require.Empty(t, m.days("ops", notify.Daily))
+}
+
+// testAcknowledgedVacancy: after 知悉 only the administrator, who can appoint, is reminded of a vacancy.
+func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
+	finding := ops.Finding{Cause: "c", Unit: "0101", Sentence: procedure.Sentence{Text: "岗位空缺。"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-001"}}}
+	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{finding}})
+	i := one(t, b)
+	_, err := b.ActOnIncident(t.Context(), district, i.ID, ops.Act{What: ops.Acknowledge, Version: i.Version, By: "ops", At: storetest.Now})
+	require.NoError(t, err)
+	m.runDays(7, 7)
+	require.Empty(t, m.days("ops", notify.Weekly))
+	list, _ := m.received("root", notify.Weekly)
+	require.Len(t, list, 1)
+	require.Contains(t, list[0].Text, "岗位空缺。在等的办件有 XW-ZR-2026-001。")
+}
+
+// testOptionalTaskMessage: the message about an optional task says that it may be left.
+func testOptionalTaskMessage(t *testing.T, b storetest.Bundle) {
+	optional := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{{Name: "confirm", Optional: true}}}
+	m := newMornings(t, b.Reopen(t, storetest.WithCatalog(optional)))
+	s := storetest.NewScript("XW-ZR-2026-001")
+	dueOn(s, firstDirector, 0)
+	s.Task(firstDirector, 3)
+	storetest.AppendAll(t, m.Bundle, s)
+	m.runDays(1, 1)
+	list, _ := m.received("gui", notify.Opened)
+	require.Len(t, list, 2)
+	require.Contains(t, list[0].Text, "需要时再办")
+	require.NotContains(t, list[1].Text, "需要时再办")
 }
 
 // testIncidentDistrict: a failure of cases is told to the operators of their district, by its routes.
@@ -389,10 +428,10 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
 	finding := ops.Finding{Cause: "c", Sentence: procedure.Sentence{Text: "程序出错。"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-001"}}}
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Code, []ops.Finding{finding}})
-	m.runDays(1, 2)
+	m.runDays(1, 7)
 	told, _ := m.received("ops", notify.Incident)
 	require.Len(t, told, 1)
 	require.Equal(t, "XW-GV", told[0].Message.To.Unit)
 	require.Empty(t, m.days("far", notify.Incident))
-	require.Empty(t, m.days("far", notify.Daily))
+	require.Empty(t, m.days("far", notify.Weekly))
 }

@@ -22,7 +22,7 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	require.Zero(t, fanOut(t, b, tick()).Nobody)
 	require.Equal(t, []string{"lapsed", "opened"}, messagesOf(t, b, "zhou"))
-	require.Equal(t, []string{"delayed"}, messagesOf(t, b, "sun"))
+	require.Equal(t, []string{"update"}, messagesOf(t, b, "sun"))
 }
 
 // testOwnAct: a message to a post skips the colleague whose act it reports.

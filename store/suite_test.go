@@ -123,6 +123,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/AfterLapses":        testDigestAfterLapses,
 		"Notify/DigestWork":         testDigestWork,
 		"Notify/IncidentDistrict":   testIncidentDistrict,
+		"Notify/Acknowledged":       testAcknowledgedVacancy,
+		"Notify/OptionalTask":       testOptionalTaskMessage,
 		"Notify/EarlyInDigest":      testEarlyInDigest,
 		"Notify/Incidents":          testIncidentMessages,
 		"Notify/Lapsing":            testLapsingNotLate,

@@ -73,8 +73,9 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 		return true
 	}
 	names := slices.Clone(chosenOption(answered).Then)
-	if s.Procedure.Definition != "" { // its answers name no stage beyond a notice, a wait or a linked case
-		for _, later := range s.Procedure.Stages[s.placeOf(answered.Stage)+1:] {
+	// An answer names no stage beyond a notice, a wait or a linked case.
+	for _, later := range s.Procedure.Stages[s.placeOf(answered.Stage)+1:] {
+		if s.Procedure.Definition != "" || s.followsAnAnswer(later.Name) {
 			names = appendOnce(names, later.Name)
 		}
 	}
@@ -92,6 +93,12 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	return false
 }
 
+// followsAnAnswer reports whether some answer leads to a stage. One that only a complaint opens is no step on the way to the decision.
+func (s CaseState) followsAnAnswer(name string) bool {
+	leads := func(o procedure.Option) bool { return slices.Contains(o.Then, name) }
+	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
+}
+
 // reportStage tells of the first and of the last review that a case passes.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
@@ -105,7 +112,11 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Decided, []string{t.ActorUser}
 	m.TaskTitle = t.Title
-	m.Remark = t.Label + "（" + t.Title + "）"
+	word := chosenOption(t).Word()
+	m.Remark = word + "（" + t.Title + "）"
+	if t.Opinion != "" {
+		m.Remark += "。条件和理由见办件"
+	}
 	if s.Case.State == procedure.Executing {
 		return s.toComplainant(m, p.Round)
 	}
@@ -121,14 +132,15 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passes(earlier) }) {
 		return nil, nil
 	}
-	m.Kind, m.Remark = Accepted, t.Label
+	m.Kind = Update
+	m.Remark = "已通过「" + t.Title + "」（" + word + "）。有了结果会再告诉您"
 	return toApplicant(m, s.Case), nil
 }
 
 // toComplainant addresses the result of a review during the execution to the unit whose complaint (反映加码) it has examined. Complaints are
 // examined in their order, one in each round.
 func (s CaseState) toComplainant(m Message, round int) ([]Message, error) {
-	complaints, err := s.Complaints()
+	complaints, err := s.Earlier(procedure.CaseComplained)
 	if err != nil || round < 1 || round > len(complaints) {
 		return nil, err
 	}
@@ -158,8 +170,13 @@ func (s CaseState) reportEnd(e procedure.Event) []Message {
 		m.Source = decisionSource(e.Case)
 	}
 	m.Kind, m.Except = Decided, append(s.lastActors(e), s.Case.Initiator)
-	m.Remark = strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
+	m.Remark = s.result()
 	return s.toObjectors(m)
+}
+
+// result words how the case has ended.
+func (s CaseState) result() string {
+	return strings.TrimSuffix(cmp.Or(s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
 }
 
 // lastActors returns the user whose act has caused an event. For an event of the system, that is who gave the last answer of that day.

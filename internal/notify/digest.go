@@ -44,10 +44,14 @@ func toSuperior(i awaited.Item) Message {
 	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind}
 }
 
+func (m DigestInput) toFiler(i awaited.Item) Message {
+	return Message{To: applicantOf(m.Cases[i.Case]), Case: i.Case, Procedure: i.Kind}
+}
+
 // Audience returns the addresses for which People is called.
 func (m DigestInput) Audience() (list []Message) {
 	for _, i := range m.Items {
-		list = append(list, toHolder(i), toSuperior(i))
+		list = append(list, toHolder(i), toSuperior(i), m.toFiler(i))
 	}
 	return list
 }
@@ -102,7 +106,7 @@ func (m Message) digestPage() string {
 	case m.Kind == Daily && len(m.ListedTasks()) > 0:
 		return "/desk"
 	case len(cases) == 0:
-		return "/ops"
+		return m.Lines[0].Page
 	case len(cases) == 1:
 		return "/cases/" + url.PathEscape(cases[0])
 	case !slices.ContainsFunc(m.Lines, overdue):
@@ -133,32 +137,35 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	return l
 }
 
-// daily returns a digest for each person who has something due or late, or an incident to look after.
+// hasOwnReminder reports whether an item has a message of its own today: 今天到期, or the red card.
+func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
+	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
+}
+
+// daily returns a digest for each person who has something due or late, unless all of that has its own reminder today.
 func (m DigestInput) daily() []Message {
 	all := digests{}
-	for _, i := range m.Incidents {
-		if i.Opened.Before(m.today().Start()) { // of a newer one he has just been told
-			for _, o := range i.Recipients {
-				all.add(o.Person, o.Unit, i.line())
-			}
-		}
-	}
+	needed := map[string]bool{} // by user
 	for _, i := range m.Items {
-		if i.Obstacle == "" && i.Reason != awaited.Lapses { // its present round is an item of its own when it is due
-			for _, p := range m.People(toHolder(i)) {
-				all.add(p, i.Holder.Unit, m.lineOf(i))
-			}
+		if i.Obstacle != "" || i.Reason == awaited.Lapses { // the present round of the latter is an item of its own when it is due
+			continue
+		}
+		for _, p := range m.People(toHolder(i)) {
+			all.add(p, i.Holder.Unit, m.lineOf(i))
+			needed[p.User] = needed[p.User] || !m.hasOwnReminder(i)
 		}
 	}
 	for _, d := range m.Reminders {
 		early := d.Message
 		if d.Kind == Early && early.Day >= m.today().AddDays(1).String() {
+			needed[d.Person.User] = true
 			all.add(d.Person, early.To.Unit, Line{
 				Urgency: DueSoon, Case: early.Case, Title: early.Title, Step: early.TaskTitle, Subject: early.Subject, Day: early.Day,
 				Does: "安排办理", Holders: []LineHolder{{Name: early.To.Title(), Task: early.Task}},
 			})
 		}
 	}
+	maps.DeleteFunc(all, func(user string, _ *digest) bool { return !needed[user] })
 	return all.messages(Daily, DailySource(m.today()), m.Now)
 }
 
@@ -167,7 +174,8 @@ func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
-// weekly returns a digest for each superior of somebody who is late. It leaves out what is reported to him (上报) today or was this week.
+// weekly returns a digest for each superior of somebody who is late, for each applicant whose case has been late since an earlier week,
+// and for the officers of incidents that have lasted as long. It leaves out what is reported to a person (上报) today or was this week.
 func (m DigestInput) weekly() []Message {
 	reported := map[[2]string]bool{}
 	for _, d := range m.Reminders {
@@ -176,12 +184,21 @@ func (m DigestInput) weekly() []Message {
 		}
 	}
 	all := digests{}
+	for _, i := range m.Incidents {
+		for _, o := range i.Recipients {
+			if i.Opened.Before(m.Monday().Start()) && (o.Admin || !i.Acknowledged) {
+				all.add(o.Person, o.Unit, i.line(o))
+			}
+		}
+	}
 	for _, i := range m.Items {
 		if !m.isDelay(i) || i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1 {
 			continue
 		}
-		for _, p := range m.superiors(i) {
-			if !reported[[2]string{i.Task, p.User}] {
+		listed := map[string]bool{}
+		for _, p := range slices.Concat(m.superiors(i), m.waitingApplicants(i)) {
+			if !reported[[2]string{i.Task, p.User}] && !listed[p.User] {
+				listed[p.User] = true
 				all.add(p, i.Holder.Unit, m.lineOf(i))
 			}
 		}
@@ -203,6 +220,15 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 		operators = append(operators, o.Person)
 	}
 	return slices.DeleteFunc(operators, holds)
+}
+
+// waitingApplicants returns the applicant and his deputies, if he waits for a late item of which he has heard before this week.
+func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
+	c := m.Cases[i.Case]
+	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || m.Calendar.WorkdaysBetween(i.Day, m.Monday().AddDays(-1)) < 1 {
+		return nil
+	}
+	return m.People(m.toFiler(i))
 }
 
 // delays returns a message to the applicant for each step that is late, however many hold it. An applicant who is the step's holder or

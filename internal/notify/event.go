@@ -83,6 +83,8 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
 				m.Who, m.Day = o.By.Title(), o.Day
+			} else if t.Due != nil && e.At.Before(*t.Due) && t.Overdue == nil { // reported by hand, and not late
+				m.Day = ""
 			}
 		}
 	}
@@ -108,6 +110,13 @@ func HandedOver(source string, t record.Task, user, from string, at time.Time) M
 		Subject: t.Subject, Day: lastOf(t), From: from, To: t.Holder}
 	m.To.User = user
 	return m
+}
+
+// MarkOptional adds to the message about a new task that nobody waits for it, if its stage is optional.
+func (m *Message) MarkOptional(stage procedure.Stage) {
+	if stage.MayBeOptional() {
+		m.Remark = "这一项需要时再办"
+	}
 }
 
 // MarksEmergency reports whether a message is about a task in a case whose title has the mark of an emergency. The mark counts only in

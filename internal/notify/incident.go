@@ -9,29 +9,39 @@ import (
 
 // OpenIncident is a vacancy or a technical failure that 运行监控 lists, with the people who can resolve it.
 type OpenIncident struct {
-	ID         string
-	Title      string // of its kind: 无人可办
-	Text       string // what is wrong
-	Opened     time.Time
-	Recipients []Officer
+	ID           string
+	Title        string // of its kind: 无人可办
+	Text         string // what is wrong
+	Acknowledged bool   // an operator has taken note of it, or it is assigned to one
+	Opened       time.Time
+	Recipients   []Officer
 }
 
 // Officer is an operator or an administrator.
 type Officer struct {
 	Person
-	Unit string // code of his post's unit, whose routes his messages take
+	Unit  string // code of his post's unit, whose routes his messages take
+	Admin bool   // he can appoint people
 }
 
 // IncidentSource begins the source of an incident's messages. The incident's id follows.
 const IncidentSource = "incident."
 
-func (i OpenIncident) line() Line { return Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text} }
+// line returns the incident with what an officer can do about it.
+func (i OpenIncident) line(o Officer) Line {
+	l := Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text, Does: "打开「运行监控」查看处置办法", Page: "/ops/" + url.PathEscape(i.ID)}
+	if o.Admin {
+		l.Does = "在「管理」的「账号与岗位」里任命人员"
+		l.Page = "/admin/users"
+	}
+	return l
+}
 
 // Messages returns the message that each recipient gets when the incident opens.
 func (i OpenIncident) Messages(now time.Time) (list []Message) {
 	for _, o := range i.Recipients {
-		m := Message{Source: IncidentSource + i.ID, Kind: Incident, At: now, Title: i.Title, Lines: []Line{i.line()}}
-		m.Page = "/ops/" + url.PathEscape(i.ID)
+		m := Message{Source: IncidentSource + i.ID, Kind: Incident, At: now, Title: i.Title, Lines: []Line{i.line(o)}}
+		m.Page = m.Lines[0].Page
 		m.To = procedure.Holder{Unit: o.Unit, User: o.User, UserName: o.Name}
 		list = append(list, m)
 	}

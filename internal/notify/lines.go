@@ -31,6 +31,7 @@ type Line struct {
 	Day      string       `json:"day,omitempty"`  // as Message.Day
 	For      string       `json:"for,omitempty"`  // whom the recipient represents (代理)
 	Holders  []LineHolder `json:"holders,omitempty"`
+	Page     string       `json:"page,omitempty"`     // of an incident: where its recipient resolves it
 	Incident string       `json:"incident,omitempty"` // id
 }
 
@@ -118,7 +119,7 @@ func (m Message) summary() string {
 		words   string
 	}{
 		{Overdue, "件已超期"}, {DueToday, "件今天到期"}, {Expected, "件已到预计的日子"}, {Lapsing, "件多次没有反馈"}, {DueSoon, "件即将到期"},
-		{Unresolved, "件卡住待处置"},
+		{Unresolved, "项岗位空缺或故障没有解决"},
 	} {
 		n := m.Rest[u.urgency]
 		for _, l := range m.Lines {
@@ -162,7 +163,7 @@ func (l Line) holderNames() string {
 // sentence words a line for a kind of message: the daily digest speaks to the holder, the others about him.
 func (l Line) sentence(k Kind) string {
 	if l.Incident != "" {
-		return strings.TrimSuffix(l.Title, "。") + "。请打开「运行监控」查看处置办法"
+		return strings.TrimSuffix(l.Title, "。") + "。请" + l.Does
 	}
 	text := "「" + l.Step + "」" + l.when()
 	if k != Delayed {
@@ -197,6 +198,9 @@ func (f *Fields) fillLines(m Message) {
 	case len(m.Lines) == 0:
 	case m.Kind.Periodic():
 		f.Remark = m.summary()
+		if m.Kind == Weekly && len(m.ListedCases()) > 0 {
+			f.Subject = "请打开办件催办"
+		}
 	case m.Kind == Delayed:
 		f.Remark = f.Items[0].Remark + "。您可以打开办件催办"
 	default:

@@ -17,8 +17,8 @@ type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
 	Tasks     []record.Task // in the order in which they were opened
-	// Complaints reads the case's earlier CaseComplained events.
-	Complaints func() ([]procedure.Event, error)
+	// Earlier reads the case's earlier events of a type.
+	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }
 
 // MayBeNews reports whether News can return a message for an event of a type.
@@ -39,7 +39,8 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CasePhased:
 		return s.reportExecution(e)
 	case procedure.CaseClosed:
-		return s.reportEnd(e), nil
+		list, err := s.reportEndOfExecution(e)
+		return append(s.reportEnd(e), list...), err
 	case procedure.TaskClosed:
 		return s.reportLapse(e)
 	case procedure.ClockPaused, procedure.ClockRedated:
@@ -108,7 +109,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	}
 	m := newMessage(e, s.Case)
 	m.Source += ".applicant"
-	m.Kind = Delayed
+	m.Kind = Update
 	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈。不用您处理",
 		strings.Join(steps, ""), written(own.Day), listNames(silent))
 	return append(toApplicant(m, s.Case), own), nil

@@ -18,10 +18,10 @@ import (
 var update = flag.Bool("update", false, "write testdata/news.txt anew")
 
 const newsTableHead = `# Who is told of an answer, for every built-in procedure and template. An answer that is not listed is no news.
-# accepted: the applicant gets 办件进展, if this is the first review that the case passes.
+# update:   the applicant gets 办件进展, if this is the first review that the case passes.
 # decided:  the applicant and the objectors get 已有结果.
 # objects:  who gave the answer is an objector.
-# Once a case is in execution, accepted and decided do not apply: the result of a review goes only to a unit that has complained (反映加码).
+# Once a case is in execution, update and decided do not apply: the result of a review goes only to a unit that has complained (反映加码).
 # After a deliberate change: go test ./internal/notify -run TestNewsOfEveryAnswer -update
 `
 

@@ -19,23 +19,25 @@ import (
 type story struct {
 	t *testing.T
 	notify.CaseState
-	now  time.Time
-	seq  int64
-	told map[string]bool
+	now     time.Time
+	seq     int64
+	told    map[string]bool
+	earlier map[procedure.EventType][]procedure.Event
 }
 
 func newStory(t *testing.T, p procedure.Procedure) *story {
 	s := &story{t: t, now: time.Date(2026, 9, 1, 10, 0, 0, 0, calendar.Zone), told: map[string]bool{}}
 	s.Procedure = p
 	s.Case = record.Case{Number: "N", Title: "摸底", State: procedure.Running, Unit: "统计局", Initiator: "sun", InitiatorRole: p.Initiator}
-	s.Complaints = func() ([]procedure.Event, error) { return nil, nil }
+	s.earlier = map[procedure.EventType][]procedure.Event{}
+	s.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) { return s.earlier[kind], nil }
 	return s
 }
 
 func (s *story) open(stage procedure.Stage, unit string, round int) *record.Task {
 	s.Tasks = append(s.Tasks, record.Task{
 		ID: fmt.Sprint("N.", len(s.Tasks)), Stage: stage.Name, Title: stage.Title, Round: round, Sign: stage.Sign, Options: stage.Options,
-		State: record.TaskOpen, Day: "2026-09-08", Holder: procedure.Holder{Unit: unit, UnitName: unit, Role: stage.Seat.Role},
+		OpenedAt: s.now, State: record.TaskOpen, Day: "2026-09-08", Holder: procedure.Holder{Unit: unit, UnitName: unit, Role: stage.Seat.Role},
 	})
 	return &s.Tasks[len(s.Tasks)-1]
 }
@@ -48,6 +50,9 @@ func (s *story) answer(stage procedure.Stage, unit string, round int, a procedur
 	task := s.open(stage, unit, round)
 	task.State, task.ClosedAt = record.TaskDone, new(s.now)
 	task.Answer, task.Label, task.ActorUser = a, option.Label, unit
+	if a == procedure.AgreeIf {
+		task.Opinion = "不出平台的意见"
+	}
 }
 
 // decide answers a stage, leaves it and returns the news.
@@ -98,7 +103,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	require.Empty(t, s.decide(admission.FormalReview, "准入办", 1, procedure.Supplement), "the applicant gets a task")
-	require.Equal(t, []string{"统计局，您发起的 N「摸底」已通过「形式审查」：受理并听取街道社区意见。有了结果会再告诉您。"},
+	require.Equal(t, []string{"统计局，您发起的 N「摸底」：已通过「形式审查」（受理）。有了结果会再告诉您。"},
 		s.decide(admission.FormalReview, "准入办", 2, procedure.Accept))
 	s.answer(admission.CommunityHearing, "甲社区", 1, procedure.Object)
 	s.answer(admission.CommunityHearing, "乙社区", 1, procedure.Agree)
@@ -106,16 +111,13 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	s.answer(admission.CommunityHearing, "丙社区", 2, procedure.Agree)
 	require.Empty(t, s.decide(admission.JointReview, "财政局", 1, procedure.AgreeIf), "co-signers only advise")
 
-	decided, _ := admission.Decision.Option(procedure.AgreeIf)
-	result := "N「摸底」已有结果：" + decided.Label + "（联席会议审定）。详情请打开办件查看。"
+	result := "N「摸底」已有结果：附条件同意（联席会议审定）。条件和理由见办件。"
 	require.Equal(t, []string{"统计局，您发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result},
 		s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
 	require.Empty(t, s.execute("进入执行"), "they have heard the decision")
 
-	s.Complaints = func() ([]procedure.Event, error) {
-		return []procedure.Event{{Actor: procedure.Actor{Unit: "乙社区"}}, {Actor: procedure.Actor{Unit: "丙社区"}}}, nil
-	}
-	require.Equal(t, []string{"丙社区，您反映过加码的 N「摸底」已有结果：未发现加码，继续执行（核查加码）。详情请打开办件查看。"},
+	s.earlier[procedure.CaseComplained] = []procedure.Event{{Actor: procedure.Actor{Unit: "乙社区"}}, {Actor: procedure.Actor{Unit: "丙社区"}}}
+	require.Equal(t, []string{"丙社区，您反映过加码的 N「摸底」已有结果：继续执行（核查加码）。"},
 		s.decide(admission.Inquiry, "准入办", 2, procedure.Keep))
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
 }
@@ -141,13 +143,49 @@ func TestTheLastOfParallelReviewsDecides(t *testing.T) {
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Agree))
 }
 
+func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
+	t.Parallel()
+	s := newStory(t, admission.Procedure())
+	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
+	s.answer(admission.CommunityHearing, "没有分到的社区", 1, procedure.Agree)
+	s.now = s.now.AddDate(0, 0, 1)
+	s.earlier[procedure.CasePhased] = []procedure.Event{
+		procedure.NewEvent(procedure.CasePhased, s.now, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing}),
+	}
+	report := procedure.Stage{Name: "progress"}
+	s.open(report, "甲社区", 1).WhyClosed = procedure.WhySilent
+	s.open(report, "甲社区", 2)
+	s.open(report, "乙社区", 1)
+	require.Equal(t, []string{
+		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区有过逾期未反馈。",
+		"甲社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
+		"乙社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
+	}, s.close(procedure.Completed, "到期自动退出"))
+}
+
+func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 9, 1, 10, 0, 0, 0, calendar.Zone)
+	e := procedure.NewEvent(procedure.TaskReminded, now, procedure.SystemEngine, "",
+		procedure.Reminded{Rung: procedure.RungEscalate, To: &procedure.Holder{}})
+	for _, task := range []record.Task{{}, {Day: "2026-09-08", Due: new(now.AddDate(0, 0, 7))}} {
+		task.Title = "确认"
+		task.Holder.UnitName = "和平社区"
+		m, err := notify.Of(e, record.Case{Number: "N", Title: "摸底"}, func(string) (record.Task, error) { return task, nil })
+		require.NoError(t, err)
+		letter := render(t, m, "周")
+		require.Equal(t, "上报：摸底", letter.Subject)
+		require.Contains(t, letter.Text, "「确认」还在等和平社区办理，现向您上报。")
+	}
+}
+
 func TestObjectorsHearOfARefusal(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
-	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。详情请打开办件查看。"},
+	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。"},
 		s.close(procedure.Rejected, "联席会议不予准入"), "but not who has refused it himself")
 }
 
@@ -157,7 +195,7 @@ func TestAVoteIsTheDecision(t *testing.T) {
 	s.answer(consent.CommitteeAdvice, "居委会", 1, procedure.Object)
 	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1, "only the applicant hears of the first review")
 	s.answer(consent.Settle, "sun", 1, procedure.Submit)
-	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。详情请打开办件查看。"},
+	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。"},
 		s.execute("表决通过"), "the applicant has published the result himself")
 }
 

@@ -48,9 +48,10 @@ const (
 	FeedbackAnswer Kind = "feedback_answer" // 投诉建议已答复
 
 	Lapsed   Kind = "lapsed"    // 待办到期结束，记为逾期未反馈
-	Accepted Kind = "accepted"  // 告知申请人：已受理
-	Delayed  Kind = "delayed"   // 告知申请人：超期、逾期未反馈、延期、暂停
+	Update   Kind = "update"    // 告知申请人：已受理，或者有人逾期未反馈
+	Delayed  Kind = "delayed"   // 告知申请人：超期、延期、暂停
 	Decided  Kind = "decided"   // 告知申请人和提过不同意见的人：已有结果
+	Ended    Kind = "ended"     // 告知执行的单位和受理的单位：执行已结束
 	Daily    Kind = "daily"     // 每日汇总：本人到期、超期的事
 	Weekly   Kind = "weekly"    // 每周汇总：告知上级超期未办的事
 	Incident Kind = "incident"  // 告知运行监控、系统管理：岗位空缺、办件出错
@@ -59,7 +60,7 @@ const (
 
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
-	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Accepted, Delayed, Decided, Closed,
+	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Copied, Update, Delayed, Decided, Closed, Ended,
 		Vote, VoteNews, TermEnds, Owing, Funding, Written, Mandate, Prepared, Returned,
 		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
 }
@@ -69,8 +70,8 @@ var titles = map[Kind]string{
 	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "提前提醒汇总",
 	Funding: "合同待复核", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
 	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
-	Lapsed: "逾期未反馈", Accepted: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
-	Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控",
+	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
+	Ended: "执行结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控",
 }
 
 // Title returns the display name of the kind.

@@ -69,20 +69,22 @@ const (
 	ofTask    = "{{.Case}}「{{.Title}}」的「{{.Task}}」"
 	dueDay    = "{{with .Day}}，{{.}}到期{{end}}。"
 	aboutWhat = "{{with .Subject}}{{.}}。{{end}}"
+	remark    = "{{with .Remark}}{{.}}。{{end}}"
+	reported  = "{{if .Day}}已于 {{.Day}} 到期，{{.Who}}没有按期办理{{else}}还在等{{.Who}}办理{{end}}，现向您上报。"
 	prepared  = "{{with .Case}}办件 {{.}} 的办理意见{{else}}一份申请{{end}}"
 	onBehalf  = "{{with .For}}您是{{.}}的代理人。{{end}}"
 	lineList  = "\n{{range .Items}}· {{.Remark}}。\n{{end}}{{with .More}}另有 {{.}} 件没有列出。\n{{end}}"
 )
 
 var defaults = map[Kind][2]string{
-	Opened:    {"新待办：{{.Title}}", "{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat},
+	Opened:    {"新待办：{{.Title}}", "{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat + remark},
 	Moved:     {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 " + ofTask + "转给您" + dueDay + onBehalf},
 	Reopened:  {"待办重新开启：{{.Title}}", "{{.Name}}，" + ofTask + "已撤回，重新由您{{with .For}}代{{.}}{{end}}办理" + dueDay},
 	Early:     {"即将到期：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，请安排办理。" + aboutWhat + onBehalf},
 	Yellow:    {"黄牌：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，已亮黄牌，请尽快办理。" + aboutWhat + onBehalf},
 	Due:       {"今天到期：{{.Title}}", "{{.Name}}，" + ofTask + "今天到期，期限至 {{.Day}}。" + aboutWhat + onBehalf},
 	Red:       {"红牌：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf},
-	Escalated: {"超期上报：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，{{.Who}}没有按期办理，现向您上报。" + aboutWhat + onBehalf},
+	Escalated: {"{{if .Day}}超期{{end}}上报：{{.Title}}", "{{.Name}}，" + ofTask + reported + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
 	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
 	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已结束，结果：{{.State}}。{{with .Remark}}{{.}}。{{end}}"},
@@ -104,11 +106,12 @@ var defaults = map[Kind][2]string{
 	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
 
 	Lapsed:   {"逾期未反馈：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf},
-	Accepted: {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」已通过「{{.Task}}」：{{.Remark}}。有了结果会再告诉您。" + onBehalf},
+	Update:   {"办件进展：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，您发起的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。详情请打开办件查看。" + onBehalf},
+	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。" + onBehalf},
+	Ended:    {"执行结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
 	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
-	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，您督办的事有 {{.Remark}}：" + lineList + "请打开办件催办。"},
+	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，请您过问的事有 {{.Remark}}：" + lineList + aboutWhat},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
 	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
 }

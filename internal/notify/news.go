@@ -131,6 +131,10 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	switch {
 	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.System()):
 		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看", p.Title, procedure.GroundTitle(p.Ground))
+	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine && day > p.Was:
+		m.Kind, m.Subject = VoteNews, "表决期延长"
+		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访还没有表决的人家。", p.Basis.Text, written(day))
+		return toApplicant(m, s.Case), nil
 	case e.Type == procedure.ClockRedated && p.Was != "" && day > p.Was && e.Actor != procedure.SystemSchedule:
 		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看", p.Title, written(p.Was), written(day))
 	default:

@@ -224,6 +224,8 @@ func TestNewsOfClocks(t *testing.T) {
 	t.Parallel()
 	office, applicant := procedure.Actor{User: "li"}, procedure.Actor{User: "sun"}
 	later := procedure.Clocked{Title: "审批时限", Was: "2026-09-08", Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}}}
+	vote := later
+	vote.Clock, vote.Basis.Text = procedure.VotingClock, "参与不足"
 	earlier := later
 	earlier.Was = "2026-09-16"
 	for name, c := range map[string]struct {
@@ -233,6 +235,7 @@ func TestNewsOfClocks(t *testing.T) {
 		want    string
 	}{
 		"extended":      {procedure.ClockRedated, office, later, "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
+		"short turnout": {procedure.ClockRedated, procedure.SystemEngine, vote, "参与不足，延至 2026年9月15日（周二）。请继续走访"},
 		"shortened":     {procedure.ClockRedated, office, earlier, ""},
 		"new holidays":  {procedure.ClockRedated, procedure.SystemSchedule, later, ""},
 		"own extension": {procedure.ClockRedated, applicant, later, ""},

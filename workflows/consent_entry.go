@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"strconv"
+
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/internal/features/polls/ballot"
@@ -11,6 +13,7 @@ import (
 // secondEntry is the state of the one task that a vote has for all its half-entered paper ballots.
 type secondEntry struct {
 	holder procedure.Holder // zero: no ballot waits
+	tasks  int              // opened so far
 	asking bool             // its lane is running
 	ended  bool             // the ledger is closed
 }
@@ -45,7 +48,9 @@ func (c Case) askSecondEntry(s *secondEntry) {
 		stage := consent.SecondEntry
 		stage.Seat.Role = holder.Role
 		changed := func() bool { return s.holder.Role != holder.Role }
-		c.Decide(stage, Until(changed), closedAs("这个岗位没有要录第二遍的票了"), whenReady(nil))
+		s.tasks++
+		first := counted(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
+		c.Decide(stage, first, Until(changed), closedAs("这个岗位没有要录第二遍的票了"), whenReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}

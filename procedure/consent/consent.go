@@ -98,8 +98,8 @@ var (
 		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限",
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true}}}
 	SecondEntry = procedure.Stage{Name: procedure.SecondEntryStage, Title: "录第二遍", Segment: "表决", Does: "把只录了一遍的表决票再录一遍", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票；期限比照计票，为 3 日", Tag: "D"},
-		Seat:  organiser, Within: days(CountingPeriod), RemindDays: 1, EscalateTo: street,
+		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
+		Seat:  organiser, EscalateTo: street, Undated: "开票以前录完即可，没有录完不能开票",
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward}}}
 	Count = procedure.Stage{Name: "count", Title: "计票", Next: "核对计票表", Segment: "表决", Does: "核对计票表", Binding: true,
 		Basis: procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},

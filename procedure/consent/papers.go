@@ -109,7 +109,7 @@ func (f Facts) how() string {
 		"3. 不方便的，请工作人员带表决票上门。",
 	}
 	if f.EntryDays > 0 {
-		lines = append(lines, fmt.Sprintf("纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止后 %d 日内录入，录完才开票；"+
+		lines = append(lines, fmt.Sprintf("纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
 			"截止后录入的张数随结果公布。已在网上表决又交纸质票的，以网上的为准，本人签字确认以纸质票为准的除外。", f.EntryDays))
 	}
 	if f.Revisable {
@@ -142,6 +142,8 @@ func (f Facts) readBy(reveals string) string {
 		return before + formerReadBy
 	case reveals == "":
 		return formerReadEarly + formerReadBy
+	case f.Hidden && f.EntryDays > 0:
+		return before + "开票以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
 	case f.Hidden:
 		return before + "截止以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
 	}

@@ -390,8 +390,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await openTask(page, organiser, "scheme");
       await page.getByText(/^表决日期：/).click();
       await page.getByLabel("最后一天").fill(earliest);
-      await page.getByRole("button", { name: "用这两个日期" }).click();
-      await page.getByText("点了才写进公告。").waitFor({ state: "hidden" });
+      await vote.until("the chosen days", async () => (await vote.board()).days.last === earliest);
     });
     await vote.decide(organiser, "scheme", "submit", { files: [await vote.attach()] });
     await vote.pass("notice");
@@ -417,6 +416,9 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
   step("is counted once the box is entered, and shows the witness what came after the close", async () => {
     await vote.pass("voting");
     await waitsFor(vote, "count", /还有 1 张/);
+    const { tasks } = await vote.ask(organiser, "GET", `/cases/${vote.number}`);
+    const { due } = tasks.find((t) => t.stage === "count");
+    assert.equal(Date.parse((await vote.board()).poll.entry_until), Date.parse(due), "entry ends with the task");
     await on(async (page) => {
       await board(page, organiser, vote);
       await page.getByText("1 张票只录了一遍，或者两遍不一致").waitFor();

@@ -41,7 +41,7 @@ func firstStep(number string, on procedure.Precondition, code string) *cases.Fir
 	case ballot.CodeRoll:
 		return &cases.FirstStep{Label: "导入清册", Link: board + "?tab=roll"}
 	case ballot.CodeWaiting:
-		return &cases.FirstStep{Label: "录第二遍", Link: board + "?tab=ballots"}
+		return &cases.FirstStep{Label: "查看没录完的票", Link: board + "?tab=ballots"}
 	case ballot.CodeResult:
 		return &cases.FirstStep{Label: "登记认证结果", Link: board + "?enter=result"}
 	case ballot.CodeObjection:

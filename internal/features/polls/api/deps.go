@@ -49,6 +49,8 @@ type Store interface {
 
 	// PollPage lists the polls whose cases the scope sees, newest first.
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)
+	// AnnouncedPolls returns the polls whose days are announced, and which have not opened.
+	AnnouncedPolls(ctx context.Context) ([]string, error)
 	// Papers returns the attachments and officials of each version of a voter's ballot, by version number.
 	Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error)
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or

@@ -68,7 +68,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			}
 			b := board(w, "director")
 			require.Equal(t, ballot.SheetCounts{Waiting: 1}, b.Sheets)
-			require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(7).End().Unix(), b.Poll.EntryUntil.Unix(), "the third day is 中秋节")
+			require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(7).End().Unix(), b.Poll.EntryUntil.Unix(), "the period ends in the holiday of 中秋节")
 			require.True(t, b.May.Enter)
 			require.False(t, b.May.Letters)
 
@@ -168,6 +168,34 @@ func TestSecondEntryIsAskedOfAnotherPerson(t *testing.T) {
 	require.Len(t, signals, 3, "a task that was passed on stays")
 }
 
+func printLetters(w *pollstest.Voting) {
+	w.T.Helper()
+	require.Equal(w.T, 200, w.As("director").Do(http.MethodPost, pollPath+"/letters", `{}`).Code)
+}
+
+func TestOrganiserIsToldToPrintTheLetters(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Preparing(t)
+	w.Freeze()
+	opens := calendar.DateOf(servertest.Monday).AddDays(10).Start()
+	require.NoError(t, w.Polls.AnnouncePoll(t.Context(), servertest.PollNumber, opens, opens.AddDate(0, 0, 20)))
+	told := new(outbox)
+	w.API.Messages = told
+	var days []int
+	for day := range 12 {
+		if day == 9 {
+			printLetters(w)
+		}
+		before := len(told.list)
+		require.NoError(t, w.API.Module().Remind(t.Context()))
+		if len(told.list) > before {
+			days = append(days, day)
+		}
+		w.Later(24 * time.Hour)
+	}
+	require.Equal(t, []int{0, 7}, days)
+}
+
 func TestOrganiserHearsOfTurnout(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t, func(terms *ballot.Terms) { terms.Rule.Silent = rules.SilentFollows })
@@ -176,6 +204,7 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{Number: servertest.PollNumber, Opens: opens, Closes: opens.AddDate(0, 0, 20)}))
 	told := new(outbox)
 	w.API.Messages = told
+	printLetters(w)
 	w.Votes("0001", ballot.Yes)
 	var days []int
 	for day := 1; day <= 20; day++ {
@@ -207,6 +236,7 @@ func TestTurnoutIsNeverEnoughWhereMostOfAllMustAgree(t *testing.T) {
 	for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009"} {
 		w.Votes(no, ballot.Yes)
 	}
+	printLetters(w)
 	w.Later(20 * time.Hour)
 	require.NoError(t, w.API.Module().Remind(t.Context()))
 	require.Equal(t, "还需要走访", told.list[0].Subject)

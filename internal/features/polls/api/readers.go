@@ -14,5 +14,5 @@ func readBy(p ballot.Poll) string {
 	if !p.Hidden {
 		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。" + p.Disclosure()
 	}
-	return "截止以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。截止以后，" + choiceReaders + "可以查，用来核对。" + p.Disclosure()
+	return "开票以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。开票以后，" + choiceReaders + "可以查，用来核对。" + p.Disclosure()
 }

@@ -17,7 +17,7 @@ import (
 // TestVotersAreToldWhoReads: the voter's page names the readers of a choice as the notice does, and says from when they read.
 func TestVotersAreToldWhoReads(t *testing.T) {
 	t.Parallel()
-	for hidden, from := range map[bool]string{true: "。截止以后，", false: "表决期间和截止以后，"} {
+	for hidden, from := range map[bool]string{true: "。开票以后，", false: "表决期间和截止以后，"} {
 		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = hidden })
 		w.Votes("0003", ballot.No)
 		told := open(w.Client(), codeOf(w, "0003")).Poll.ReadBy

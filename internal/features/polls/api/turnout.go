@@ -17,14 +17,19 @@ import (
 // lastMornings is on how many last days of a vote the organiser hears of a short turnout.
 const lastMornings = 3
 
-// sendReminders tells the organisers of running votes about turnout, and updates the tasks of second entries. It is idempotent.
+// sendReminders tells the organisers of running votes about letters and turnout, and updates the tasks of second entries. It is
+// idempotent.
 func (h *Handlers) sendReminders(ctx context.Context) error {
 	numbers, err := h.Store.OpenPolls(ctx)
 	if err != nil {
 		return err
 	}
+	announced, err := h.Store.AnnouncedPolls(ctx)
+	if err != nil {
+		return err
+	}
 	var failures []error
-	for _, number := range numbers {
+	for _, number := range append(numbers, announced...) {
 		if err := h.remindOf(ctx, number); err != nil {
 			failures = append(failures, fmt.Errorf("reminders of the poll %s: %w", number, err))
 		}
@@ -34,21 +39,48 @@ func (h *Handlers) sendReminders(ctx context.Context) error {
 
 func (h *Handlers) remindOf(ctx context.Context, number string) error {
 	p, err := h.Store.Poll(ctx, number)
-	if err != nil || !p.TakesSheets() {
+	if err != nil || !running(p) {
 		return err
 	}
 	kase, err := h.Reader.Case(ctx, everyCase(), number)
 	if err != nil {
 		return err
 	}
-	if err := h.tellTurnout(ctx, kase, p); err != nil {
+	runs, err := h.Store.LetterRuns(ctx, number, 1)
+	if err != nil {
+		return err
+	}
+	unprinted := len(runs) == 0
+	if unprinted && printable(p) {
+		if err := h.tellLetters(ctx, kase, p); err != nil {
+			return err
+		}
+	}
+	if err := h.tellTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
 	return h.updateSecondEntry(ctx, kase, p, false)
 }
 
+// tellLetters asks the organiser to print the letters: when the notice is out, shortly before the vote opens, and when it has.
+func (h *Handlers) tellLetters(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	first := calendar.DateOf(*p.Opens)
+	occasion := "announced"
+	switch left := calendar.DateOf(h.Clock.Now()).DaysUntil(first); {
+	case left <= 0:
+		occasion = "open"
+	case left <= lastMornings:
+		occasion = "soon"
+	}
+	message := h.news(kase, "letters."+occasion, organiserOf(kase))
+	message.Subject = "请打印投票口令信"
+	message.Remark = "表决从" + first.Long() + "起，投票口令信还没有打印。请打印并送到每户，没有信不能在网上表决。"
+	message.Page = "/polls/" + p.Number
+	return h.Messages.Tell(ctx, []notify.Message{message})
+}
+
 // tellTurnout tells the organiser once that turnout is enough. Until then it says what is missing: at half time and on the last days.
-func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.Poll) error {
+func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.Poll, unprinted bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
 		return nil
@@ -77,6 +109,9 @@ func (h *Handlers) tellTurnout(ctx context.Context, kase record.Case, p ballot.P
 	if !enough {
 		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
 		message.Page += "?tab=visits"
+		if unprinted {
+			message.Remark += "投票口令信还没有打印，居民不能在网上表决。"
+		}
 		if p.Extension > 0 && p.Extended == 0 {
 			message.Remark += "是否延长，按截止时已经录完的票判断。"
 		}

@@ -247,8 +247,8 @@ func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. Their days count from the last
-// day of voting, or from yesterday after an outage. The database's clock decides: the engine retries a call that comes too early.
+// EndVoting ends the receipt of ballots, and reports whether paper ballots can still be entered. Their days count from now, like
+// those of the task 计票, so both end together. The database's clock decides: the engine retries a call that comes too early.
 func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
 	p, err := c.Store.Poll(ctx, e.Number)
 	if err != nil {
@@ -258,11 +258,11 @@ func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, er
 	if err != nil {
 		return false, err
 	}
-	from := calendar.DateOf(c.Now()).Start()
+	from := c.Now()
 	if p.Closes != nil && p.Closes.After(from) {
 		from = *p.Closes
 	}
-	until, err := procedure.Extended(cal, from, e.Days)
+	until, err := cal.Deadline(from, calendar.Within(calendar.Period{N: e.Days, Unit: calendar.Day}), nil)
 	if err != nil {
 		return false, err
 	}

@@ -111,5 +111,5 @@ func SheetsWaiting(n int64) error {
 	if n == 0 {
 		return nil
 	}
-	return refuse(procedure.Conflict, CodeWaiting, "还有 %d 张表决票只录了一遍，或者两遍不一致。请录完，不能计入的写明原因", n)
+	return refuse(procedure.Conflict, CodeWaiting, "还有 %d 张表决票只录了一遍，或者两遍不一致。请另一个人录第二遍；不能计入或者见证人不能确认的，登记为不计入", n)
 }

@@ -330,6 +330,8 @@ func (r pollRow) takesSheets() bool {
 // begun can be completed until the count.
 func (r pollRow) withinEntry(at time.Time, begun bool) error {
 	switch {
+	case r.ledgerClosed():
+		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，请监票人写进监票意见，或者在询异期内登记为对结果的异议")
 	case !r.Entering || !r.takesSheets():
 		return r.within(at)
 	case r.Held:

@@ -56,6 +56,16 @@ func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
 	return numbers, nil
 }
 
+// AnnouncedPolls returns the numbers of the polls whose notice names their days, and which have not opened.
+func (r *Reader) AnnouncedPolls(ctx context.Context) (numbers []string, err error) {
+	err = r.db.Read(ctx).Model(&pollRow{}).Where("state = ? AND opens <> ?", string(ballot.Preparing), db.Never).
+		Order("number").Pluck("number", &numbers).Error
+	if err != nil {
+		return nil, fmt.Errorf("read announced polls: %w", err)
+	}
+	return numbers, nil
+}
+
 // CountBallots computes the totals from the ballots, not from the running sums.
 func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals, error) {
 	p, err := r.Poll(ctx, number)

@@ -1,5 +1,5 @@
-import { Button, Input } from "antd";
-import { useState } from "react";
+import { Input } from "antd";
+import { useEffect, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Board } from "../../api/types";
 import { Field } from "../../components/Field";
@@ -8,12 +8,19 @@ import { chooseDays, usePollWrite } from "./api";
 
 type Days = NonNullable<Board["days"]>;
 
-/** Shows the voting days that the notice is going to name, and lets the organiser choose others. */
+/** Shows the voting days that the notice is going to name, and lets the organiser choose others. Each change is saved. */
 export function VotingDays({ number, days }: { number: string; days: Days }) {
   const [first, setFirst] = useState(days.first);
   const [last, setLast] = useState(days.last);
-  const save = usePollWrite(number, () => chooseDays(number, { first, last }));
-  const unsaved = first !== days.first || last !== days.last;
+  const save = usePollWrite(number, (chosen: Pick<Days, "first" | "last">) => chooseDays(number, chosen));
+  const sent = save.variables ?? days;
+  const unsent = Boolean(first && last) && (first !== sent.first || last !== sent.last);
+  const { mutate, isPending } = save;
+  useEffect(() => {
+    if (unsent && !isPending) {
+      mutate({ first, last });
+    }
+  }, [unsent, isPending, mutate, first, last]);
   return (
     <details>
       <summary>
@@ -29,17 +36,7 @@ export function VotingDays({ number, days }: { number: string; days: Days }) {
         <Field label="最后一天">
           {(id) => <Input id={id} type="date" min={first} value={last} onChange={(e) => setLast(e.target.value)} />}
         </Field>
-        {save.error && <p role="alert">{errorMessage(save.error)}</p>}
-        <div className="row">
-          <Button
-            loading={save.isPending}
-            disabled={!unsaved || !first || !last}
-            onClick={() => save.mutate(undefined)}
-          >
-            用这两个日期
-          </Button>
-          {unsaved && <span role="status">点了才写进公告。</span>}
-        </div>
+        {save.error && <p role="alert">{errorMessage(save.error)}公告仍用上面的日期。</p>}
       </div>
     </details>
   );

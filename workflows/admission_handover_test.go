@@ -203,6 +203,7 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 	c.at("2026-11-25 23:59", func() {
 		c.SetContinueAsNewSuggested(true)
 		c.failed = 7 // nothing can be written for some seconds after the period has ended
+		c.blind = 12 // and the due day of the next task takes still longer
 		missing := procedure.Command{ID: "missing", Action: procedure.ActAnswer, Task: c.task("handover", "0102").Task,
 			Actor: director("0102"), Answer: procedure.Missing}
 		c.RegisterDelayedCallback(func() { c.send(missing, c.must) }, 65*time.Second)

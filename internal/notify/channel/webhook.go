@@ -144,7 +144,7 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 		payload = body
 	default:
 		payload = plainBody{
-			ID: p.ID, Kind: p.Kind, Case: p.Case, Subject: p.Subject, Text: p.Text, Link: p.Link, User: p.Person.User, At: p.At.Format(time.RFC3339),
+			ID: p.ID, Kind: webhookKind(p.Kind), Case: p.Case, Subject: p.Subject, Text: p.Text, Link: p.Link, User: p.Person.User, At: p.At.Format(time.RFC3339),
 		}
 	}
 	body, err := json.Marshal(payload)
@@ -164,6 +164,14 @@ func (w *Webhook) request(ctx context.Context, u *url.URL, p notify.Parcel) (*ht
 		r.Header.Set(headerSignature, "sha256="+hex.EncodeToString(sum(secret, stamp+"."+string(body))))
 	}
 	return r, nil
+}
+
+// webhookKind returns the kind as receivers know it: to them the daily digest is "digest".
+func webhookKind(k notify.Kind) notify.Kind {
+	if k == notify.Daily {
+		return notify.Digest
+	}
+	return k
 }
 
 // plainBody is our own form.

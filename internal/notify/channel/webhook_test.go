@@ -127,6 +127,15 @@ func TestWebhookForms(t *testing.T) {
 	}
 }
 
+func TestWebhookCallsTheDailyDigestDigest(t *testing.T) {
+	t.Parallel()
+	address, got := robot(t, 200, "")
+	daily := parcel(address, notify.Plain)
+	daily.Kind = notify.Daily
+	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{daily})[0])
+	require.Contains(t, got()[0].body, `"kind":"digest"`)
+}
+
 // TestWebhookAnswers: what a robot answers decides whether it is asked again. No reason shows the address, whose query is a secret.
 func TestWebhookAnswers(t *testing.T) {
 	t.Parallel()

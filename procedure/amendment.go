@@ -7,6 +7,8 @@ import "slices"
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open.
 	During []string
+	// BeforeExecution names stages that count like those of During, but only until the case is Executing.
+	BeforeExecution []string
 	// Unless names stages and waits of which none may be open.
 	Unless []string
 	// Closed is the refusal at any other time. It names what to do instead.
@@ -48,10 +50,11 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// Possible reports whether the amendment can be made while these stages and waits are open.
-func (a Amendment) Possible(open []string) bool {
+// Possible reports whether the amendment can be made in a state while these stages and waits are open.
+func (a Amendment) Possible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
-	return slices.ContainsFunc(a.During, isOpen) && !slices.ContainsFunc(a.Unless, isOpen)
+	during := slices.ContainsFunc(a.During, isOpen) || state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen)
+	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
 func (a Amendment) closed() *Error {
@@ -80,7 +83,7 @@ func (d Snapshot) mayAmend(c Command) *Error {
 		return NotDecider(s, seat)
 	case slices.Contains(d.Open, s.Name):
 		return Errorf(Conflict, "amend.open", "「%s」已经提出，请在它的待办里办理。", s.Title)
-	case !s.Amends.Possible(d.Open):
+	case !s.Amends.Possible(d.State, d.Open):
 		return s.Amends.closed()
 	}
 	return nil
@@ -118,7 +121,7 @@ func (d Snapshot) onAmendment(c Command) *Error {
 	if c.Action == ActAddAfter {
 		return NoSignerAfter(t.Stage)
 	}
-	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.Possible(d.Open) {
+	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.Possible(d.State, d.Open) {
 		return t.Stage.Amends.closed()
 	}
 	return nil

@@ -162,10 +162,10 @@ func (d Snapshot) mayMove(t TaskSnapshot, c Command) *Error {
 		return t.goesBack()
 	case ActEscalate:
 		switch {
-		case t.Alone && c.Target == nil: // a superior who was appointed after the stage opened comes with the command
+		case t.Alone && c.Target == nil: // the server names one in every command that it sends
 			return Errorf(Conflict, "escalate.none", "这个环节没有可以上报的上级。")
 		case !t.Told.IsZero() && calendar.DateOf(t.Told) == calendar.DateOf(d.Now):
-			return Errorf(Conflict, "escalate.told", "今天已上报%s。", t.ToldTo)
+			return Errorf(Conflict, "escalate.told", "今天已经上报过，请明天再报。")
 		}
 		return nil
 	}

@@ -136,7 +136,10 @@ func (p Procedure) Offered(district string) bool {
 }
 
 // AwaitedParty is the party that acts during a wait, and what it does: 供应商 提交响应文件.
-type AwaitedParty struct{ Who, Does string }
+type AwaitedParty struct {
+	Who  string `json:"who"`
+	Does string `json:"does"`
+}
 
 // Bears identifies an answer to a stage: see Procedure.Bears.
 type Bears struct {
@@ -216,6 +219,8 @@ type Seat struct {
 	User string `json:"user,omitempty"`
 	// Everyone: each person in the post has a task. Otherwise one of them answers for the unit.
 	Everyone bool `json:"everyone,omitempty"`
+	// EveryUnit: AtDistrict means every unit of the role's level. One that has never had the post gets a vacant task.
+	EveryUnit bool `json:"every_unit,omitempty"`
 }
 
 // Span is a period whose number is a figure of the pinned rule pack.
@@ -255,8 +260,8 @@ type Stage struct {
 	Undated string `json:"undated,omitempty"`
 	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
 	Lengthy bool `json:"-"`
-	// ExpectedBy names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
-	ExpectedBy string `json:"-"`
+	// NoLaterThan names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
+	NoLaterThan string `json:"-"`
 	// Optional: it is done only when something happens, and nobody waits for it.
 	Optional bool `json:"optional,omitempty"`
 	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage outside of a Chain.
@@ -294,6 +299,8 @@ type Stage struct {
 	Confirms []string `json:"-"`
 	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
 	OptionalDuring string `json:"-"`
+	// NoReminders: the due day only says until when the holder may act. It brings no reminder and no card.
+	NoReminders bool `json:"-"`
 	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
 	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.

@@ -100,15 +100,6 @@ func (r Role) Level() Level {
 	return Department
 }
 
-// InEveryUnit reports whether every street, or every community, should have the post. A unit that lacks it has a vacancy.
-func (r Role) InEveryUnit() bool {
-	switch r {
-	case StreetOffice, StreetHead, StreetParty, CommunityDirector, PartySecretary:
-		return true
-	}
-	return false
-}
-
 // OfDistrict reports whether a role belongs to a district's departments, not to a street, a community or any unit.
 func (r Role) OfDistrict() bool {
 	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()

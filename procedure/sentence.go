@@ -315,7 +315,8 @@ func (w words) wait(x Waiting, now time.Time) words {
 	return w
 }
 
-// WaitSubject returns what a wait is for without a leading 「等待」, so that it can follow 「等」 or 「等待」.
+// WaitSubject returns what a wait is for without a leading 「等待」, so that it can follow 「等」 or 「等待」. It reads the
+// text because recorded waits have such texts, and a record is never rewritten.
 func WaitSubject(what string) string {
 	for _, verb := range []string{"等待", "等候"} {
 		if rest, found := strings.CutPrefix(what, verb); found && rest != "" && !strings.HasPrefix(rest, "期") { // 等待期 is a noun

@@ -58,11 +58,10 @@ type TaskSnapshot struct {
 	Name    string // of who answered
 	Shut    string // why it was closed without an answer, or will be
 
-	Back     []string // the stages to which the matter can be sent back from here
-	Corrects bool     // the application itself can come corrected with the answer
-	Alone    bool     // nobody stands above its holder to whom it could be reported
-	Told     time.Time
-	ToldTo   string // to whom an operator reported it, and when last
+	Back     []string  // the stages to which the matter can be sent back from here
+	Corrects bool      // the application itself can come corrected with the answer
+	Alone    bool      // nobody stands above its holder to whom it could be reported
+	Told     time.Time // when an operator last reported it
 	Urged    time.Time
 	Nudges   int // when it was urged last, and how often on that day
 

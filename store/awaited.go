@@ -21,16 +21,16 @@ import (
 // AwaitedBy returns every item whose last day is on or before a day, the earliest first. The task of a holder who has let
 // several rounds lapse is an item for that reason, and a second one from its last day.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
-	items, err := r.ExpectedBy(ctx, day.End())
+	items, err := r.PastExpectedAt(ctx, day.End())
 	if err != nil {
 		return nil, err
 	}
-	due, err := r.DueBy(ctx, day.End())
+	due, err := r.OverdueAt(ctx, day.End())
 	return sortItems(append(items, due...)), err
 }
 
-// DueBy implements ops.AwaitedItems. The card is named so that the index of open tasks is a range for each.
-func (r *Reader) DueBy(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+// OverdueAt implements ops.AwaitedItems. The card is named so that the index of open tasks is a range for each.
+func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	tasks, err := gatherRows(ctx, r, "due tasks", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
 	if err != nil || len(tasks) == 0 {
@@ -40,14 +40,15 @@ func (r *Reader) DueBy(ctx context.Context, by time.Time) ([]awaited.Item, error
 	if err != nil {
 		return nil, err
 	}
-	if err := list.addTasks(ctx, tasks); err != nil {
+	if err := list.addDeadlines(ctx, tasks); err != nil {
 		return nil, err
 	}
 	return list.finish(ctx)
 }
 
-// ExpectedBy implements ops.AwaitedItems.
-func (r *Reader) ExpectedBy(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+// PastExpectedAt implements ops.AwaitedItems.
+func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
+	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
 	tasks, err := gatherRows(ctx, r, "tasks without a deadline", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = ? OR body LIKE '%"lapsed":%')`,
 		db.Micros(by), db.Never)
@@ -58,8 +59,7 @@ func (r *Reader) ExpectedBy(ctx context.Context, by time.Time) ([]awaited.Item, 
 	if err != nil {
 		return nil, err
 	}
-	list.expected = true
-	if err := errors.Join(list.addTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx)); err != nil {
+	if err := errors.Join(list.addExpectedTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx)); err != nil {
 		return nil, err
 	}
 	return list.finish(ctx)
@@ -104,10 +104,9 @@ func scanOfCase[V any](rows *sql.Rows) (v ofCase[V], err error) {
 // itemList collects the items that are late at a moment.
 type itemList struct {
 	*expectations
-	by       time.Time
-	expected bool // it collects items with an expected day, and not deadlines
-	posts    awaited.Posts
-	items    []awaited.Item
+	by    time.Time
+	posts awaited.Posts
+	items []awaited.Item
 }
 
 func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, error) {
@@ -129,38 +128,66 @@ func (l *itemList) addFollowed(item awaited.Item, c record.Case, duty procedure.
 	l.add(item, item.Holder, procedure.Seat{}, c.Unit)
 }
 
-func (l *itemList) addTasks(ctx context.Context, filed []filedTask) error {
+// stagedTask is a task with the declaration of its stage.
+type stagedTask struct {
+	filedTask
+	stage procedure.Stage
+}
+
+// requiredTasks returns those of some tasks for which their cases wait.
+func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stagedTask, error) {
 	tasks := make([]record.Task, len(filed))
 	for i, t := range filed {
 		tasks[i] = t.Task
 	}
 	if err := l.readCasesOf(ctx, tasks); err != nil {
-		return err
+		return nil, err
 	}
+	var required []stagedTask
 	for _, t := range filed {
 		p, err := l.procedureOf(ctx, t.Kind, t.Version)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		// The post that follows a service account up has a task of its own.
-		if t.Holder.Role == procedure.Service || l.open[t.Case].Optional(p, t.Task) {
-			continue
+		if t.Holder.Role != procedure.Service && !l.open[t.Case].Optional(p, t.Task) {
+			stage, _ := p.Stage(t.Stage)
+			required = append(required, stagedTask{t, stage})
 		}
-		stage, _ := p.Stage(t.Stage)
-		var item awaited.Item
+	}
+	return required, nil
+}
+
+func (l *itemList) addTask(item awaited.Item, t stagedTask) {
+	item.EndsBySilence = t.stage.Silence == procedure.Noted
+	l.add(item, t.Post(), t.stage.EscalateTo, t.filer)
+}
+
+func (l *itemList) addDeadlines(ctx context.Context, filed []filedTask) error {
+	tasks, err := l.requiredTasks(ctx, filed)
+	for _, t := range tasks {
+		l.addTask(awaited.DeadlineItem(t.Task), t)
+	}
+	return err
+}
+
+// addExpectedTasks adds the tasks that have no deadline, and those whose earlier rounds have lapsed.
+func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) error {
+	tasks, err := l.requiredTasks(ctx, filed)
+	if err != nil {
+		return err
+	}
+	for _, t := range tasks {
 		switch {
-		case !l.expected:
-			item = awaited.DeadlineItem(t.Task)
 		case t.Due == nil:
-			if item, err = l.undatedItem(ctx, t.Task, stage); err != nil {
+			item, err := l.undatedItem(ctx, t.Task, t.stage)
+			if err != nil {
 				return err
 			}
+			l.addTask(item, t)
 		case t.Lapsed >= awaited.MinLapses:
-			item = awaited.LapsesItem(t.Task)
-		default:
-			continue
+			l.addTask(awaited.LapsesItem(t.Task), t)
 		}
-		l.add(item, t.Post(), stage.EscalateTo, t.filer)
 	}
 	return nil
 }

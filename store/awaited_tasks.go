@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Expect sets Optional and Expected on the unfinished tasks of a list.
-func (r *Reader) Expect(ctx context.Context, tasks []record.Task) error {
+// FillExpected sets Optional and Expected on the unfinished tasks of a list.
+func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	e := r.newExpectations()
 	if err := e.readCasesOf(ctx, tasks); err != nil {
 		return err
@@ -148,11 +148,11 @@ func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) err
 			return err
 		}
 		stage, _ := p.Stage(t.Stage)
-		if stage.MayBeOptional() || stage.ExpectedBy != "" {
+		if stage.MayBeOptional() || stage.NoLaterThan != "" {
 			numbers = append(numbers, t.Case)
 		}
-		if stage.ExpectedBy != "" && !slices.Contains(stages, stage.ExpectedBy) {
-			stages = append(stages, stage.ExpectedBy)
+		if stage.NoLaterThan != "" && !slices.Contains(stages, stage.NoLaterThan) {
+			stages = append(stages, stage.NoLaterThan)
 		}
 	}
 	return e.readCases(ctx, numbers, stages)

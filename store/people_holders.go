@@ -13,7 +13,8 @@ import (
 
 // Holders finds the units that hold a seat of a case, in order of their codes. Nobody need hold the post on the day:
 // a seat without a person is an incident for the case, never a reason to pass the unit over. In a district the units
-// in use that have such a post, or should have it, are meant; everywhere else the units are given, and are returned even without one.
+// in use that have such a post are meant, unless the seat says EveryUnit; everywhere else the units are given, and are returned even
+// without one.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if q.Seat.Role == procedure.Service {
 		return r.serviceHolders(ctx, q)
@@ -113,8 +114,7 @@ func (r *Reader) streets(ctx context.Context, communities []string) ([]unitRow, 
 	return rows, nil
 }
 
-// unitsWithPost finds the units of a case's district that have a post. For a post that every unit of its level should have, it finds
-// all of those too.
+// unitsWithPost finds the units of a case's district that have a post. With Seat.EveryUnit it also finds the other units of that level.
 func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]unitRow, error) {
 	district, err := r.Unit(ctx, q.District)
 	if err == nil && district.Joined {
@@ -126,7 +126,7 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 	tx := r.db.Read(ctx)
 	posts := fresh(tx).Table("posts").Select("unit").Where("role = ?", string(q.Seat.Role))
 	asked := fresh(tx).Where("code IN (?)", posts)
-	if q.Seat.Role.InEveryUnit() {
+	if q.Seat.EveryUnit {
 		asked = asked.Or("level = ?", string(q.Seat.Role.Level()))
 	}
 	var rows []unitRow

@@ -26,7 +26,7 @@ func openAwaited(t *testing.T, b storetest.Bundle) *store.Reader {
 	require.NoError(t, b.SavePost(t.Context(), record.Post{ID: "1", User: "li", Unit: "XW-01", Role: procedure.StreetOffice, From: "2026-01-01"}))
 	require.NoError(t, b.SavePost(t.Context(), record.Post{ID: "2", User: "zhao", Unit: "XW-BG", Role: procedure.Operator, From: "2026-01-01"}))
 	p := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{
-		{Name: "review"}, {Name: "plain"}, {Name: "handover", ExpectedBy: "review"}, {Name: "change", OptionalDuring: "offers"},
+		{Name: "review"}, {Name: "plain"}, {Name: "handover", NoLaterThan: "review"}, {Name: "change", OptionalDuring: "offers"},
 	}}
 	s, err := store.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{p}})
 	require.NoError(t, err)
@@ -75,7 +75,7 @@ func testAwaitedUndated(t *testing.T, b storetest.Bundle) {
 
 	tasks, err := r.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)
-	require.NoError(t, r.Expect(t.Context(), tasks))
+	require.NoError(t, r.FillExpected(t.Context(), tasks))
 	require.Equal(t, []string{"", "2026-09-04", "2026-09-15", ""}, []string{tasks[0].Expected, tasks[1].Expected, tasks[2].Expected, tasks[3].Expected})
 
 	detectors := []ops.Detector{ops.OverdueDetector{Items: r, Stages: stage}, ops.SilentDetector{Items: r}}
@@ -104,7 +104,7 @@ func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 		tasks, err := r.CaseTasks(t.Context(), s.Number)
 		require.NoError(t, err)
-		require.NoError(t, r.Expect(t.Context(), tasks))
+		require.NoError(t, r.FillExpected(t.Context(), tasks))
 		page, err := r.Cases(t.Context(), storetest.Everything, record.CaseFilter{})
 		require.NoError(t, err)
 		return tasks[0].Optional, page.Items[0].NextWho, len(awaitedBy(t, r, september(30)))

@@ -60,10 +60,11 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"0101"}, units(procedure.AtCommunities, "0101"))
 	require.Equal(t, []string{"XW-CZ"}, units(procedure.AtInitiator))
 	require.Equal(t, []string{"0201"}, units(procedure.AtTarget))
-	inDistrict := func(role procedure.Role) []string { return holderUnits(t, b, "XW", role, procedure.AtDistrict) }
-	require.Equal(t, []string{"XW-01", "XW-02"}, inDistrict(procedure.StreetHead), "also a street that has never had the post")
-	require.Equal(t, []string{"0101", "0102", "0201"}, inDistrict(procedure.CommunityDirector))
-	require.Empty(t, inDistrict(procedure.OwnersCommittee), "a community need not have one")
+	require.Empty(t, holderUnits(t, b, "XW", procedure.StreetHead, procedure.AtDistrict), "no street has ever had the post")
+	everyStreet := procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtDistrict, EveryUnit: true}
+	heads, err := b.Holders(ctx, record.HolderQuery{District: "XW", Seat: everyStreet, Day: q.Day})
+	require.NoError(t, err)
+	require.Len(t, heads, 2)
 	q.Communities = []string{"9999"}
 	q.Seat.Where = procedure.AtStreets
 	_, err = b.Holders(ctx, q)

@@ -99,7 +99,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 // runAmendment asks the decider, and has the consequences follow.
 func (c Case) runAmendment(stage procedure.Stage) {
 	defer c.rest(c.lane)
-	answer := c.Decide(stage, Until(func() bool { return c.othersRest() && !stage.Amends.Possible(c.openNames()) }))
+	answer := c.Decide(stage, Until(func() bool { return c.othersRest() && !stage.Amends.Possible(c.state, c.openNames()) }))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
 		c.made[stage.Name]++

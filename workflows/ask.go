@@ -333,6 +333,9 @@ func (r *round) late(now time.Time) bool {
 
 // alarm records one reminder or escalation for every task that still needs an answer.
 func (c Case) alarm(r *round, a procedure.Alarm) {
+	if r.stage.NoReminders && c.since("no reminders of an optional stage") {
+		return
+	}
 	for _, t := range r.tasks {
 		if !t.live() {
 			continue

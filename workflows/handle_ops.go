@@ -15,9 +15,13 @@ import (
 func (c Case) operate(t *task, cmd procedure.Command) error {
 	switch cmd.Action {
 	case procedure.ActEscalate:
-		t.round.superior = cmp.Or(t.round.superior, cmd.Target)
+		to := cmd.Target
+		if to == nil || !c.since("a report goes to the superior that its command names") {
+			t.round.superior = cmp.Or(t.round.superior, cmd.Target)
+			to = c.superiorOf(t)
+		}
 		t.told = append(t.told, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: c.superiorOf(t)})
+		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: to})
 	case procedure.ActExtend:
 		return c.extend(t, cmd)
 	case procedure.ActSendBack:

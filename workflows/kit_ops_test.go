@@ -27,6 +27,27 @@ func TestEscalate_TellsTheSuperiorAtOnce(t *testing.T) {
 	require.Equal(t, operator, c.of(procedure.TaskReminded)[0].Actor)
 }
 
+// Each report goes to the superior that its command names, whether or not the stage has one.
+func TestEscalate_GoesToTheSuperiorOfItsCommand(t *testing.T) {
+	for name, declared := range map[string]procedure.Seat{"without": {}, "with": superiorSeat} {
+		t.Run(name, func(t *testing.T) {
+			c := trialHarness(t)
+			first := &procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
+			second := &procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
+			c.on("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: operator, Target: first}, "")
+			c.on("2026-09-08 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: operator, Target: second}, "")
+			c.say("2026-09-08 11:00", "a", office, procedure.Agree, "")
+			stage := stageA
+			stage.EscalateTo = declared
+			c.trial(deciding(stage))
+
+			told := all[procedure.Reminded](c, procedure.TaskReminded)
+			require.Len(t, told, 2)
+			require.Equal(t, []*procedure.Holder{first, second}, []*procedure.Holder{told[0].To, told[1].To})
+		})
+	}
+}
+
 // 延期: the days are added to the period, the ladder follows the new day, and it is done once.
 func TestExtend_AddsDaysToTheClock(t *testing.T) {
 	c := trialHarness(t)

@@ -58,7 +58,9 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 			s := script{start: "2026-08-03 09:00", filing: purchaseFiling(b.form), state: procedure.Completed, street: "XW-01"}
 			s.scenes = slices.Concat(b.reviewed(), b.offered(3), []scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), b.served())
 			late := says("2027-12-13 15:00", duty.stage.Name, duty.stage.Options[0].Answer, street("XW-01"))
-			c := perform(t, withScenes(withoutScene(t, s, duty.onTime), late))
+			performed := opensTermination("2027-12-13 14:00")
+			performed.refused = "amend.closed"
+			c := perform(t, withScenes(withoutScene(t, s, duty.onTime), performed, late))
 			require.Equal(t, []string{"2027-06-01 00:00", "2027-12-01 00:00"}, c.enteredAt(purchase.Opinion.Name))
 			require.Equal(t, []string{"2027-06-11 10:00", "2027-12-03 10:00"}, c.enteredAt(purchase.Payment.Name))
 			require.Equal(t, []string{"2027-12-13 15:00"}, c.enteredAt(purchase.Archive.Name))
@@ -71,8 +73,10 @@ func TestSilent_ATerminatedContractIsSettledBeforeItIsFiled(t *testing.T) {
 	t.Parallel()
 	again := opensTermination("2027-08-09 12:00")
 	again.refused = "amend.closed"
+	settled := opensTermination("2027-08-16 14:00")
+	settled.refused = "amend.closed"
 	filed := says("2027-08-16 15:00", purchase.Copy.Name, procedure.Submit, street("XW-01"))
-	c := perform(t, withScenes(withoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, filed))
+	c := perform(t, withScenes(withoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
 	require.Equal(t, []string{"2027-08-09 11:00"}, c.enteredAt(purchase.FinalAccount.Name))
 }
 

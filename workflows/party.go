@@ -91,7 +91,7 @@ func (c Case) findPartyCandidates(matter *party.Facts) {
 func (c Case) vet(departments []string) (fit, replaced bool) {
 	fit = true
 	c.Each(departments, func(k Case, unit string) {
-		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }))
+		answer := k.Decide(party.Vetting, For(unit), Until(func() bool { return replaced }), closedAs("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}
@@ -102,7 +102,6 @@ func (c Case) vet(departments []string) (fit, replaced bool) {
 		k.Decide(party.Recommend)
 		replaced = true
 		for _, t := range c.on(c.lane) {
-			t.round.overtaken = "人选已经更换，按新名单重新联审"
 			c.move(t.round.lane) // the secretary's answer returns when these tasks are closed
 		}
 	})

@@ -56,7 +56,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if matter.Lots > 0 {
 		return c.divide()
 	}
-	return c.archive()
+	return c.finish()
 }
 
 type purchaseCase struct {
@@ -70,7 +70,6 @@ type progress struct {
 	public  calendar.Date   // on which the intention was published
 	signing bool            // the result is known: a 质疑 can hold it from here on
 	serving bool            // the service has begun: whoever was wronged is paid, and nothing is undone
-	woundUp bool            // a termination has been published and settled, or is being
 	heard   map[string]bool // remedies whose result has been followed
 	// depositHeld: the supplier of a cancelled contract still has its deposit to get back.
 	depositHeld bool
@@ -223,14 +222,7 @@ func (c Case) receive(change procedure.Stage, closing func() (calendar.Date, tim
 			shut = !moved()
 		}
 	}, func(k Case) {
-		for change.Name != "" {
-			how := []Option{Until(func() bool { return shut })}
-			if !k.since("a change of the documents has no deadline") {
-				how = append(how, DueOn(day()))
-			}
-			if k.Decide(change, how...) != procedure.Publish {
-				return
-			}
+		for change.Name != "" && k.Decide(change, DueOn(day()), Until(func() bool { return shut })) == procedure.Publish {
 			changed(k)
 		}
 	})

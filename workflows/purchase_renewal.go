@@ -70,6 +70,6 @@ func (c purchaseCase) renew() (procedure.Outcome, error) {
 	}
 	c.Forbid()
 	c.signing = true
-	c.awaitService() // no remedy cancels a renewal
-	return c.archive()
+	c.performContract() // no remedy cancels a renewal
+	return c.finish()
 }

@@ -7,10 +7,10 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// awaitService has a signed contract published and filed, and waits for the first day of service. It reports false when an upheld remedy
-// cancels the contract before that day. The service runs on the lane that has waited for that day, so that neither these duties nor the
-// return of deposits hold it up: only the archive waits for them.
-func (c purchaseCase) awaitService() bool {
+// performContract has a signed contract published and filed, and runs its service from the first day. It reports false when an upheld
+// remedy cancels the contract before that day. Neither these duties nor the return of deposits hold up the service: only the archive
+// waits for them.
+func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	if purchase.Lawful(c.matter.Channel) {
 		duties = append(duties, purchase.Copy)
@@ -53,12 +53,11 @@ func (c purchaseCase) runService() {
 	c.Decide(purchase.Performance)
 }
 
-// archive has a purchase archived, and closes its case.
-func (c purchaseCase) archive() (procedure.Outcome, error) {
+// finish runs the service if that has not begun, has the purchase archived, and closes its case.
+func (c purchaseCase) finish() (procedure.Outcome, error) {
 	if !c.serving { // in histories whose service waited for the duties of the signing
 		c.runService()
 	}
-	c.windUp() // the contract can be terminated as long as a duty of the signing is open
 	c.Decide(purchase.Archive)
 	if c.terminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
@@ -102,12 +101,11 @@ func (c purchaseCase) perform(s procedure.Stage, opts ...Option) procedure.Answe
 }
 
 // windUp has a termination published and reported, and its money settled, within periods that count from its day. It does nothing
-// if there is none, or if that has been done.
+// if there is none.
 func (c purchaseCase) windUp() {
-	if !c.terminated() || c.woundUp {
+	if !c.terminated() {
 		return
 	}
-	c.woundUp = true
 	c.Phase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(k Case, s procedure.Stage) procedure.Answer {
 		return k.Decide(s, c.on(k).countedFrom(c.matter.TerminatedOn, s)...)

@@ -24,7 +24,7 @@ func (c purchaseCase) sign(period *clock) bool {
 		return false
 	}
 	c.abortNotice = nil // a signed contract is not ended by a notice
-	return c.awaitService()
+	return c.performContract()
 }
 
 // afterSigning makes a duty that follows the signing due by the day on the paper.

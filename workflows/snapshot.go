@@ -77,9 +77,6 @@ func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
 		u.Clock = &snapshot
 	}
 	u.Alone = r.superior == nil
-	if !u.Alone {
-		u.ToldTo = t.superior().Title()
-	}
 	if n := len(t.told); n > 0 {
 		u.Told = t.told[n-1]
 	}

@@ -20,7 +20,7 @@ func TestExpectedDay(t *testing.T) {
 	t.Parallel()
 	own := rules.District{Settings: []rules.Setting{{Pack: Pack, Key: PeriodFigure, Value: 3, Document: "本区办法", Number: "3号"}}}
 	funding := func(day int) []record.Task { return []record.Task{{Stage: "funding", Due: new(september(day).End())}} }
-	bounded := procedure.Stage{ExpectedBy: "funding"}
+	bounded := procedure.Stage{NoLaterThan: "funding"}
 	for name, c := range map[string]struct {
 		district rules.District
 		stage    procedure.Stage

@@ -38,7 +38,7 @@ func (p Planner) plan(item Item, key string) Item {
 }
 
 // TaskItem returns the item of a task that has no deadline. others are tasks of its case, oldest first, among them those of the stage's
-// ExpectedBy. However near their due day is, the holder has until the next working day.
+// NoLaterThan. However near their due day is, the holder has until the next working day.
 func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
 	key := PeriodFigure
 	if stage.Lengthy {
@@ -47,7 +47,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	item := p.plan(taskItem(t), key)
 	latest := item.Day
 	for _, other := range others {
-		if other.Stage == stage.ExpectedBy && other.Due != nil {
+		if other.Stage == stage.NoLaterThan && other.Due != nil {
 			latest = lastDay(*other.Due)
 			if other.Overdue != nil { // Due is then the holder's own
 				latest = lastDay(other.Overdue.Due)

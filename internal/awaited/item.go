@@ -56,6 +56,8 @@ type Item struct {
 	Obstacle Obstacle
 	ReadAt   *time.Time // when the holder opened the task
 
+	EndsBySilence bool // its task closes at the deadline as 逾期未反馈
+
 	Since    time.Time
 	Day      calendar.Date // the last day
 	Due      time.Time     // from when it is late
@@ -120,4 +122,4 @@ func LapsesItem(t record.Task) Item {
 }
 
 // lastDay is the last day that counts before a moment: 24:00 is 00:00 of the next.
-func lastDay(due time.Time) calendar.Date { return calendar.DateOf(due.Add(-time.Nanosecond)) }
+func lastDay(due time.Time) calendar.Date { return calendar.DateOf(procedure.LastMoment(due)) }

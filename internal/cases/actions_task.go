@@ -18,9 +18,8 @@ func (m Loaded) operate(t record.Task, action procedure.Action, next string) Act
 
 func (m Loaded) escalate(t record.Task) Action {
 	o := m.operate(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
-	stage, _ := m.proc.Stage(t.Stage)
-	inKnownUnit := stage.EscalateTo.Role != "" && stage.EscalateTo.Where != procedure.AtDistrict // it is told even while vacant
-	if h, read := m.superiors[t.ID]; read && h.Unit == "" && !inKnownUnit {
+	if h, read := m.superiors[t.ID]; read && h.Unit == "" {
+		stage, _ := m.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
 		return o.refuse(rest.Conflict("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}

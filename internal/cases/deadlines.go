@@ -94,15 +94,12 @@ type DeadlineView struct {
 // WaitView is a wait of a case with its remaining time.
 type WaitView struct {
 	record.Wait
-	Left *procedure.TimeLeft `json:"left,omitempty" doc:"while it has an end"`
+	Left  *procedure.TimeLeft     `json:"left,omitempty" doc:"while it has an end"`
+	Party *procedure.AwaitedParty `json:"party,omitempty" doc:"who acts during a wait for time, if the procedure names anybody"`
 }
 
-// wordWait returns an open wait as readers are told it: with the party that acts meanwhile, if the procedure names one.
-func wordWait(p procedure.Procedure, w record.Wait) record.Wait {
-	if w.Closed != nil {
-		return w
-	}
-	w.For = procedure.WaitSubject(w.For)
+// withParty returns a wait as a sentence or a list row names it: by the party that acts meanwhile, if the procedure has one.
+func withParty(p procedure.Procedure, w record.Wait) record.Wait {
 	if party, named := p.Awaits[w.What]; named {
 		w.Court = party.Who
 		w.For = party.Does
@@ -110,10 +107,13 @@ func wordWait(p procedure.Procedure, w record.Wait) record.Wait {
 	return w
 }
 
-func waitViews(waits []record.Wait, now time.Time) []WaitView {
+func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []WaitView {
 	views := make([]WaitView, len(waits))
 	for i, w := range waits {
 		views[i].Wait = w
+		if party, named := p.Awaits[w.What]; named {
+			views[i].Party = &party
+		}
 		if w.Closed == nil && w.Until != nil {
 			views[i].Left = procedure.DaysLeft(*w.Until, now)
 		}
@@ -217,7 +217,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		c.StateName = kind.StateName(c.State)
 		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
-			row.wait(wordWait(kind, waits[i]), s.Clock.Now())
+			row.wait(withParty(kind, waits[i]), s.Clock.Now())
 		}
 		row.Stuck = stuckTitles(c, stuck[c.Number])
 		rows = append(rows, row)

@@ -16,7 +16,7 @@ func TestWaitViews(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
 	until := now.AddDate(0, 0, 3)
-	waits := waitViews([]record.Wait{{Wait: "vote", Until: &until}, {Wait: "answer"}, {Wait: "over", Until: &until, Closed: &now}}, now)
+	waits := waitViews(procedure.Procedure{}, []record.Wait{{Wait: "vote", Until: &until}, {Wait: "answer"}, {Wait: "over", Until: &until, Closed: &now}}, now)
 	require.Equal(t, &procedure.TimeLeft{Text: "还剩 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
 	require.Nil(t, waits[1].Left)
 	require.Nil(t, waits[2].Left)

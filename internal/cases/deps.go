@@ -73,8 +73,8 @@ type Reader interface {
 	DocumentTemplates(ctx context.Context, district string) (document.Versions, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	// Expect sets Optional and Expected on the unfinished tasks of a list.
-	Expect(ctx context.Context, tasks []record.Task) error
+	// FillExpected sets Optional and Expected on the unfinished tasks of a list.
+	FillExpected(ctx context.Context, tasks []record.Task) error
 	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
 	// Filers returns who filed each of the cases.

@@ -25,7 +25,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if m.superiors, err = s.superiors(ctx, m); err != nil {
 		return nil, err
 	}
-	if err := s.Reader.Expect(ctx, m.Tasks); err != nil {
+	if err := s.Reader.FillExpected(ctx, m.Tasks); err != nil {
 		return nil, err
 	}
 	m.Case.StateName = m.proc.StateName(m.Case.State)
@@ -56,10 +56,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if err := s.countChildren(ctx, waits); err != nil {
 		return nil, err
 	}
-	for i, w := range waits {
-		waits[i] = wordWait(m.proc, w)
-	}
-	d.Waits = waitViews(waits, s.Clock.Now())
+	d.Waits = waitViews(m.proc, waits, s.Clock.Now())
 	if d.Copies, err = s.Reader.CaseCopies(ctx, number); err != nil {
 		return nil, err
 	}
@@ -262,6 +259,7 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 	}
 	for _, w := range waits {
 		if w.Closed == nil {
+			w = withParty(m.proc, w)
 			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis})
 		}
 	}

@@ -80,9 +80,6 @@ func (m Loaded) withSnapshot() Loaded {
 		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.windows.waits}.Snapshot(m.proc, m.deadlines, m.now)
 		d.Figures, d.Units = m.windows.figures, m.windows.units
 		d.Displayed = slices.ContainsFunc(m.Notices, displayed)
-		for i := range d.Tasks { // the command names a superior where the stage has none: see escalate
-			d.Tasks[i].Alone = false
-		}
 		m.snapshot = &d
 	}
 	return m

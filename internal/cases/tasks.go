@@ -24,7 +24,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Reader.Expect(ctx, page.Items); err != nil {
+	if err := s.Reader.FillExpected(ctx, page.Items); err != nil {
 		return nil, err
 	}
 	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
@@ -159,7 +159,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	one := []record.Task{t}
-	if err := s.Reader.Expect(ctx, one); err != nil {
+	if err := s.Reader.FillExpected(ctx, one); err != nil {
 		return nil, err
 	}
 	t = one[0]

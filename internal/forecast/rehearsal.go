@@ -61,7 +61,7 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
-// cast is the first unit of the district in which a post is held, or else the first in which it is vacant.
+// cast is the first unit of the district that has a post.
 func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 	p, err := r.Plan(r.request, activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true,
 		Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}})
@@ -70,11 +70,6 @@ func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 	}
 	if r.err = cmp.Or(r.err, err); err != nil {
 		return procedure.Holder{}
-	}
-	for i, h := range p.Holders {
-		if !slices.Contains(p.Unmanned, i) {
-			return h
-		}
 	}
 	return p.Holders[0]
 }

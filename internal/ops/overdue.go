@@ -20,10 +20,10 @@ type Calendars interface {
 // AwaitedItems reads what open cases wait for.
 type AwaitedItems interface {
 	Calendars
-	// DueBy returns the items whose deadline has passed at a moment.
-	DueBy(ctx context.Context, by time.Time) ([]awaited.Item, error)
-	// ExpectedBy returns the items without a deadline whose expected day has passed at a moment.
-	ExpectedBy(ctx context.Context, by time.Time) ([]awaited.Item, error)
+	// OverdueAt returns the items whose deadline has passed at a moment.
+	OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error)
+	// PastExpectedAt returns the items without a deadline whose expected day has passed at a moment.
+	PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error)
 }
 
 // Stages finds a stage of a procedure by its stable name.
@@ -45,7 +45,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	if err != nil {
 		return nil, err
 	}
-	items, err := d.Items.DueBy(ctx, now)
+	items, err := d.Items.OverdueAt(ctx, now)
 	if err != nil {
 		return nil, err
 	}

@@ -25,7 +25,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	if err != nil {
 		return nil, err
 	}
-	items, err := d.Items.ExpectedBy(ctx, now)
+	items, err := d.Items.PastExpectedAt(ctx, now)
 	if err != nil {
 		return nil, err
 	}

@@ -100,14 +100,14 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 }
 
 func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSnapshot {
-	stage, known := of.Stage(t.Stage)
+	stage, _ := of.Stage(t.Stage)
 	stage.Sign = t.Sign
 	u := procedure.TaskSnapshot{
 		Task: t.ID, Lane: t.Lane, Parent: t.Parent, Added: t.Added, Stage: stage, Options: t.Options, Round: round, Holder: t.Holder, Owner: t.Owner,
 		Live: t.Unfinished(), Blocked: t.State == TaskBlocked, Done: t.State == TaskDone, Answer: t.Answer, Label: t.Label,
 		User: t.ActorUser, For: t.ActorFor, Name: t.ActorName, Shut: t.WhyClosed,
-		Corrects: stage.Corrects && t.Added == "" && t.Owner == nil, Alone: known && stage.EscalateTo.Role == "",
-		ToldTo: cmp.Or(t.Escalated, "上级"), Nudges: t.UrgedToday, Unmanned: t.Unmanned,
+		Corrects: stage.Corrects && t.Added == "" && t.Owner == nil,
+		Nudges:   t.UrgedToday, Unmanned: t.Unmanned,
 	}
 	if t.ToldAt != nil {
 		u.Told = *t.ToldAt

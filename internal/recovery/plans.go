@@ -117,7 +117,10 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 		candidates := [][]procedure.Holder{a.addressed(r), today.Holders, nil}
 		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
 	}
-	if p.Superior = cmp.Or(a.superior(tasks), today.Superior); r.EscalateTo.Role != "" && a.pick(key+" superior", 2, true) == 1 {
+	if r.EscalateTo.Role != "" { // an operator's report may have passed over the planned superior, so the clock's counts first
+		p.Superior = cmp.Or(a.superior(tasks, false), a.superior(tasks, true), today.Superior)
+	}
+	if r.EscalateTo.Role != "" && a.pick(key+" superior", 2, true) == 1 {
 		if p.Superior != nil {
 			p.Superior = nil
 		} else { // only its existence matters, and only for the past
@@ -278,15 +281,15 @@ func (a *attempt) takenBack(stage string) bool {
 	return false
 }
 
-// superior is to whom the record shows one of some tasks to be escalated; nil: none is.
-func (a *attempt) superior(tasks []procedure.Opened) *procedure.Holder {
+// superior is to whom the record shows one of some tasks to be escalated, by an operator or else by the clock; nil: none is.
+func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Holder {
 	if len(tasks) == 0 {
 		return nil
 	}
-	escalated := cached(a.search, "escalations", func() (map[string]*procedure.Holder, error) {
+	escalated := cached(a.search, fmt.Sprint("escalations ", manual), func() (map[string]*procedure.Holder, error) {
 		to := map[string]*procedure.Holder{}
 		for _, e := range slices.Backward(a.events) {
-			if e.Type == procedure.TaskReminded {
+			if e.Type == procedure.TaskReminded && (e.Command != "") == manual {
 				p := payload[procedure.Reminded](e)
 				to[p.Task] = cmp.Or(p.To, to[p.Task])
 			}

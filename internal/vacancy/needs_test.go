@@ -81,12 +81,12 @@ func TestMisplaced(t *testing.T) {
 	require.Empty(t, vacancy.Misplaced(procedure.AdmissionOffice, all["S1"]), "a street may hold the duties of a district")
 }
 
-func TestRoster_ASeatOfTheDistrictMeansEveryStreet(t *testing.T) {
+func TestRoster_ASeatOfTheDistrictMeansEveryStreetOnlyIfItSaysSo(t *testing.T) {
 	t.Parallel()
-	held := []record.Post{{Unit: "S1", Role: procedure.StreetOffice}, {Unit: "S1", Role: procedure.StreetCounsel}}
-	r := vacancy.New(units(), "D", held, nil)
-	for role, want := range map[procedure.Role][2]int{procedure.StreetOffice: {2, 1}, procedure.StreetCounsel: {1, 0}} {
-		all, vacant := r.Count(procedure.Procedure{}, procedure.Seat{Role: role, Where: procedure.AtDistrict})
-		require.Equal(t, want, [2]int{all, vacant}, role)
+	r := vacancy.New(units(), "D", []record.Post{{Unit: "S1", Role: procedure.StreetOffice}}, nil)
+	for every, want := range map[bool][2]int{true: {2, 1}, false: {1, 0}} {
+		seat := procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: every}
+		all, vacant := r.Count(procedure.Procedure{}, seat)
+		require.Equal(t, want, [2]int{all, vacant}, every)
 	}
 }

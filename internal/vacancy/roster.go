@@ -94,9 +94,9 @@ func (r *Roster) lookups(p procedure.Procedure, s procedure.Seat) []record.Unit 
 	switch {
 	case s.Where == procedure.AtNamed:
 		return r.named(s)
-	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post, or should have it, is asked
+	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post is asked
 		return r.where(func(u record.Unit) bool {
-			return r.had[seat{u.Code, s.Role}] || s.Role.InEveryUnit() && u.Level == level
+			return r.had[seat{u.Code, s.Role}] || s.EveryUnit && u.Level == level
 		})
 	case s.Where == procedure.AtInitiator:
 		filers := r.where(func(u record.Unit) bool { return r.files(p, u) && (level == procedure.Department || u.Level == level) })

@@ -109,7 +109,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付，通知社区确认", Said: "已拨付", Effect: procedure.Forward, Attachment: true, Then: []string{"handover"}}}}
 	Handover = procedure.Stage{Name: "handover", Title: "经费到位确认", Segment: "下达", Does: "确认经费到位并接收任务", Binding: true,
 		Basis: procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: community,
-		Undated: "没有法定期限；最迟在事项开始时答复，经费没有到的答复「费未到」", ExpectedBy: "funding",
+		Undated: "没有法定期限；最迟在事项开始时答复，经费没有到的答复「费未到」", NoLaterThan: "funding",
 		Options: []procedure.Option{
 			{Answer: procedure.Received, Label: "经费到位，接收任务", Said: "经费到位，已接收", Effect: procedure.Forward, Then: []string{"progress"}},
 			{Answer: procedure.Missing, Label: "费未到，不接收", Said: "费未到", Effect: procedure.Forward, Danger: true, Then: []string{"funding"}},

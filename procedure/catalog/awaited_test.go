@@ -1,36 +1,35 @@
 package catalog
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/rules"
 )
 
-// In a district whose posts are all held, every stage has an owner, a day even without a period, and a superior other than its owner.
-func TestConformance_EveryStageHasAnOwnerADayAndASuperior(t *testing.T) {
-	t.Parallel()
-	district := record.Unit{Code: "district", Level: procedure.District}.Below(record.Unit{})
-	street := record.Unit{Code: "street", Level: procedure.Street}.Below(district)
-	units := []record.Unit{district, street, record.Unit{Code: "community", Level: procedure.Community}.Below(street),
-		record.Unit{Code: "department", Level: procedure.Department}.Below(district)}
-	holder := func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: string(r.Level()), Role: r} }
-	var held []procedure.Holder
-	for _, r := range procedure.Roles() {
-		held = append(held, holder(r))
+// stageFaults returns the declarations from which package awaited would derive no owner, a wrong superior or a wrong day. What a stage
+// leaves out gets a default there. Waits are checked on the recorded stories: see awaitedFaults in package workflows.
+func stageFaults(p procedure.Procedure) (faults []string) {
+	for _, s := range p.Stages {
+		if s.Seat.Role == "" || s.Seat.Where == "" {
+			faults = append(faults, s.Name+" has no owner")
+		}
+		if s.EscalateTo.Role != "" && !slices.Contains(procedure.Roles(), s.EscalateTo.Role) {
+			faults = append(faults, s.Name+" is reported to an unknown post")
+		}
+		if _, known := p.Stage(s.NoLaterThan); !known && s.NoLaterThan != "" {
+			faults = append(faults, s.Name+" takes its day from an unknown stage")
+		}
 	}
-	posts := awaited.NewPosts(units, held)
-	planner, err := awaited.NewPlanner(calendar.Official(), rules.District{})
-	require.NoError(t, err)
-	opened := calendar.Date{Year: 2026, Month: 9, Day: 1}
+	return faults
+}
 
+func TestConformance_StagesDeclareAValidOwnerSuperiorAndDay(t *testing.T) {
+	t.Parallel()
 	all := All()
 	for _, name := range flow.Templates() {
 		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind(name), 1)
@@ -38,16 +37,18 @@ func TestConformance_EveryStageHasAnOwnerADayAndASuperior(t *testing.T) {
 		all = append(all, published.Procedure)
 	}
 	for _, p := range all {
-		for _, s := range p.Stages {
-			where := string(p.Kind) + "/" + s.Name
-			owner := holder(s.Seat.Role)
-			assert.NotEmpty(t, owner.Role, where)
-			superior := posts.Superior(owner, s.EscalateTo, holder(p.Initiator).Unit)
-			assert.True(t, superior.Role != "" && !superior.Same(owner), "%s has no superior", where)
-			item := planner.TaskItem(record.Task{OpenedAt: opened.Start()}, s, nil)
-			assert.True(t, item.Day.After(opened), "%s has no expected day", where)
-			_, known := p.Stage(s.ExpectedBy)
-			assert.True(t, known || s.ExpectedBy == "", "%s is expected by an unknown stage", where)
-		}
+		assert.Empty(t, stageFaults(p), p.Kind)
 	}
+}
+
+func TestConformance_NoticesAFaultyStage(t *testing.T) {
+	t.Parallel()
+	seat := procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
+	faulty := procedure.Procedure{Stages: []procedure.Stage{
+		{Name: "a"},
+		{Name: "b", Seat: seat, EscalateTo: procedure.Seat{Role: "mayor"}},
+		{Name: "c", Seat: seat, NoLaterThan: "d"},
+	}}
+	require.Equal(t, []string{"a has no owner", "b is reported to an unknown post", "c takes its day from an unknown stage"},
+		stageFaults(faulty))
 }

@@ -51,9 +51,9 @@ var (
 			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},
 		},
 		Amends: &procedure.Amendment{
-			During: []string{Contract.Name, Copy.Name, Winner.Name, WaitBegin, WaitService, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name},
-			Unless: []string{TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name}, // a duty of the signing may still be open
-			Closed: "只有已经签订、还没有履行完的合同可以解除。供应商拒绝签订的，在「签订合同」里登记；因质疑、投诉暂停的，等处理完毕再办"}}
+			During:          []string{WaitBegin, WaitService, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name},
+			BeforeExecution: []string{Contract.Name, Copy.Name, Winner.Name}, // these duties can outlast the contract
+			Closed:          "只有已经签订、还没有履行完的合同可以解除。供应商拒绝签订的，在「签订合同」里登记；因质疑、投诉暂停的，等处理完毕再办"}}
 	TerminationNotice = procedure.Stage{Name: "termination_notice", Title: "解除公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
 		Basis: by("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"), Within: span("contract_notice", calendar.Workday), RemindDays: 1, Options: publish("公告解除合同")}
 	TerminationFiling = procedure.Stage{Name: "termination_filing", Title: "解除备案", Segment: "履约", Does: "把解除合同的情况报财政部门；供应商没有正当理由不履行的，一并报告", Seat: buyer, EscalateTo: head,

@@ -20,8 +20,8 @@ var (
 		}}
 	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Does: "接收响应文件；采购文件须澄清、修改的，公布更正公告", Next: "公布更正公告", Seat: buyer,
 		Basis: by(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正", Corrects: true, Anew: true,
-		OptionalDuring: "offers",
-		Asks:           []string{"change_was", "change"}, Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...),
+		OptionalDuring: "offers", NoReminders: true,
+		Asks: []string{"change_was", "change"}, Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...),
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
 		Basis: by(lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: planned,

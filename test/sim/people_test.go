@@ -290,6 +290,7 @@ func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
 
 func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
 	story(t, func(w *World) {
+		dismissAll(w, "", procedure.Supervision)
 		dismissAll(w, "", procedure.GovernmentOffice)
 		w.Actor(social, procedure.AdmissionOffice)
 		c := apply(w, w.Actor(statistics, procedure.DepartmentClerk))

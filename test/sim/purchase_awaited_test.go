@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 )
 
 // While offers come in, the page and the list name the suppliers. The buyer's task to correct the documents is optional.
@@ -18,11 +19,16 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 		s.prepare(s.purchaseForm(Object{"from": today.AddDays(150).String(), "until": today.AddDays(350).String(), "budget": 260_000_000,
 			"channel": "tender", "need": "送餐、助浴。"}))
 		s.answer(s.c, "start", "publish", Object{"weight": 15, "deduction": 10, "open": s.w.Today().AddDays(30).String()}).Must()
-		require.True(t, s.task(s.c, "change").Optional)
+		change := s.task(s.c, "change")
+		require.True(t, change.Optional)
+		require.Equal(t, s.w.Today().AddDays(30).String(), change.Day)
 
 		var page cases.CaseDetail
 		s.clerk().Get("/cases/" + s.c.Number).Into(&page)
 		require.Contains(t, page.Sentence.Text, "现在等 供应商 提交响应文件，至 ")
+		wait := page.Waits[len(page.Waits)-1]
+		require.Equal(t, []string{procedure.Time, "响应截止"}, []string{wait.Court, wait.For})
+		require.Equal(t, &procedure.AwaitedParty{Who: "供应商", Does: "提交响应文件"}, wait.Party)
 
 		var list record.Page[cases.CaseRow]
 		s.clerk().Get("/cases").Into(&list)

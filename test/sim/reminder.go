@@ -8,6 +8,8 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/grant"
 )
 
 // reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders that the handbook
@@ -165,6 +167,7 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	if k != nil && first {
 		k.shared = slices.ContainsFunc(a.tasks, func(o *auditedTask) bool { return o.live && o.clock == k })
 		k.stage = t.stage
+		k.unreminded = p.Stage == purchase.Change.Name && (a.c.Case.Kind == purchase.Kind || a.c.Case.Kind == grant.Kind)
 		above := t.stage.EscalateTo
 		k.hasSuperior = above.Role != "" && (above.Where != procedure.AtDistrict || len(a.c.W.Holders("", above.Role)) > 0)
 		k.plan(e.At)

@@ -81,7 +81,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 		a.c.Failf("reminder.closed", "%s is closed, and gets the reminder %q", t.title, p.Rung)
 		return
 	}
-	a.checkSuperior(t, p)
+	a.checkSuperior(t, p, e.Actor.User != "")
 	a.noteSent(t, p, e.At)
 	if e.Actor.User != "" { // an operator reports it
 		return
@@ -109,13 +109,15 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 }
 
 // checkSuperior checks to whom a reminder goes: an escalation to the post that the stage names, and any other to the holder.
-func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded) {
+func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, manual bool) {
 	above, w := t.stage.EscalateTo, a.c.W
 	right := true
 	switch {
 	case p.Rung != procedure.RungEscalate:
 		right = p.To == nil
-	case t.clock == nil || !t.clock.hasSuperior: // an operator may have named one
+	case manual: // it passes over vacant posts
+		right = p.To != nil && len(w.Holders(p.To.Unit, p.To.Role)) > 0
+	case t.clock == nil || !t.clock.hasSuperior:
 		right = p.To != nil
 	case p.To == nil || p.To.Role != above.Role:
 		right = false

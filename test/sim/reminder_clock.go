@@ -25,6 +25,7 @@ type auditedClock struct {
 
 	stage       procedure.Stage // that was last entered on it
 	hasSuperior bool
+	unreminded  bool // its day only ends the time in which a notice can be changed
 	shared      bool // several rounds run on it at once, and the rules do not say whose reminders apply
 	schedule    []expectedReminder
 }
@@ -73,7 +74,7 @@ func (k *auditedClock) overdueReminders(due time.Time, day calendar.Date) []expe
 // once, and the others never.
 func (k *auditedClock) plan(now time.Time) {
 	k.schedule = nil
-	if k.paused() {
+	if k.paused() || k.unreminded {
 		return
 	}
 	late := !now.Before(k.deadline.Due)

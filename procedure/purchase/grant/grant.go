@@ -77,8 +77,8 @@ var (
 		Basis: Ours("方案审定后 5 个工作日内发布"), Within: workdays("call_notice"), RemindDays: 1, Corrects: true, Asks: []string{"last"}, Anew: true, Writes: term,
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，开始征集", Said: "已发布", Effect: procedure.Forward, Attachment: true, Then: []string{"screening"}}}}
 	Change = procedure.Stage{Name: "change", Title: "更正征集公告", Segment: "征集", Does: "接收申报书；公告须更正的，公布更正公告", Next: "公布更正公告", Seat: office,
-		OptionalDuring: "proposals",
-		Basis:          Ours("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正", Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, term...),
+		OptionalDuring: "proposals", NoReminders: true,
+		Basis: Ours("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正", Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, term...),
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Screening = procedure.Stage{Name: "screening", Title: "资格初审", Segment: "评审", Does: "开启申报书，逐份初审", Seat: office, EscalateTo: head,
 		Basis: Ours("截止后 5 个工作日内"), Within: workdays("screening"), RemindDays: 1, Corrects: true, Asks: []string{"proposals"},

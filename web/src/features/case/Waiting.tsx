@@ -10,6 +10,13 @@ import { added, signs } from "../../lib/names";
 /** Of more tasks than this only the most pressing are listed at first. */
 const listed = 7;
 
+function waitTitle(w: CaseDetail["waits"][number]): string {
+  if (w.party) {
+    return `${w.party.who} ${w.party.does}`;
+  }
+  return w.court === "时间" ? w.for : `${w.court} ${w.for}`;
+}
+
 /** Everyone the case is waiting for, with what is left; the sentence above names only the nearest. */
 export function Waiting({ detail }: { detail: CaseDetail }) {
   const [all, setAll] = useState(false);
@@ -58,7 +65,7 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
         {waits.map((w) => (
           <li key={w.wait}>
             <div>
-              <span className="holder-name">{w.court === "时间" ? w.for : `${w.court} ${w.for}`}</span>
+              <span className="holder-name">{waitTitle(w)}</span>
               <p className="muted">{w.until ? "到时自动往下办" : "等到以后自动往下办"}</p>
             </div>
             <p className="muted">{w.basis.text}</p>

@@ -151,7 +151,8 @@ func (k *clock) fromDatabase(t time.Time) time.Time {
 // demoClock is the clock as the API moves it. With each jump it does the periodic work that would have run in the skipped time.
 type demoClock struct{ *services }
 
-// Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods.
+// Jump first delivers the waiting reminders, which it would make outdated, and afterwards applies the retention periods and
+// has the detectors run.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
 		c.tryDigests(ctx)
@@ -160,5 +161,8 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 		}
 	}
 	defer c.eraseOnce(ctx)
+	if sweeper, ok := c.sweeper.(*fallbackSweep); ok {
+		defer sweeper.sweepAfterJump()
+	}
 	return c.caseClock.Jump(ctx, to)
 }

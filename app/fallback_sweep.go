@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"gongzhi/internal/ops"
@@ -26,6 +27,8 @@ type fallbackSweep struct {
 	stop context.CancelFunc
 	wait sync.WaitGroup
 	mu   sync.Mutex // one look at a time
+
+	jumps atomic.Int64 // of the clock
 }
 
 // How long nobody may have looked before a server does, and how often it looks as long as it is the only one. The first is more than
@@ -106,6 +109,27 @@ func (l *fallbackSweep) Sweep(ctx context.Context, id string) error {
 		return err
 	}
 	return l.look(ctx)
+}
+
+// afterJumpDelay lets the cases record what has become due in a jump of the clock. Until then they would look overdue.
+const afterJumpDelay = 3 * time.Second
+
+// sweepAfterJump runs the detectors shortly after a jump of the clock, unless another jump follows meanwhile.
+func (l *fallbackSweep) sweepAfterJump() {
+	jump := l.jumps.Add(1)
+	l.wait.Go(func() {
+		select {
+		case <-l.ctx.Done():
+			return
+		case <-time.After(afterJumpDelay):
+		}
+		if l.jumps.Load() != jump {
+			return
+		}
+		if err := l.look(l.ctx); err != nil && l.ctx.Err() == nil {
+			l.log.Warn("no sweep after a jump of the clock", "error", err)
+		}
+	})
 }
 
 // look goes on to its end when whoever asked for it does not wait any longer.

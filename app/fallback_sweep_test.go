@@ -127,3 +127,18 @@ func TestLookout_GoesOn(t *testing.T) {
 		require.True(t, ended.Load())
 	})
 }
+
+func TestSweepFollowsTheLastOfSeveralJumps(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		k := &looks{begun: time.Now()}
+		l := k.fallbackSweep(sweeps{worker: true})
+		defer l.close()
+		l.sweepAfterJump()
+		time.Sleep(afterJumpDelay / 2)
+		l.sweepAfterJump()
+		time.Sleep(afterJumpDelay - time.Millisecond)
+		require.Zero(t, k.own.Load())
+		time.Sleep(time.Second)
+		require.EqualValues(t, 1, k.own.Load())
+	})
+}

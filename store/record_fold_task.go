@@ -165,6 +165,10 @@ func taskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	default:
 		t.Owner = nil
 	}
+	// Holders who pass a task around get more time only once.
+	if p.How == procedure.ActTransfer && t.Due == nil && (t.Transferred == nil || e.Actor.Role == procedure.Operator) {
+		t.Transferred = &e.At
+	}
 	t.Holder, t.Seat, t.Recused = p.Holder, p.Seat, cmp.Or(t.Recused, p.Recused)
 	t.ReadAt = nil
 	t.ReadBy = ""

@@ -93,6 +93,25 @@ func testAwaitedUndated(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, storetest.Live(t, b))
 }
 
+// The expected day begins anew with the first transfer, and with every one by an operator.
+func testAwaitedTransferred(t *testing.T, b storetest.Bundle) {
+	r := openAwaited(t, b)
+	s := storetest.NewScript(storetest.CaseOwn)
+	task := openTask(s, "plain", 1, nil)
+	transfer := func(by procedure.Actor) time.Time {
+		s.Add(procedure.TaskMoved, by, "", procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director})
+		storetest.AppendAll(t, b, s)
+		return s.Events[len(s.Events)-1].At
+	}
+	since := func() time.Time { return awaitedBy(t, r, september(30))[0].Since }
+	first := transfer(storetest.Officer)
+	require.WithinDuration(t, first, since(), 0)
+	require.True(t, transfer(storetest.Officer).After(first))
+	require.WithinDuration(t, first, since(), 0)
+	reassigned := transfer(procedure.Actor{User: "zhao", Unit: "XW-BG", Role: procedure.Operator})
+	require.WithinDuration(t, reassigned, since(), 0)
+}
+
 // Nobody waits for an optional task: neither the list of items nor the case's row names it.
 func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 	r := openAwaited(t, b)

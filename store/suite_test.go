@@ -177,6 +177,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Awaited/Undated":           testAwaitedUndated,
 		"Awaited/Optional":          testAwaitedOptional,
 		"Awaited/Stopped":           testAwaitedStopped,
+		"Awaited/Transferred":       testAwaitedTransferred,
 		"Awaited/Lapses":            testAwaitedLapses,
 		"Ops/Silent":                testOpsSilent,
 		"Ops/Clock":                 testOpsClock,

@@ -45,6 +45,16 @@ func TestExpectedDay(t *testing.T) {
 	}
 }
 
+func TestExpectedDayCountsFromATransfer(t *testing.T) {
+	t.Parallel()
+	planner, err := NewPlanner(calendar.Official(), rules.District{})
+	require.NoError(t, err)
+	task := record.Task{OpenedAt: september(1).Start(), Transferred: new(september(4).Start())}
+	item := planner.TaskItem(task, procedure.Stage{}, nil)
+	require.Equal(t, "2026-09-18", item.Day.String())
+	require.Equal(t, *task.Transferred, item.Since)
+}
+
 func TestOptionalTaskIsAwaitedOnlyWhenNothingElseIs(t *testing.T) {
 	t.Parallel()
 	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "extra", Optional: true}, {Name: "main"}}}

@@ -44,7 +44,11 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if stage.Lengthy {
 		key = LongFigure
 	}
-	item := p.plan(taskItem(t), key)
+	item := taskItem(t)
+	if t.Transferred != nil {
+		item.Since = *t.Transferred
+	}
+	item = p.plan(item, key)
 	latest := item.Day
 	for _, other := range others {
 		if other.Stage == stage.NoLaterThan && other.Due != nil {
@@ -54,7 +58,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 			}
 		}
 	}
-	if earliest, _ := p.calendar.AddWorkdays(calendar.DateOf(t.OpenedAt), 1); latest.Before(earliest) {
+	if earliest, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), 1); latest.Before(earliest) {
 		latest = earliest
 	}
 	if latest.Before(item.Day) {

@@ -78,6 +78,9 @@ type Task struct {
 	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
 	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is his own then
 
+	// Transferred is when its expected day began anew: at an operator's last 改派, or else at the first 转办.
+	Transferred *time.Time `json:"transferred,omitempty"`
+
 	Lapsed   int    `json:"lapsed,omitempty" doc:"how many rounds just before it its post let end by silence"`
 	Optional bool   `json:"optional,omitempty" doc:"its holder may act, and the case does not wait for it"`
 	Expected string `json:"expected,omitempty" doc:"of an open task without a deadline: the civil day by which it is expected. It brings no card"`

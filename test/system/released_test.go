@@ -110,8 +110,8 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	}
 	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
 	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
-	// Rows from before are searched as they were written, and do not say in which post a case was filed, when admitted work starts
-	// or how many rounds have lapsed; otherwise they are what the record makes of them today.
+	// Rows from before are searched as they were written, and do not say in which post a case was filed, when admitted work starts,
+	// how many rounds have lapsed or when a task was transferred; otherwise they are what the record makes of them today.
 	rows := func() string {
 		return addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
 	}
@@ -168,7 +168,7 @@ func openKept(t *testing.T, archive string) (dir string, k kept) {
 	return dir, k
 }
 
-var addedSince = regexp.MustCompile(`"initiator_role":"[^"]*",|"lapsed":\d+,|("case":"[^"]*"),"start":"[^"]*"`)
+var addedSince = regexp.MustCompile(`"initiator_role":"[^"]*",|"lapsed":\d+,|"transferred":"[^"]*",|("case":"[^"]*"),"start":"[^"]*"`)
 
 // ends waits until a case has ended, and how.
 func (w *town) ends(t *testing.T, number string, state procedure.CaseState) {

@@ -18,11 +18,17 @@ interface Props {
   onDone: (result: RemedyResult) => void;
 }
 
+/** The reasons that are filled in beforehand, for remedies that only tell somebody. */
+const defaultReasons: Partial<Record<Remedy["remedy"], string>> = {
+  urge: "请尽快办理。",
+  escalate: "久未办理，请督促。",
+};
+
 /** A remedy with its compulsory reason, and with what else it needs. */
 export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props) {
   const me = useMe();
   const run = useRemedy(incident);
-  const [order, setOrder] = useState<OrderInput>(() => ({ reason: "", ...defaultInput(remedy) }));
+  const [order, setOrder] = useState<OrderInput>(() => ({ reason: defaultReasons[remedy.remedy] ?? "", ...defaultInput(remedy) }));
   const [files, setFiles] = useState<Attachment[]>([]);
   const [uploading, setUploading] = useState(false);
   const { needs } = remedy;

@@ -318,6 +318,8 @@ type Waiting struct {
 	Until   *time.Time `json:"until,omitempty"`
 	Basis   Basis      `json:"basis"`
 	Segment string     `json:"segment,omitempty"` // part of the stage bar that it is; empty: that of the last stage
+
+	Begins bool `json:"-"` // for a sentence: see Procedure.Beginnings
 }
 
 // Time is the Waiting.Court of waits that end by themselves.

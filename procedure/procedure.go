@@ -124,6 +124,8 @@ type Procedure struct {
 	// Investigations are the stages that reply to objections to its notices.
 	Investigations []string `json:"-"`
 
+	// Beginnings are the waits, by Waiting.What, that end when a day begins. Pages name that day, not the one before.
+	Beginnings []string `json:"-"`
 	// Awaits names the party that acts during a wait for time, by Waiting.What.
 	Awaits map[string]AwaitedParty `json:"-"`
 

@@ -309,7 +309,11 @@ func (w words) wait(x Waiting, now time.Time) words {
 	} else {
 		w = w.strong(awaited(x.For))
 	}
-	if x.Until != nil {
+	switch {
+	case x.Until == nil:
+	case x.Begins:
+		w = w.plain("，").strong(dayOf(*x.Until, now)).plain(" 起")
+	default:
 		w = w.plain("，至 ").strong(dayOf(x.Until.Add(-time.Nanosecond), now))
 	}
 	return w

@@ -94,8 +94,9 @@ type DeadlineView struct {
 // WaitView is a wait of a case with its remaining time.
 type WaitView struct {
 	record.Wait
-	Left  *procedure.TimeLeft     `json:"left,omitempty" doc:"while it has an end"`
-	Party *procedure.AwaitedParty `json:"party,omitempty" doc:"who acts during a wait for time, if the procedure names anybody"`
+	Left   *procedure.TimeLeft     `json:"left,omitempty" doc:"while it has an end"`
+	Party  *procedure.AwaitedParty `json:"party,omitempty" doc:"who acts during a wait for time, if the procedure names anybody"`
+	Begins string                  `json:"begins,omitempty" doc:"of a wait for a beginning: the civil day on which it begins"`
 }
 
 // withParty returns a wait as a sentence or a list row names it: by the party that acts meanwhile, if the procedure has one.
@@ -113,6 +114,9 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		views[i].Wait = w
 		if party, named := p.Awaits[w.What]; named {
 			views[i].Party = &party
+		}
+		if w.Until != nil && slices.Contains(p.Beginnings, w.What) {
+			views[i].Begins = calendar.DateOf(*w.Until).String()
 		}
 		if w.Closed == nil && w.Until != nil {
 			views[i].Left = procedure.DaysLeft(*w.Until, now)

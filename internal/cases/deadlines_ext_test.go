@@ -28,7 +28,7 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	}
 	got := row()
 	require.Equal(t, "询异届满", got.NextWho)
-	require.Equal(t, cases.WaitViews([]record.Wait{{Until: &until}}, w.Now)[0].Left, got.Left)
+	require.Equal(t, cases.WaitViews(procedure.Procedure{}, []record.Wait{{Until: &until}}, w.Now)[0].Left, got.Left)
 	require.NotNil(t, got.Left)
 
 	w.Record(number, procedure.WaitClosed, procedure.Waiting{Wait: "opinions"})

@@ -260,7 +260,8 @@ func (s *Service) sayCase(ctx context.Context, m Loaded, waits []record.Wait) (p
 	for _, w := range waits {
 		if w.Closed == nil {
 			w = withParty(m.proc, w)
-			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis})
+			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
+				Begins: slices.Contains(m.proc.Beginnings, w.What)})
 		}
 	}
 	return sit.Say(), nil

@@ -165,10 +165,11 @@ func Target() procedure.Seat { return community }
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区工作准入",
-		Summary:  "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
-		Duration: "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
-		Prepare:  []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
-		Prefix:   "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
+		Summary:    "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
+		Duration:   "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
+		Prepare:    []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
+		Beginnings: []string{"start"},
+		Prefix:     "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
 		Ends:    map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
 		Bears:   &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
 		Fixed:   []string{"urgent", "reapplies"},

@@ -13,10 +13,17 @@ export const marks = {
 
 export type Mark = keyof typeof marks;
 
-/** The label of a mark for the tasks that have it: 同意 where they agreed, and 已答 only where the answers are of another kind. */
+/**
+ * The label of a mark for the tasks that have it: 同意 where they agreed, and 已答 only where the answers are of another kind.
+ * Answers against the matter go by their own words, such as 费未到.
+ */
 export function markLabel(mark: Mark, tasks: Task[]): string {
-  const agreed = mark === "agreed" && tasks.every((t) => markOf(t) !== "agreed" || t.answer === "agree");
-  return agreed ? "同意" : marks[mark][1];
+  const marked = tasks.filter((t) => markOf(t) === mark);
+  if (mark === "against" && marked.length > 0) {
+    const word = (t: Task) => (t.answer !== "object" && t.label) || marks.against[1];
+    return [...new Set(marked.map(word))].join("／");
+  }
+  return mark === "agreed" && marked.every((t) => t.answer === "agree") ? "同意" : marks[mark][1];
 }
 
 export const isOpen = (t: Task) => t.state === "open" || t.state === "blocked";

@@ -22,6 +22,12 @@ export interface Segment {
   stages: StageRound[];
 }
 
+/** The stages that several units go through, each in rounds of its own. */
+export function stagesOfEachUnit(rounds: StageRound[]): Set<string> {
+  const firsts = rounds.filter((r) => r.round === 1).map((r) => r.stage);
+  return new Set(firsts.filter((stage, i) => firsts.indexOf(stage) < i));
+}
+
 /**
  * The segments of the stage bar in procedure order, with the rounds actually run, for a case that is completed, ended
  * early or still open.
@@ -39,12 +45,14 @@ export function segmentsOf(
     }
   }
   const last = titles.map((t) => rounds.some((r) => r.segment === t)).lastIndexOf(true);
+  const ofEach = stagesOfEachUnit(rounds);
   return titles.map((title, i) => {
     const own = rounds.filter((r) => r.segment === title);
     const running = !end && (own.some((r) => !r.left) || title === current);
     const reached = end === "cut" && i === last ? "ended" : "done";
     const state = running ? "now" : own.length > 0 ? reached : i < last || end ? "skipped" : "ahead";
     const visits = own.filter((r) => r.stage === own[0]?.stage || r.stage !== rounds[rounds.indexOf(r) - 1]?.stage);
-    return { title, state, rounds: visits.reduce((n, r) => Math.max(n, r.round), 0), stages: own };
+    const count = visits.reduce((n, r) => Math.max(n, ofEach.has(r.stage) ? 1 : r.round), 0);
+    return { title, state, rounds: count, stages: own };
   });
 }

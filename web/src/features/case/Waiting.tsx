@@ -4,18 +4,12 @@ import type { CaseDetail } from "../../api/types";
 import { AnswerDots } from "../../components/AnswerDots";
 import { DueTag, HolderTag } from "../../components/Tags";
 import { answersByStage, counter, isMany, isOpen } from "../../lib/answers";
-import { lastDay, moment } from "../../lib/dates";
+import { lastDay, moment, shortDay } from "../../lib/dates";
 import { added, signs } from "../../lib/names";
+import { waitTitle } from "./notes";
 
 /** Of more tasks than this only the most pressing are listed at first. */
 const listed = 7;
-
-function waitTitle(w: CaseDetail["waits"][number]): string {
-  if (w.party) {
-    return `${w.party.who} ${w.party.does}`;
-  }
-  return w.court === "时间" ? w.for : `${w.court} ${w.for}`;
-}
 
 /** Everyone the case is waiting for, with what is left; the sentence above names only the nearest. */
 export function Waiting({ detail }: { detail: CaseDetail }) {
@@ -69,7 +63,11 @@ export function Waiting({ detail }: { detail: CaseDetail }) {
               <p className="muted">{w.until ? "到时自动往下办" : "等到以后自动往下办"}</p>
             </div>
             <p className="muted">{w.basis.text}</p>
-            <DueTag day={w.until && lastDay(w.until)} left={w.left} />
+            {w.begins ? (
+              <span className="due due-none">{shortDay(w.begins)}起</span>
+            ) : (
+              <DueTag day={w.until && lastDay(w.until)} left={w.left} />
+            )}
           </li>
         ))}
       </ul>

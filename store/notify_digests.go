@@ -68,7 +68,6 @@ func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err erro
 		return err
 	}
 	m.Cases = map[string]record.Case{}
-	procedures := map[string]*procedure.Procedure{}
 	for numbers := range slices.Chunk(casesOf(m.Audience()), fanBatch) {
 		docs, err := readCaseDocs(r.db.Read(ctx), numbers)
 		if err != nil {
@@ -76,18 +75,10 @@ func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err erro
 		}
 		for _, c := range docs {
 			m.Cases[c.Number] = c.Case
-			if procedures[c.Number], err = r.procedureOf(r.db.Read(ctx), c); err != nil {
-				return err
-			}
 		}
 	}
 	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
-		p := procedures[i.Case]
-		if p == nil || !i.Deadline || !i.Late(m.Now) || i.RedCard {
-			return false
-		}
-		stage, _ := p.Stage(i.Stage)
-		return stage.Silence == procedure.Noted
+		return i.EndsBySilence && i.Deadline && i.Late(m.Now) && !i.RedCard
 	})
 	return nil
 }

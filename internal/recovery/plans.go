@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -126,6 +127,9 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 		} else { // only its existence matters, and only for the past
 			p.Superior = new(procedure.NoPost(r.District, r.EscalateTo.Role))
 		}
+	}
+	if p.Superior != nil && r.EscalateTo.Where == procedure.AtStreets {
+		p.Superiors = a.superiors(tasks, today)
 	}
 	calendars := a.calendars()
 	if len(calendars) == 0 || r.Reckon == nil && r.Running == nil {
@@ -302,6 +306,18 @@ func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Hol
 		}
 	}
 	return nil
+}
+
+// superiors returns the superior of each community of a round: to whom the clock has reported it, or else today's.
+func (a *attempt) superiors(tasks []procedure.Opened, today activities.Plan) map[string]procedure.Holder {
+	superiors := map[string]procedure.Holder{}
+	maps.Copy(superiors, today.Superiors)
+	for i, t := range tasks {
+		if to := a.superior(tasks[i:i+1], false); to != nil {
+			superiors[seatOf(t).Unit] = *to
+		}
+	}
+	return superiors
 }
 
 // alarmsOnRecord replaces the past part of a ladder by the reminders that the next tasks have got: earlier releases had other ladders.

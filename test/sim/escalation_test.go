@@ -27,3 +27,46 @@ func TestAnOperatorsReportPassesOverAVacantSuperior(t *testing.T) {
 		require.Equal(t, []procedure.Role{procedure.Supervision, procedure.GovernmentOffice}, told)
 	})
 }
+
+const signedByCommunities = `format: 2
+name: 示例会签
+summary: 示例会签
+prefix: SL
+starts: [department.clerk]
+title: "{matter}"
+concerned: places
+above: {role: street.office, at: streets}
+form: [{name: matter, title: 事项, type: text}, {name: places, title: 涉及社区, type: units, level: community}]
+order:
+  - name: sign
+    ask:
+      title: 会签
+      does: 会签
+      who: {role: community.director, at: communities}
+      sign: all
+      within: [{n: 3, unit: workday}]
+      basis: {text: 本区设定, tag: D}
+      answers: [{answer: agree, label: 同意}, {answer: object, label: 不同意}]
+  - {when: [{of: sign, is: [object]}], end: {state: rejected, text: 不同意}}
+  - end: {state: completed, text: 同意}
+`
+
+// The engine is lost before the reports are due, and again when they are on record.
+func TestARebuiltCaseReportsEachCommunityToItsOwnStreet(t *testing.T) {
+	t.Parallel()
+	inCalmDistrict(t, func(w *World) {
+		v := publishFile(t, w, signedByCommunities)
+		c := mustFile(w.Actor(DistrictCode+"-TJJ", procedure.DepartmentClerk), v.Kind, Object{"matter": "示例", "places": []string{"0101", "0201"}})
+		w.loseEngine()
+		w.Advance(w.Now().AddDate(0, 0, 21))
+		w.loseEngine()
+		w.Observe()
+		var told []string
+		for _, e := range EventsOf[procedure.Reminded](c, procedure.TaskReminded) {
+			if e.Value.To != nil {
+				told = append(told, e.Value.To.Unit)
+			}
+		}
+		require.Equal(t, []string{w.StreetOf("0101"), w.StreetOf("0201")}, told)
+	})
+}

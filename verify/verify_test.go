@@ -272,8 +272,10 @@ func TestEveryCheckFails(t *testing.T) {
 // enteredLate has the last ballot entered at the close, and the header mark some ballots from an index on.
 func enteredLate(channel string, from, ballots int64) tamper {
 	return tamper{
-		start:  func(w *world) { w.ballots[47].at, w.ballots[47].channel = closes, channel },
-		points: func(w *world) { w.points = slices.DeleteFunc(w.points, func(p checkpointLine) bool { return p.Size == 48 }) },
+		start: func(w *world) { w.ballots[47].at, w.ballots[47].channel = closes, channel },
+		points: func(w *world) {
+			w.points = slices.DeleteFunc(w.points, func(p checkpointLine) bool { return p.Size == 48 })
+		},
 		header: func(w *world) { w.head["late"] = map[string]int64{"from": from, "ballots": ballots} },
 	}
 }

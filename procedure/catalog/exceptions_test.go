@@ -18,7 +18,7 @@ var rewrites = map[string][]exception{
 
 	"grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
 
-	"decision": {{"admission", "communities term start end fen payer", "the joint meeting admits on conditions; the record keeps what was applied for"}},
+	"decision": {{"admission", "content communities term start end fen payer systems demands", "the joint meeting admits on conditions; the record keeps what was applied for"}},
 
 	"request":          {{"party", "term day seats", "the street proposes them; the organisation's own request establishes them"}},
 	"runoff":           {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},

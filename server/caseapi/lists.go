@@ -76,13 +76,16 @@ func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[
 // searched looks a text up in the items in force, with the matcher that checks the forms.
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.currentList(ctx, in.District)
-	if isNotFound(err) || err == nil && !list.Brought() {
+	if isNotFound(err) {
 		return nil, errNoList
 	}
 	if err != nil {
 		return nil, err
 	}
 	hits := procedure.Hits(procedure.List{Items: list.Items}.On(calendar.DateOf(s.Clock.Now())), in.Q)
+	if len(hits) == 0 && !list.Brought() {
+		return nil, errNoList
+	}
 	for i, h := range hits { // with the case that admitted it, and its terms
 		hits[i].Item = list.Items[slices.IndexFunc(list.Items, func(item procedure.ListItem) bool { return item.No == h.Item.No })]
 	}
@@ -211,7 +214,7 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 		Text: "说法不同的查不出来，请再对照下面的清单。确实不在清单上的，部门须先申请准入并备足经费，获准以前社区可以拒绝。"}
 }
 
-// errNoList is the response to any query in a district without a list. An empty result would read as permission.
+// errNoList is the response in a district without a list, unless admitted work matches. An empty result would read as permission.
 var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")
 
 // isNotFound reports whether a read found nothing.

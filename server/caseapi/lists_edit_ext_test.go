@@ -122,3 +122,13 @@ func TestTheCurrentListHasPresentNames(t *testing.T) {
 		require.Equal(t, []string{"文苑社区"}, list.Items[0].Communities)
 	}
 }
+
+func TestAdmittedWorkIsFoundWithoutAnImportedList(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t, servertest.WithForm(`{"communities":["0101"]}`))
+	w.AddList("2026.1", procedure.ListItem{No: "2026.1-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
+	director := w.As("director")
+	answer := servertest.Read[caseapi.ListAnswer](t, director.Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("网点摸底登记"), nil))
+	require.Equal(t, "已在协助清单中", answer.Title)
+	servertest.RefusedWith(t, director.Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("人民调解"), nil), 404, "list.not_found")
+}

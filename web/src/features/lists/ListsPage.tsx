@@ -47,6 +47,8 @@ function Lists({ versions }: { versions: ListVersion[] }) {
   const newest = own[0]?.version ?? "";
   const version = own.some((v) => v.version === search.get("version")) ? (search.get("version") ?? newest) : newest;
   const meta = own.find((v) => v.version === version);
+  const current = useList(district, newest).data;
+  const onlyAdmitted = current !== undefined && (current.items ?? []).every((item) => item.case);
   const base = search.get("base") ?? undefined;
   const name = (code: string) => units.find((u) => u.code === code)?.name ?? code;
 
@@ -56,7 +58,7 @@ function Lists({ versions }: { versions: ListVersion[] }) {
   return (
     <>
       <ListQuestion district={district} q={search.get("q") ?? ""} onAsk={(q) => set({ q })} />
-      {keeps && own.length === 0 && (
+      {keeps && (own.length === 0 || onlyAdmitted) && (
         <section className="panel panel-pad stack" aria-labelledby="starter-title">
           <h2 id="starter-title">本区还没有现成的清单？</h2>
           <p className="muted">可以从一份按《城市居民委员会组织法》整理的起步清单开始，增删修改以后再公布。</p>

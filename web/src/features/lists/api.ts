@@ -10,6 +10,7 @@ export function useVersions() {
 export function useList(district: string, version: string) {
   return useQuery({
     queryKey: keys.lists(district, version),
+    enabled: version !== "",
     queryFn: () =>
       data(api.GET("/api/v1/lists/{district}/versions/{version}", { params: { path: { district, version } } })),
   });

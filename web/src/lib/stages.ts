@@ -1,3 +1,5 @@
+import type { Task } from "../api/types";
+
 interface StageDef {
   name: string;
   title: string;
@@ -22,10 +24,22 @@ export interface Segment {
   stages: StageRound[];
 }
 
-/** The stages that several units go through, each in rounds of its own. */
-export function stagesOfEachUnit(rounds: StageRound[]): Set<string> {
-  const firsts = rounds.filter((r) => r.round === 1).map((r) => r.stage);
-  return new Set(firsts.filter((stage, i) => firsts.indexOf(stage) < i));
+/**
+ * The stages that several units go through, each in rounds of its own: one body decides them, yet two units have held them at
+ * the same time. The rounds do not show this, because all units share one entry for each round number.
+ */
+export function stagesOfEachUnit(tasks: Task[]): Set<string> {
+  const stages = new Set<string>();
+  const previous = new Map<string, Task>();
+  for (const task of tasks.filter((t) => !t.sign && !t.added)) {
+    const other = previous.get(task.stage);
+    const overlaps = other && (!other.closed_at || Date.parse(other.closed_at) > Date.parse(task.opened_at));
+    if (overlaps && other.holder.unit !== task.holder.unit) {
+      stages.add(task.stage);
+    }
+    previous.set(task.stage, task);
+  }
+  return stages;
 }
 
 /**
@@ -37,6 +51,7 @@ export function segmentsOf(
   rounds: StageRound[],
   current: string,
   end: "" | "carried" | "cut",
+  tasks: Task[] = [],
 ): Segment[] {
   const titles = [...new Set(defs.map((d) => d.segment))];
   for (const r of rounds) {
@@ -45,7 +60,7 @@ export function segmentsOf(
     }
   }
   const last = titles.map((t) => rounds.some((r) => r.segment === t)).lastIndexOf(true);
-  const ofEach = stagesOfEachUnit(rounds);
+  const ofEach = stagesOfEachUnit(tasks);
   return titles.map((title, i) => {
     const own = rounds.filter((r) => r.segment === title);
     const running = !end && (own.some((r) => !r.left) || title === current);

@@ -10,6 +10,7 @@ export function StageBar({ detail }: { detail: CaseDetail }) {
     detail.stages,
     detail.case.segment,
     !detail.case.closed_at ? "" : detail.case.state === "completed" ? "carried" : "cut",
+    detail.tasks,
   );
   // A lot or a renewal begins where the case that it continues has left off.
   const continues = detail.family?.parent?.kind === detail.case.kind;

@@ -30,8 +30,9 @@ export function segmentNote(s: Segment, progress: Progress): string {
   if (!last?.left) {
     return words[s.state];
   }
-  const ofEach = stagesOfEachUnit(s.stages);
-  const sums = answersByStage(progress.tasks.filter((t) => ofEach.has(t.stage) && !t.added)).map(sumUp);
+  const ofEach = stagesOfEachUnit(progress.tasks);
+  const own = progress.tasks.filter((t) => ofEach.has(t.stage) && !t.added && s.stages.some((r) => r.stage === t.stage));
+  const sums = answersByStage(own).map(sumUp);
   // Stages side by side all say how they ended.
   const beside = s.stages.filter((r) => r.round === last.round && r.left && r.text && !ofEach.has(r.stage));
   const texts = beside.map((r) => (beside.length + sums.length > 1 ? `${r.title}：${r.text}` : r.text));

@@ -74,7 +74,7 @@ function Facts({ of }: { of: Incident }) {
       <dd>{of.court || of.unit_name || "系统"}</dd>
       {of.basis?.text && (
         <>
-          <dt>违反</dt>
+          <dt>依据</dt>
           <dd>{of.basis.text}</dd>
         </>
       )}

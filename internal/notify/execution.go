@@ -9,8 +9,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// executionStart returns when the case went into execution, or nil if it never did.
+// executionStart returns when the work was first handed to a unit, or else when the case went into execution, or nil if it never did.
 func (s CaseState) executionStart() (*time.Time, error) {
+	for _, t := range s.Tasks {
+		if s.Procedure.Bears != nil && t.Stage == s.Procedure.Bears.Stage {
+			return &t.OpenedAt, nil
+		}
+	}
 	phases, err := s.Earlier(procedure.CasePhased)
 	if err != nil {
 		return nil, err
@@ -27,8 +32,8 @@ func (s CaseState) executionStart() (*time.Time, error) {
 	return nil, nil
 }
 
-// reportEndOfExecution tells whoever had a task in the execution that it has ended. The post that accepted the case hears it too, with
-// the holders who let a task of the execution lapse. The applicant gets the message Closed.
+// reportEndOfExecution tells whoever had a task in the execution that it has ended. The post that accepted the case also hears
+// the result, with the holders who let a task of the execution lapse. The applicant gets the message Closed.
 func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 	start, err := s.executionStart()
 	if err != nil || start == nil {
@@ -64,7 +69,10 @@ func (s CaseState) reportEndOfExecution(e procedure.Event) ([]Message, error) {
 		}
 		add(summary, s.Tasks[first].Holder)
 	}
-	m.Remark += "。这件事的待办不用再办"
+	m.Remark = "这件事的待办不用再办"
+	if s.Case.State != procedure.Completed {
+		m.Remark = s.Procedure.Ending(s.Case.State) + "。" + m.Remark
+	}
 	for _, h := range holders {
 		add(m, h)
 	}

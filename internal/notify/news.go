@@ -110,7 +110,7 @@ func (s CaseState) reportLapse(e procedure.Event) ([]Message, error) {
 	m := newMessage(e, s.Case)
 	m.Source += ".applicant"
 	m.Kind = Update
-	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈。不用您处理",
+	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈",
 		strings.Join(steps, ""), written(own.Day), listNames(silent))
 	return append(toApplicant(m, s.Case), own), nil
 }

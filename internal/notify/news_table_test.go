@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,6 +39,7 @@ func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a 
 	}
 	list, err = s.News(procedure.NewEvent(procedure.CaseClosed, s.now, procedure.SystemEngine, "", procedure.Closed{}))
 	require.NoError(t, err)
+	list = slices.DeleteFunc(list, func(m notify.Message) bool { return m.Kind == notify.Ended }) // it follows from a task, not from its answer
 	if len(list) > 0 {
 		require.Equal(t, notify.Decided, list[0].Kind)
 		effects = append(effects, "objects")

@@ -158,9 +158,28 @@ func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
 	s.open(report, "乙社区", 1)
 	require.Equal(t, []string{
 		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区有过逾期未反馈。",
-		"甲社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
-		"乙社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
+		"甲社区，N「摸底」已结束：这件事的待办不用再办。",
+		"乙社区，N「摸底」已结束：这件事的待办不用再办。",
 	}, s.close(procedure.Completed, "到期自动退出"))
+}
+
+func TestThoseWhoNeverConfirmedHearOfTheEnd(t *testing.T) {
+	t.Parallel()
+	for state, want := range map[procedure.CaseState]string{
+		procedure.Completed: "甲社区，N「摸底」已结束：这件事的待办不用再办。",
+		procedure.Revoked:   "甲社区，N「摸底」已结束：撤销准入。这件事的待办不用再办。",
+		procedure.Lapsed:    "甲社区，N「摸底」已结束：已失效。这件事的待办不用再办。",
+	} {
+		s := newStory(t, admission.Procedure())
+		s.open(admission.Handover, "甲社区", 1)
+		s.now = s.now.AddDate(0, 0, 1)
+		if state != procedure.Lapsed {
+			s.earlier[procedure.CasePhased] = []procedure.Event{
+				procedure.NewEvent(procedure.CasePhased, s.now, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing}),
+			}
+		}
+		require.Equal(t, []string{want}, s.close(state, "甲社区没有确认经费到位，请申请单位核对"))
+	}
 }
 
 func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
@@ -186,7 +205,7 @@ func TestObjectorsHearOfARefusal(t *testing.T) {
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
 	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。"},
-		s.close(procedure.Rejected, "联席会议不予准入"), "but not who has refused it himself")
+		s.close(procedure.Rejected, admission.Rejection(map[string]int64{admission.Reapplications: 1})), "but not who has refused it himself")
 }
 
 func TestAVoteIsTheDecision(t *testing.T) {
@@ -215,7 +234,7 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	}
 	require.Len(t, texts, 32)
 	require.Equal(t, "统计局，您发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
-		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。不用您处理。", texts[0])
+		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。", texts[0])
 	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，不用再办。", texts[1])
 	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))
 }

@@ -154,7 +154,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[D
 		return nil, err
 	}
 	if witness.User != "" && sheet.Waiting() {
-		h.tellWitness(ctx, m, witness)
+		h.tellWitness(ctx, m, witness, sheet.Voter)
 	}
 	out := DoorResult{Sheet: blind(sheet, m.actor.User, false)}
 	if receipt != nil {
@@ -190,11 +190,11 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
 // tellWitness asks a witness to confirm his door ballots, at most once a day. The ballot is stored, so a failure is only logged.
-func (h *Handlers) tellWitness(ctx context.Context, m loadedPoll, witness procedure.Actor) {
+func (h *Handlers) tellWitness(ctx context.Context, m loadedPoll, witness procedure.Actor, voter string) {
 	to := procedure.Holder{Unit: m.poll.Unit, User: witness.User, UserName: witness.Name}
 	message := h.news(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
 	message.Subject = "请确认入户票"
-	message.Remark = m.actor.Name + "录入了由您见证的入户票。请对照原票再录一遍，才能计票。"
+	message.Remark = m.actor.Name + "录入了由您见证的 " + voter + " 号入户票。请对照原票再录一遍，才能计票。今天再有的，列在同一页上。"
 	message.Page = doorPage(m.poll.Number)
 	if err := h.Messages.Tell(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -49,33 +50,112 @@ func (h *Handlers) updateSecondEntry(ctx context.Context, kase record.Case, p ba
 	}
 	open := last.ID != "" && last.Unfinished()
 	paused := last.ID != "" && h.Clock.Now().Sub(last.OpenedAt) < secondEntryPause
-	var holder procedure.Holder
-	switch {
-	case len(sheets) > 0 && (paused || open && !misplaced(last.Holder, kase, sheets)):
-		return nil
-	case len(sheets) > 0:
-		holder = procedure.Holder{Unit: kase.Unit, Role: secondEnterer(kase, sheets[0])}
-	case !open && (paused || !justEntered):
+	if len(sheets) == 0 {
+		if !open && (paused || !justEntered) {
+			return nil
+		}
+		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
+	}
+	if paused {
 		return nil
 	}
-	return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, holder)
+	staff, err := h.entryStaff(ctx, kase, p)
+	if err != nil {
+		return err
+	}
+	posts := staff.askedPosts(sheets)
+	if open && (slices.Contains(posts, last.Holder.Role) || staff.passedOn(last.Holder)) {
+		return nil
+	}
+	return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{Unit: kase.Unit, Role: posts[0]})
 }
 
-// secondEnterer returns the post that is asked to enter a sheet again: the witness of the count. The organiser is asked if that witness
-// has entered it first, if two entries differ, and for a door ballot, whose own witness gets a message and need not see the case.
-func secondEnterer(kase record.Case, s ballot.WaitingSheet) procedure.Role {
-	if s.State == ballot.SheetOnce && s.Channel != ballot.Door && s.By.Role != procedure.Witness {
-		return procedure.Witness
-	}
-	return kase.InitiatorRole
+// enterer is a person who may enter ballots of a poll.
+type enterer struct {
+	record.User
+	posts    []procedure.Role // at the organising unit
+	doorOnly bool             // a canvasser without a post that enters paper
 }
 
-// misplaced reports whether the task is with one of the two posts, and no sheet waits for that one. A task that was passed on stays.
-func misplaced(h procedure.Holder, kase record.Case, sheets []ballot.WaitingSheet) bool {
-	if h.User != "" || h.Role != procedure.Witness && h.Role != kase.InitiatorRole {
-		return false
+// entryStaff is everybody who may enter ballots of a poll today.
+type entryStaff struct {
+	people    []enterer
+	roles     []procedure.Role // that enter paper: the witness of the count, the organiser, then the others
+	organiser procedure.Role
+}
+
+func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
+	of, _ := h.procedure(kase.Kind)
+	users, err := h.doorWitnesses(ctx, loadedPoll{kase: kase, of: of, poll: p})
+	if err != nil {
+		return entryStaff{}, err
 	}
-	return !slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return secondEnterer(kase, s) == h.Role })
+	units, err := h.Access.Units(ctx)
+	if err != nil {
+		return entryStaff{}, err
+	}
+	staff := entryStaff{organiser: kase.InitiatorRole}
+	staff.roles = append([]procedure.Role{procedure.Witness, kase.InitiatorRole}, access.Enterers(of)...)
+	enters := func(post record.Post) bool { return access.Serves(post, access.Enterers(of), p.Unit, units) }
+	for _, u := range users {
+		person := enterer{User: u, doorOnly: !h.holds(u, enters)}
+		for _, role := range access.Enterers(of) {
+			if h.holds(u, func(post record.Post) bool { return post.Role == role && post.Unit == kase.Unit }) {
+				person.posts = append(person.posts, role)
+			}
+		}
+		staff.people = append(staff.people, person)
+	}
+	return staff, nil
+}
+
+// asked returns who is asked to enter a waiting sheet. Of those who may, these are the first that exist: the two people of a door
+// ballot or of entries that differ, the witness of the count, the other posts of the unit, the street.
+func (staff entryStaff) asked(s ballot.Sheet) []enterer {
+	preferences := []func(enterer) bool{
+		func(e enterer) bool {
+			return s.State == ballot.SheetDifferent && (e.ID == s.First.By || e.ID == s.Second.By)
+		},
+		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == secondAtDoor(s) },
+		func(e enterer) bool { return slices.Contains(e.posts, procedure.Witness) },
+		func(e enterer) bool { return len(e.posts) > 0 },
+		func(e enterer) bool { return !e.doorOnly },
+	}
+	for _, preferred := range preferences {
+		var people []enterer
+		for _, e := range staff.people {
+			if preferred(e) && s.Admits(e.ID, e.Name) {
+				people = append(people, e)
+			}
+		}
+		if len(people) > 0 {
+			return people
+		}
+	}
+	return nil
+}
+
+// askedPosts returns the posts of the unit in which somebody is asked for one of the sheets, the preferred one first. If there is
+// none, it returns the organiser's, who can set a ballot aside.
+func (staff entryStaff) askedPosts(sheets []ballot.WaitingSheet) []procedure.Role {
+	asked := map[procedure.Role]bool{}
+	for _, s := range sheets {
+		for _, e := range staff.asked(s.Sheet) {
+			for _, role := range e.posts {
+				asked[role] = true
+			}
+		}
+	}
+	if len(asked) == 0 {
+		return []procedure.Role{staff.organiser}
+	}
+	return slices.DeleteFunc(slices.Clone(staff.roles), func(role procedure.Role) bool { return !asked[role] })
+}
+
+// passedOn reports whether the task was given to a person or to a post that askedPosts never returns. It then stays there.
+func (staff entryStaff) passedOn(h procedure.Holder) bool {
+	escalated := h.Role == procedure.StreetOffice && h.Role != staff.organiser
+	return h.User != "" || escalated || !slices.Contains(staff.roles, h.Role)
 }
 
 func organiserOf(kase record.Case) procedure.Holder {

@@ -17,8 +17,8 @@ import (
 // lastMornings is on how many last days of a vote the organiser hears of a short turnout.
 const lastMornings = 3
 
-// sendReminders tells the organisers of running votes about letters and turnout, and updates the tasks of second entries. It is
-// idempotent.
+// sendReminders sends the messages of running votes about letters, turnout and ballots to enter, and updates the tasks of second
+// entries. It is idempotent.
 func (h *Handlers) sendReminders(ctx context.Context) error {
 	numbers, err := h.Store.OpenPolls(ctx)
 	if err != nil {
@@ -59,7 +59,7 @@ func (h *Handlers) remindOf(ctx context.Context, number string) error {
 	if err := h.tellTurnout(ctx, kase, p, unprinted); err != nil {
 		return err
 	}
-	return h.updateSecondEntry(ctx, kase, p, false)
+	return errors.Join(h.tellLateEntry(ctx, kase, p), h.tellWaitingSheets(ctx, kase, p), h.updateSecondEntry(ctx, kase, p, false))
 }
 
 // tellLetters asks the organiser to print the letters: when the notice is out, shortly before the vote opens, and when it has.

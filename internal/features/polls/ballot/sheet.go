@@ -2,6 +2,7 @@ package ballot
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/procedure"
@@ -67,6 +68,23 @@ const SheetLate SheetState = "late"
 
 // Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
 func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
+
+// IsWitness reports whether a person is the witness of a door ballot. Without the witness's account it goes by the name, which in an
+// entry has a qualifier if the district has a namesake: 张伟（区财政局）.
+func (s Sheet) IsWitness(user, name string) bool {
+	if s.WitnessUser != "" {
+		return user == s.WitnessUser
+	}
+	return s.Witness != "" && (name == s.Witness || strings.HasPrefix(name, s.Witness+"（"))
+}
+
+// Admits reports whether a person may make the next entry: the second is another person's, and one of the two is the witness's.
+func (s Sheet) Admits(user, name string) bool {
+	if s.State != SheetOnce {
+		return s.State != SheetCounted
+	}
+	return user != s.First.By && (s.Witness == "" || s.IsWitness(user, name) || s.IsWitness(s.First.By, s.First.Name))
+}
 
 // Begun reports whether anybody has ever entered the sheet.
 func (s Sheet) Begun() bool {

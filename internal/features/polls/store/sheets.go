@@ -119,18 +119,9 @@ func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	}
 }
 
-// byWitness reports whether an entry is the witness's. Without the witness's account it goes by the name, which in an entry has a
-// qualifier if the district has a namesake: 张伟（区财政局）.
-func (doc *sheetDoc) byWitness(e ballot.Entry) bool {
-	if doc.WitnessUser != "" {
-		return e.By == doc.WitnessUser
-	}
-	return e.Name == doc.Witness || strings.HasPrefix(e.Name, doc.Witness+"（")
-}
-
 // takenBy reports whether a person was one of the two at the door.
 func (doc *sheetDoc) takenBy(a procedure.Actor) bool {
-	return doc.Channel == ballot.Door && (doc.visitor().By == a.User || doc.byWitness(ballot.Entry{By: a.User, Name: a.Name}))
+	return doc.Channel == ballot.Door && (doc.visitor().By == a.User || doc.IsWitness(a.User, a.Name))
 }
 
 // visitor returns the oldest reading of a sheet.
@@ -169,7 +160,7 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
 		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
 	}
-	if doc.State == ballot.SheetOnce && doc.Witness != "" && !doc.byWitness(entry) && !doc.byWitness(*doc.First) {
+	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
 		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
 			c.Voter, doc.Witness, doc.visitor().Name)
 	}

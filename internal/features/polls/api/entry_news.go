@@ -1,0 +1,133 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// listedSheets is how many ballot numbers a message lists.
+const listedSheets = 10
+
+func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
+
+// hasLateEntry reports whether the vote has closed with a period in which new paper ballots are entered.
+func hasLateEntry(p ballot.Poll) bool {
+	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
+}
+
+// tellLateEntry tells the organiser and the canvassers once until when ballots can be entered after the close.
+func (h *Handlers) tellLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
+		return nil
+	}
+	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
+		message := h.news(kase, occasion, to)
+		message.Subject = "已收到的票还可以录入"
+		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" + lastDay(*p.EntryUntil) + " 24:00。" +
+			"提前开票的，开票以后不能再录，请尽快录完。"
+		message.Page = page
+		return message
+	}
+	messages := []notify.Message{compose("entry", organiserOf(kase), entryPage(p.Number))}
+	for _, c := range p.Canvassers {
+		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
+		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
+	}
+	return h.Messages.Tell(ctx, messages)
+}
+
+// tellWaitingSheets tells each person who is asked for waiting ballots which these are: once when a ballot has waited overnight, and
+// daily from the last day of voting on.
+func (h *Handlers) tellWaitingSheets(ctx context.Context, kase record.Case, p ballot.Poll) error {
+	if !p.TakesSheets() {
+		return nil
+	}
+	sheets, err := h.Store.WaitingSheets(ctx, p.Number, doorSheets)
+	if err != nil || len(sheets) == 0 {
+		return err
+	}
+	staff, err := h.entryStaff(ctx, kase, p)
+	if err != nil {
+		return err
+	}
+	waiting := map[string][]ballot.Sheet{}
+	for _, s := range sheets {
+		for _, e := range staff.asked(s.Sheet) {
+			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
+		}
+	}
+	var messages []notify.Message
+	for _, e := range staff.people {
+		own := waiting[e.ID]
+		day, due := reminderDay(own, h.Clock.Now(), *p.Closes)
+		if !due {
+			continue
+		}
+		message := h.news(kase, "second."+e.ID+"."+day.String(), procedure.Holder{Unit: p.Unit, User: e.ID, UserName: e.Name})
+		message.Subject = "请录第二遍"
+		message.Remark = listSheets(own) + "等您对照原票再录一遍，录完才能开票。" + describeLastDay(p)
+		message.Page = doorPage(p.Number)
+		if !e.doorOnly && slices.ContainsFunc(own, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }) {
+			message.Page = entryPage(p.Number)
+		}
+		messages = append(messages, message)
+	}
+	if len(messages) == 0 {
+		return nil
+	}
+	return h.Messages.Tell(ctx, messages)
+}
+
+// reminderDay returns the latest day, up to today, on which a person is to be reminded of their sheets.
+func reminderDay(sheets []ballot.Sheet, now, closes time.Time) (day calendar.Date, due bool) {
+	today := calendar.DateOf(now)
+	if today.DaysUntil(calendar.DateOf(procedure.LastMoment(closes))) <= 0 {
+		return today, len(sheets) > 0
+	}
+	var latest time.Time
+	for _, s := range sheets {
+		entered := s.First.At
+		if s.Second != nil {
+			entered = s.Second.At
+		}
+		if entered.Before(today.Start()) && entered.After(latest) {
+			latest = entered
+		}
+	}
+	if latest.IsZero() {
+		return today, false
+	}
+	return calendar.DateOf(latest).AddDays(1), true
+}
+
+func listSheets(sheets []ballot.Sheet) string {
+	var numbers []string
+	for _, s := range sheets[:min(len(sheets), listedSheets)] {
+		numbers = append(numbers, s.Voter)
+	}
+	list := strings.Join(numbers, "、")
+	if len(sheets) > listedSheets {
+		return fmt.Sprintf("%s 号等 %d 张票", list, len(sheets))
+	}
+	return list + " 号票"
+}
+
+// describeLastDay names the last day of the count where the poll has it, and otherwise the last day of voting.
+func describeLastDay(p ballot.Poll) string {
+	switch {
+	case hasLateEntry(p):
+		return "计票的最后一天是" + lastDay(*p.EntryUntil) + "。"
+	case p.Entering:
+		return "表决已在" + lastDay(*p.Closes) + "截止，请今天录完。"
+	}
+	return "表决" + lastDay(*p.Closes) + " 24:00 截止，随后计票。"
+}

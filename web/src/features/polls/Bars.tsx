@@ -1,6 +1,7 @@
 import { CheckCircleOutlined, MinusCircleOutlined } from "@ant-design/icons";
 import type { Board, Measure } from "../../api/types";
 import { amount } from "../../lib/votes";
+import { whySealed } from "./entry";
 
 /** A bar for one measure of a vote: the votes cast out of the whole roll, with its thresholds marked and described. */
 export function Bar({ board, of }: { board: Board; of: Measure }) {
@@ -60,9 +61,7 @@ function covered({ poll, secrecy }: Board): string {
   if (secrecy.restricted) {
     return "本次表决不公布各选项的面积，这里只显示参与情况。";
   }
-  return poll.state === "void"
-    ? "表决在截止前已作废，各选项的票数不再公开。"
-    : "同意的比例在截止前不公开，到期一并公布。";
+  return whySealed(poll);
 }
 
 type Test = Measure["tests"][number];

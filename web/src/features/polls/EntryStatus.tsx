@@ -1,10 +1,12 @@
 import { Alert } from "antd";
 import { Link } from "react-router";
 import type { Board } from "../../api/types";
-import { endMoment } from "../../lib/dates";
+import { useNow } from "../../app/now";
+import { entryPeriod } from "./entry";
 
 /** Says how many paper ballots are half entered, and until when those received in time can be entered after the close. */
 export function EntryStatus({ board: { poll, sheets, may }, linked = true }: { board: Board; linked?: boolean }) {
+  const now = useNow();
   const entering = poll.state === "closed" && poll.entering;
   if (sheets.waiting === 0 && !entering) {
     return null;
@@ -18,10 +20,7 @@ export function EntryStatus({ board: { poll, sheets, may }, linked = true }: { b
       description={
         <>
           {sheets.waiting > 0 && consequence}
-          {entering &&
-            poll.entry_until &&
-            poll.entry_until !== poll.closes &&
-            `截止以前收到的纸质票，可以录到 ${endMoment(poll.entry_until)}。开票以后不能再录，请先清点票箱。`}
+          {entering && entryPeriod(poll, now)}
           {linked && may.enter && <Link to={`/polls/${encodeURIComponent(poll.number)}?tab=ballots`}>去录入</Link>}
         </>
       }

@@ -6,6 +6,7 @@ import { Loaded } from "../../components/Loaded";
 import { LoadMore } from "../../components/LoadMore";
 import { moment } from "../../lib/dates";
 import { type SheetFilter, useSheets } from "./api";
+import { asideHint, mayEnterSecond } from "./entry";
 
 /** How many numbers stand in the line above the forms; the list below them has all. */
 const shown = 8;
@@ -13,7 +14,7 @@ const shown = 8;
 /** Lists the paper ballots that await the user's second entry. Clicking a number loads it into the form. */
 export function AwaitingSecondEntry({ poll, take }: { poll: Poll; take: (voter: string) => void }) {
   const me = useMe();
-  const sheets = (useSheets(poll.number, "once").data ?? []).filter((s) => s.first?.by !== me.user.id);
+  const sheets = (useSheets(poll.number, "once").data ?? []).filter((s) => mayEnterSecond(s, me.user));
   return sheets.length > 0 && <SheetButtons sheets={sheets} take={take} />;
 }
 
@@ -65,12 +66,7 @@ export function MarkedSheets({ poll }: { poll: Poll }) {
         />
       )}
       <List poll={poll} state="late" title="截止后录入" hint="录入人说是截止以前收到的，已经计票。请监票人对照原票。" />
-      <List
-        poll={poll}
-        state="aside"
-        title="不计入"
-        hint="请监票人核对原因。登记错了的可以重新录入，原来的登记仍列在这里。"
-      />
+      <List poll={poll} state="aside" title="不计入" hint={asideHint(poll)} />
     </>
   );
 }

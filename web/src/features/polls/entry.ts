@@ -1,0 +1,41 @@
+import type { Poll, VoteSheet } from "../../api/types";
+import { endMoment } from "../../lib/dates";
+
+interface Person {
+  id: string;
+  name: string;
+}
+
+type Sheet = Pick<VoteSheet, "first" | "witness" | "witness_user">;
+
+/** Whether a person may make the second entry: it is another person's, and at the door one of the two is the witness's. */
+export function mayEnterSecond({ first, witness, witness_user }: Sheet, me: Person): boolean {
+  const isWitness = (id?: string, name?: string) =>
+    witness_user ? id === witness_user : name === witness || Boolean(name?.startsWith(`${witness}（`));
+  return first?.by !== me.id && (!witness || isWitness(me.id, me.name) || isWitness(first?.by, first?.name));
+}
+
+/** Says what can still be entered between the close and the count. */
+export function entryPeriod({ closes, entry_until }: Pick<Poll, "closes" | "entry_until">, now: Date): string {
+  if (!entry_until || entry_until === closes) {
+    return "";
+  }
+  return now.getTime() < Date.parse(entry_until)
+    ? `截止以前收到的纸质票，可以录到 ${endMoment(entry_until)}。开票以后不能再录，请先清点票箱。`
+    : `录入期限（${endMoment(entry_until)}）已过，不能再录新的票；录过一遍的票，开票以前还可以录完。`;
+}
+
+/** Says what the witness of the count can do about the ballots that were set aside. */
+export function asideHint({ state, entering }: Pick<Poll, "state" | "entering">): string {
+  return state === "open" || entering
+    ? "请监票人核对原因。登记错了的，在录入期限内可以重新录入，原来的登记仍列在这里。"
+    : "请监票人核对原因。现在已不能重新录入；登记错了的，请写进监票意见。";
+}
+
+/** Says why the share of agreement is not shown. */
+export function whySealed({ state }: Pick<Poll, "state">): string {
+  if (state === "void") {
+    return "表决在截止前已作废，各选项的票数不再公开。";
+  }
+  return state === "closed" ? "表决已经截止，同意的比例开票以后公布。" : "同意的比例在截止前不公开，到期一并公布。";
+}

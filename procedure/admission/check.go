@@ -196,16 +196,24 @@ func (k *checker) communities(f Form, c Context) {
 	}
 }
 
-// demands warns of each burden that a form asks for. format takes its name.
-func (k *checker) demands(f Form, format string) {
-	for _, d := range []struct {
-		on    bool
-		field string
-		text  string
-	}{
+// burden is one of the demands of a form, with its field and its name.
+type burden struct {
+	on    bool
+	field string
+	text  string
+}
+
+// listBurdens returns the demands that are warned of, always in the same order.
+func listBurdens(f Form) []burden {
+	return []burden{
 		{f.Demands.Plaque, "plaque", "挂牌"}, {f.Demands.Body, "body", "设立机构"}, {f.Demands.Ledger, "ledger", "另建台账"},
 		{f.Demands.Appraisal, "appraisal", "考核排名"},
-	} {
+	}
+}
+
+// demands warns of each burden that a form asks for. format takes its name.
+func (k *checker) demands(f Form, format string) {
+	for _, d := range listBurdens(f) {
 		if d.on {
 			k.Warn("admission.demand", "demands."+d.field, format, d.text)
 		}

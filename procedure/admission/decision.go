@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -79,16 +80,35 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 			applied.Communities = append(applied.Communities, code)
 		}
 	}
-	forbidden, err := i.addedNegativeWork(ctx, form, who, today)
-	return procedure.Check{Findings: append(withMissingFunds(CheckDecision(form, applied, today), raw), forbidden...),
-		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
+	_, reviewed, err := i.filed(ctx, who.Case)
+	if err != nil {
+		return procedure.Check{}, err
+	}
+	forbidden, err := i.addedNegativeWork(ctx, form, reviewed, who, today)
+	findings := slices.Concat(withMissingFunds(CheckDecision(form, applied, today), raw), checkStruckDemands(form, reviewed), forbidden)
+	return procedure.Check{Findings: findings, Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}}, err
+}
+
+// checkStruckDemands warns if the meeting has struck a demand and left the text of the work as it was, which may still ask for it.
+func checkStruckDemands(decided, reviewed Form) []procedure.Finding {
+	var struck []string
+	kept := listBurdens(decided)
+	for i, d := range listBurdens(reviewed) {
+		if d.on && !kept[i].on {
+			struck = append(struck, d.text)
+		}
+	}
+	var k checker
+	if len(struck) > 0 && decided.Content == reviewed.Content {
+		k.Warn("admission.struck_demand", "content", "已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去", strings.Join(struck, "、"))
+	}
+	return k.Findings
 }
 
 // addedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
-func (i intake) addedNegativeWork(ctx context.Context, decided Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
-	_, reviewed, err := i.filed(ctx, who.Case)
-	if err != nil || reviewed.Content == decided.Content {
-		return nil, err
+func (i intake) addedNegativeWork(ctx context.Context, decided, reviewed Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+	if reviewed.Content == decided.Content {
+		return nil, nil
 	}
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {

@@ -39,8 +39,8 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 			e, err := history.Next()
 			require.NoError(t, err)
 			activity := e.GetActivityTaskScheduledEventAttributes().GetActivityType().GetName()
-			counting = (counting || activity == "OpenPoll") && activity != "ClosePoll"
-			closed = closed || activity == "ClosePoll"
+			counting = (counting || activity == "OpenPoll") && activity != "EndVoting"
+			closed = closed || activity == "EndVoting"
 			if counting {
 				n++
 			}

@@ -118,15 +118,9 @@ func (a *attempt) plan(key string, r activities.PlanRequest, lane string) activi
 		candidates := [][]procedure.Holder{a.addressed(r), today.Holders, nil}
 		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
 	}
-	if r.EscalateTo.Role != "" { // an operator's report may have passed over the planned superior, so the clock's counts first
-		p.Superior = cmp.Or(a.superior(tasks, false), a.superior(tasks, true), today.Superior)
-	}
-	if r.EscalateTo.Role != "" && a.pick(key+" superior", 2, true) == 1 {
-		if p.Superior != nil {
-			p.Superior = nil
-		} else { // only its existence matters, and only for the past
-			p.Superior = new(procedure.NoPost(r.District, r.EscalateTo.Role))
-		}
+	if r.EscalateTo.Role != "" {
+		candidates := a.possibleSuperiors(r, tasks, today)
+		p.Superior = candidates[a.pick(key+" superior", len(candidates), true)]
 	}
 	if p.Superior != nil && r.EscalateTo.Where == procedure.AtStreets {
 		p.Superiors = a.superiors(tasks, today)
@@ -306,6 +300,20 @@ func (a *attempt) superior(tasks []procedure.Opened, manual bool) *procedure.Hol
 		}
 	}
 	return nil
+}
+
+// possibleSuperiors lists what the plan of a round may have named as its superior, the most likely first; nil stands for none. An
+// operator's report says little, because it passes over a superior whose post is vacant or does not exist.
+func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan) []*procedure.Holder {
+	likely := cmp.Or(a.superior(tasks, false), today.Superior)
+	candidates := []*procedure.Holder{likely, nil}
+	if likely == nil { // only its existence matters, and only for the past
+		candidates[1] = new(procedure.NoPost(r.District, r.EscalateTo.Role))
+	}
+	if reported := a.superior(tasks, true); reported != nil {
+		candidates = append(candidates, reported)
+	}
+	return candidates
 }
 
 // superiors returns the superior of each community of a round: to whom the clock has reported it, or else today's.

@@ -47,6 +47,7 @@ function Chosen({ items, fields }: { items: MessageTemplate[]; fields: TemplateF
         <Select
           aria-label="通知的种类"
           value={chosen.kind}
+          virtual={false}
           onChange={choose}
           options={items.map((t) => ({ value: t.kind, label: t.changed ? `${t.title}（已修改）` : t.title }))}
         />

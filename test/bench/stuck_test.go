@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"context"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/awaited"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -52,6 +54,7 @@ func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	require.Len(t, late, 50)
 	silent, err := s.PastExpectedAt(ctx, time.Now())
 	require.NoError(t, err)
+	silent = slices.DeleteFunc(silent, func(i awaited.Item) bool { return i.Stage == "joint-review" }) // the circling ones have no clock
 	require.Len(t, silent, 10, "five corrections and five outside bodies")
 	circles, err := s.Circles(ctx, 3)
 	require.NoError(t, err)

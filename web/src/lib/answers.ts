@@ -60,8 +60,13 @@ export function answersByStage(tasks: Task[]): StageAnswers[] {
   const seat = (t: Task) => `${t.stage}/${t.holder.unit}`;
   const lastRound = new Map(tasks.filter((t) => !t.added).map((t) => [seat(t), t.round]));
   const stages = new Map<string, Task[]>(tasks.map((t) => [t.stage, []]));
+  const lastOpened = new Map(tasks.filter((t) => !t.added).map((t) => [seat(t), t]));
+  const replaced = (t: Task) => {
+    const last = lastOpened.get(seat(t)) ?? t;
+    return last !== t && markOf(t) === "silent" && Date.parse(last.opened_at) >= Date.parse(t.closed_at ?? "");
+  };
   for (const t of tasks) {
-    if (t.added || lastRound.get(seat(t)) === t.round) {
+    if (t.added || (lastRound.get(seat(t)) === t.round && !replaced(t))) {
       stages.get(t.stage)?.push(t);
     }
   }

@@ -18,6 +18,14 @@ describe("who has answered", () => {
     expect(tally(heard[0]?.tasks ?? []).join(" ")).toBe("against,1 agreed,2 vacant,1");
   });
 
+  it("does not count a task that was closed and opened again as a silent unit", () => {
+    const again = answersByStage([
+      task(1, "a", { state: "closed", opened_at: "2027-05-01T01:00:00Z", closed_at: "2027-05-02T01:00:00Z" }),
+      task(2, "a", { state: "open", opened_at: "2027-05-02T01:00:00Z" }),
+    ]);
+    expect(tally(again[0]?.tasks ?? [])).toEqual([["open", 1]]);
+  });
+
   it("puts an objection first, and leaves a bare consent to its dot", () => {
     expect(notableAnswers(heard).map((t) => t.opinion)).toEqual(["人手不够", "可以"]);
   });

@@ -23,7 +23,7 @@ import (
 )
 
 // TestVotesOfTheDemonstration plays the three votes against the real program. From the opening of the window to its close a vote of
-// 1,230 ballots leaves as long a history in the engine as one of 59: no ballot passes through it.
+// 1,230 ballots leaves no longer a history in the engine than one of 59: no ballot passes through it. Paper ballots add one task.
 func TestVotesOfTheDemonstration(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -50,7 +50,7 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	}
 	few, many := length("XW-BJ-2026-001"), length("XW-BJ-2026-003")
 	t.Logf("59 ballots: %d events; 1,230 ballots: %d events", few, many)
-	require.InDelta(t, few, many, 12, "updates may share a workflow task, ballots may not show")
+	require.LessOrEqual(t, many, few+12, "updates may share a workflow task, ballots may not show")
 }
 
 // TestElectionsOfTheDemonstration plays a Party organisation's election and those of three residents' committees against the real program.

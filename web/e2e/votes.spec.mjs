@@ -409,7 +409,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await enter(page, canvasser, `/polls/${vote.number}/door`);
       const form = await hand(page, "入户表决", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
-      await openTask(page, organiser, "second-entry");
+      await openTask(page, witness, "second-entry");
     });
   });
 

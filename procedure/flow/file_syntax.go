@@ -12,6 +12,8 @@ import (
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
+
+	"gongzhi/procedure"
 )
 
 // The YAML parser names the place where it gave up, which is often not the mistyped line, and never the cause. This file finds both.
@@ -60,7 +62,7 @@ func invisible(r rune) bool {
 
 // sourceLines splits a file into lines, whichever system has saved it.
 func sourceLines(file []byte) ([]string, error) {
-	lines := strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(string(file), "\ufeff")), "\n")
+	lines := strings.Split(procedure.NormalizeLines(string(file)), "\n")
 	for i, line := range lines {
 		if strings.HasPrefix(line, "```") { // the fence around a text that was copied from a document
 			lines[i] = ""

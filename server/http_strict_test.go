@@ -1,7 +1,9 @@
 package server_test
 
 import (
+	"encoding/json"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,7 +33,7 @@ func TestStrictInput(t *testing.T) {
 		{"half a surrogate", `{"kind":"admission","title":"\ud800","form":{}}`, "input.control", 400},
 		{"NUL", `{"kind":"admission","title":"a\u0000b","form":{}}`, "input.control", 400},
 		{"line break in a title", `{"kind":"admission","title":"a\nb","form":{}}`, "input.control", 422},
-		{"carriage return", `{"kind":"admission","title":"a\rb","form":{}}`, "input.control", 400},
+		{"carriage return in a title", `{"kind":"admission","title":"a\rb","form":{}}`, "input.control", 422},
 		{"line separator", `{"kind":"admission","title":"a\u2028b","form":{}}`, "input.control", 400},
 		{"direction override", `{"kind":"admission","title":"a\u202eb","form":{}}`, "input.control", 400},
 		{"control character in a name", `{"kind":"admission","title":"a","form":{"a\u0007":1}}`, "input.control", 400},
@@ -68,6 +70,46 @@ func TestOpinionMayHaveLines(t *testing.T) {
 	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "一、依据不足\n\t二、经费未落实"})
 	require.Equal(t, 200, r.Code, r.Body.String())
 	require.Equal(t, "一、依据不足\n\t二、经费未落实", w.Sent[0].Opinion)
+}
+
+func TestLineEndsAreNormalised(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	member := w.As("member")
+	for _, opinion := range []string{"一\r\n二\r三", "一\r\n二\r三", "一\n二\n三"} { // the last two are retries
+		body := map[string]any{"action": "answer", "answer": "object", "opinion": opinion}
+		r := member.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body, rest.KeyHeader, "line-ends-0123456789")
+		require.Equal(t, 200, r.Code, r.Body.String())
+	}
+	require.Equal(t, "一\n二\n三", w.Sent[0].Opinion)
+
+	r := w.As("clerk").Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"a","form":{"need":"一\r\n二","exit":"\u200b"}}`)
+	require.Contains(t, r.Body.String(), `{"exit":"","need":"一\n二"}`)
+}
+
+func TestAnInvisibleOpinionIsNone(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "\u200b "})
+	servertest.RefusedWith(t, r, 422, "opinion.required")
+}
+
+func TestRefusalsNameFieldsInChinese(t *testing.T) {
+	t.Parallel()
+	clerk := servertest.New(t).As("clerk")
+	for _, c := range []struct{ method, path, body, detail, field string }{
+		{"GET", "/tasks?text=" + strings.Repeat("a", 300), "", "「查找的内容」至多 100 个字。", "query.text"},
+		{"POST", "/tasks/x.1/actions", `{"action":"extend","days":400}`, "「天数」不得大于 366。", "days"},
+		{"POST", "/tasks/x.1/actions", `{"action":"transfer","target":{}}`, "「交给谁」的「单位」没有填写。", "target.unit"},
+		{"POST", "/drafts", `{"kind":"\u200b","form":{}}`, "「标题」没有填写；「事项」不能是空的。", "title"},
+		{"POST", "/drafts", `{"kind":"admission","title":"a\nb","form":{}}`, "「标题」含有不可见的控制字符，请删除后重试。", "title"},
+		{"POST", "/drafts", `{"kind":"admission","title":"a","form":{"need":"a\u0007"}}`, "「表格」含有不可见的控制字符，请删除后重试。", "form.need"},
+	} {
+		var p rest.Problem
+		require.NoError(t, json.Unmarshal(clerk.Do(c.method, c.path, c.body).Body.Bytes(), &p))
+		require.ElementsMatch(t, strings.Split(strings.TrimSuffix(c.detail, "。"), "；"), strings.Split(strings.TrimSuffix(p.Detail, "。"), "；"))
+		require.True(t, slices.ContainsFunc(p.Errors, func(e rest.ProblemError) bool { return e.Path == c.field }), p.Errors)
+	}
 }
 
 func TestMediaTypes(t *testing.T) {

@@ -7,7 +7,7 @@ import "gongzhi/procedure"
 
 // ObjectionAnswer is the answer to an objection to a roll or a result.
 type ObjectionAnswer struct {
-	Answer string `json:"answer" minLength:"1" maxLength:"2000" text:"lines"`
+	Answer string `json:"answer" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 	Upheld bool   `json:"upheld"`
 }
 

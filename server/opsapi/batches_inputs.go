@@ -34,7 +34,7 @@ type BatchOrder struct {
 	Cases     *BatchCases     `json:"cases,omitempty"`
 	Incidents *BatchIncidents `json:"incidents,omitempty"`
 	Remedy    ops.Remedy      `json:"remedy" enum:"urge,reassign,escalate,extend,resume,copy,terminate,suspend,continue,retry,hold,rewind,reconcile,abandon,redeliver"`
-	Reason    string          `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
+	Reason    string          `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 	Target    *cases.Target   `json:"target,omitempty"`
 	Days      int             `json:"days,omitempty" minimum:"1" maximum:"366"`
 }
@@ -49,7 +49,7 @@ type BatchDecision struct {
 // BatchOpinion is the second person's approval of a batch.
 type BatchOpinion struct {
 	Version int64  `json:"version" minimum:"1"`
-	Reason  string `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
+	Reason  string `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 }
 
 type batchInput struct {

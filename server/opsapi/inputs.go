@@ -34,7 +34,7 @@ type IncidentNote struct {
 // IncidentReason is an action on an incident with a required comment.
 type IncidentReason struct {
 	Version int64  `json:"version" minimum:"1"`
-	Text    string `json:"text" minLength:"1" maxLength:"500" text:"lines"`
+	Text    string `json:"text" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 }
 
 // IncidentAssignment assigns an incident to a user who monitors the same area.
@@ -48,7 +48,7 @@ type IncidentAssignment struct {
 type RemedyOrder struct {
 	Remedy   ops.Remedy           `json:"remedy"`
 	Version  int64                `json:"version" minimum:"1"`
-	Reason   string               `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
+	Reason   string               `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 	Cases    []string             `json:"cases,omitempty" maxItems:"50" doc:"empty: all cases of the incident"`
 	Target   *cases.Target        `json:"target,omitempty"`
 	Days     int                  `json:"days,omitempty" minimum:"1" maximum:"366"`
@@ -71,7 +71,7 @@ type proposalsInput struct {
 
 // SecondOpinion is the second person's reason for approving or declining a proposal.
 type SecondOpinion struct {
-	Reason string `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
+	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 }
 
 type proposalInput struct {
@@ -106,7 +106,7 @@ type ViewPath struct {
 // ViewInput is a request to save a page's filter under a name.
 type ViewInput struct {
 	Page  string `json:"page" minLength:"1" maxLength:"40" pattern:"^[a-z-]+$" doc:"such as ops"`
-	Name  string `json:"name" minLength:"1" maxLength:"40"`
+	Name  string `json:"name" minLength:"1" blank:"no" maxLength:"40"`
 	Query string `json:"query" maxLength:"500" doc:"of the page's address, without the question mark"`
 }
 

@@ -2,7 +2,6 @@ package rest
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"io"
 	"mime"
@@ -47,17 +46,11 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
 	}
 	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
-	return Strict(raw)
+	return (&parser{body: true}).canonical(op.OperationID, raw)
 }
 
-// Strict validates JSON like a request body and returns its canonical form.
-func Strict(raw []byte) ([]byte, error) {
-	tree, err := parseStrict(raw)
-	if err != nil {
-		return nil, malformed(err)
-	}
-	return json.Marshal(tree) // sorted names, no white space, numbers as written
-}
+// Strict validates the JSON of a form like a request body and returns its canonical form, which is the same for the same values.
+func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonical("", form) }
 
 // Read timeouts of request bodies.
 const (

@@ -5,6 +5,8 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
+
+	"gongzhi/procedure"
 )
 
 // maxFields limits the text fields of an upload together. net/http alone would hold 10 MiB of them in memory.
@@ -12,7 +14,7 @@ const maxFields = 1 << 20
 
 var errFieldsTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
 
-// parseUpload is ParseMultipartForm with a limit on the text fields. Files beyond the first MiB go to temporary files.
+// parseUpload is ParseMultipartForm with a limit on the text fields, which it normalises. Files beyond the first MiB go to temporary files.
 func parseUpload(r *http.Request) error {
 	source := *r // MultipartReader would mark r as read
 	parts, err := source.MultipartReader()
@@ -49,14 +51,24 @@ func copyParts(to *multipart.Writer, from *multipart.Reader) error {
 		if part.FileName() != "" {
 			_, err = io.Copy(w, part)
 		} else {
-			var n int64
-			n, err = io.Copy(w, io.LimitReader(part, left+1))
-			if left -= n; left < 0 {
-				err = errors.Join(err, errFieldsTooLarge)
-			}
+			err = copyField(w, part, &left)
 		}
 		if err != nil {
 			return err
 		}
 	}
+}
+
+// copyField copies a text field in its normalised form, and subtracts its size from the bytes that are left for fields.
+func copyField(to io.Writer, field io.Reader, left *int64) error {
+	text, err := io.ReadAll(io.LimitReader(field, *left+1))
+	*left -= int64(len(text))
+	if *left < 0 {
+		err = errors.Join(err, errFieldsTooLarge)
+	}
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(to, procedure.NormalizeText(string(text)))
+	return err
 }

@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"github.com/gin-gonic/gin"
+
+	"gongzhi/procedure"
 )
 
-// Form is a form submitted by a server-rendered page. Its files are held in memory and never written to disk.
+// Form is a form submitted by a server-rendered page. Its texts are normalised. Its files are held in memory and never written to disk.
 type Form struct {
 	url.Values
 	Files []FormFile
@@ -57,6 +59,11 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 func readForm(r *http.Request) (f Form, err error) {
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
 		err := r.ParseForm()
+		for _, values := range r.PostForm {
+			for i, value := range values {
+				values[i] = procedure.NormalizeText(value)
+			}
+		}
 		return Form{Values: r.PostForm}, err
 	}
 	f.Values = url.Values{}
@@ -86,15 +93,10 @@ func (f *Form) add(part *multipart.Part) error {
 	case part.FileName() != "":
 		f.Files = append(f.Files, FormFile{Field: part.FormName(), Name: part.FileName(), Content: content})
 	case !strings.Contains(part.Header.Get("Content-Disposition"), "filename="): // a file that nobody has chosen has an empty one
-		f.Add(part.FormName(), string(content))
+		f.Add(part.FormName(), procedure.NormalizeText(string(content)))
 	}
 	return nil
 }
 
-// Line returns a single-line field, trimmed.
+// Line returns a field, trimmed.
 func (f Form) Line(name string) string { return strings.TrimSpace(f.Get(name)) }
-
-// Text returns a multi-line field, trimmed and with CRLF converted to LF.
-func (f Form) Text(name string) string {
-	return strings.TrimSpace(strings.ReplaceAll(f.Get(name), "\r\n", "\n"))
-}

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -28,4 +30,30 @@ func TestOversizedFormHoldsNoFile(t *testing.T) {
 		require.Len(t, form.Files, held)
 		require.Equal(t, "5", form.Get("price"))
 	}
+}
+
+func TestTheTextsOfFormsAreNormalised(t *testing.T) {
+	t.Parallel()
+	fields := apiclient.Multipart(map[string]string{"text": "一\r\n二\r三", "who": "\u200b"}, apiclient.File{Field: "file", Name: "a.txt", Content: []byte("\r\n")})
+	request := func(kind, body string) *http.Request {
+		r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", strings.NewReader(body))
+		r.Header.Set("Content-Type", kind)
+		return r
+	}
+	want := url.Values{"text": {"一\n二\n三"}, "who": {""}}
+
+	encoded := url.Values{"text": {"一\r\n二\r三"}, "who": {"\u200b"}}.Encode()
+	page, err := readForm(request("application/x-www-form-urlencoded", encoded))
+	require.NoError(t, err)
+	require.Equal(t, want, page.Values)
+
+	page, err = readForm(request(fields.Type, string(fields.Data)))
+	require.NoError(t, err)
+	require.Equal(t, want, page.Values)
+	require.Equal(t, "\r\n", string(page.Files[0].Content))
+
+	upload := request(fields.Type, string(fields.Data))
+	require.NoError(t, parseUpload(upload))
+	require.Equal(t, want, url.Values(upload.MultipartForm.Value))
+	require.EqualValues(t, 2, upload.MultipartForm.File["file"][0].Size)
 }

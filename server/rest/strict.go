@@ -15,6 +15,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 )
 
 // The bounds of a JSON body.
@@ -32,25 +33,19 @@ const strictMark = "\x00strict\x00"
 
 func (e *strictError) Error() string { return strictMark + e.code + "\x00" + e.path + "\x00" + e.text }
 
-// strictMessage recovers code and text of a strictError from its message.
-func strictMessage(message string) (code, text string) {
-	rest, ok := strings.CutPrefix(message, strictMark)
-	if !ok {
-		return "", ""
-	}
+// parseStrictError recovers a strictError from its message.
+func parseStrictError(message string) (e ProblemError, ok bool) {
+	rest, marked := strings.CutPrefix(message, strictMark)
 	parts := strings.SplitN(rest, "\x00", 3)
-	if len(parts) != 3 {
-		return "", ""
+	if !marked || len(parts) != 3 {
+		return e, false
 	}
-	if parts[1] != "" {
-		return parts[0], "「" + parts[1] + "」" + parts[2]
-	}
-	return parts[0], parts[2]
+	return ProblemError{Code: parts[0], Path: parts[1], Message: parts[2]}, true
 }
 
 // strictFormat is JSON as this API reads it: no duplicate, unknown or differently written name, no trailing data, valid
 // UTF-8, no control characters in texts, a bounded depth. encoding/json alone would take Title for title and the last of two
-// equal names, and replace broken UTF-8 in silence.
+// equal names, and replace broken UTF-8 in silence. Texts are normalised (procedure.NormalizeText), those of free JSON too.
 var strictFormat = huma.Format{
 	Marshal: func(w io.Writer, v any) error {
 		e := json.NewEncoder(w)
@@ -58,7 +53,8 @@ var strictFormat = huma.Format{
 		return e.Encode(v)
 	},
 	Unmarshal: func(data []byte, v any) error {
-		tree, err := parseStrict(data)
+		p := &parser{body: true}
+		tree, err := p.parse(data)
 		if err != nil {
 			return err
 		}
@@ -68,6 +64,11 @@ var strictFormat = huma.Format{
 		}
 		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", ""); err != nil {
 			return err
+		}
+		if p.normalized {
+			if data, err = json.Marshal(tree); err != nil {
+				return err
+			}
 		}
 		if err := json.Unmarshal(data, v); err != nil {
 			return &strictError{"input.type", "", "数据类型不符"}
@@ -79,7 +80,7 @@ var strictFormat = huma.Format{
 // readJSON decodes JSON from a string, such as a form field, as strictly as a request body.
 func readJSON(text string, into any) error {
 	if err := strictFormat.Unmarshal([]byte(text), into); err != nil {
-		return malformed(err)
+		return malformed("", err)
 	}
 	return nil
 }
@@ -87,41 +88,59 @@ func readJSON(text string, into any) error {
 // OneLine refuses a form field that has line breaks or control characters.
 func OneLine(field, text string) error {
 	if err := cleanText(field, text, false); err != nil {
-		return malformed(err)
+		return malformed("", err)
 	}
 	return nil
 }
 
 // malformed converts a strictError to a problem.
-func malformed(err error) error {
-	code, text := strictMessage(err.Error())
-	if code == "" {
+func malformed(operation string, err error) error {
+	e, ok := parseStrictError(err.Error())
+	if !ok {
 		return err
 	}
-	return NewProblem(http.StatusBadRequest, code, text+"。")
+	e.Message = describeError(operation, e)
+	p := NewProblem(http.StatusBadRequest, e.Code, e.Message+"。")
+	if e.Path != "" {
+		p.Errors = []ProblemError{e}
+	}
+	return p
 }
 
-// parseStrict reads one JSON value and refuses what strictFormat refuses regardless of types. Numbers stay as written.
-func parseStrict(data []byte) (any, error) {
+// parser reads one JSON value.
+type parser struct {
+	body       bool   // the value is a request body, whose member "file" may be the text of a file
+	root       string // the path of the value
+	normalized bool   // some text differs from what was sent
+
+	d     *json.Decoder
+	names int
+}
+
+// canonical returns a value with sorted names, without white space, with normalised texts, and with numbers as written.
+func (p *parser) canonical(operation string, data []byte) ([]byte, error) {
+	tree, err := p.parse(data)
+	if err != nil {
+		return nil, malformed(operation, err)
+	}
+	return json.Marshal(tree)
+}
+
+// parse refuses what strictFormat refuses regardless of types. Numbers stay as written.
+func (p *parser) parse(data []byte) (any, error) {
 	if !utf8.Valid(data) {
 		return nil, &strictError{"input.encoding", "", "内容不是有效的 UTF-8 文字"}
 	}
-	d := json.NewDecoder(bytes.NewReader(data))
-	d.UseNumber()
-	p := &parser{d: d}
-	v, err := p.value("", 0)
+	p.d = json.NewDecoder(bytes.NewReader(data))
+	p.d.UseNumber()
+	v, err := p.value(p.root, 0)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
+	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
 		return nil, &strictError{"input.trailing", "", "内容之后还有多余的数据"}
 	}
 	return v, nil
-}
-
-type parser struct {
-	d     *json.Decoder
-	names int
 }
 
 func (p *parser) value(path string, depth int) (any, error) {
@@ -139,10 +158,12 @@ func (p *parser) value(path string, depth int) (any, error) {
 		}
 		return p.object(path, depth)
 	case string:
-		if path == "file" { // it may be the text of a file; checkShape decides
+		if p.body && path == "file" { // checkShape decides
 			return t, nil
 		}
-		return t, cleanText(path, t, true)
+		text := procedure.NormalizeText(t)
+		p.normalized = p.normalized || text != t
+		return text, cleanText(path, text, true)
 	}
 	return t, nil
 }
@@ -250,7 +271,8 @@ var (
 // checkShape refuses names that the type does not have, in exactly this writing, and line breaks in fields that are one line.
 // A field is more than one line when its tag says text:"lines"; free JSON (a form) may hold lines. The body's member "file" may have
 // text:"file": its reader then deals with byte order marks, line ends and control characters. It also refuses a day that is
-// out of range: a calendar.Date, or a text whose tag says format:"date".
+// out of range: a calendar.Date, or a text whose tag says format:"date". A required text whose handler has no refusal of its own for
+// white space says blank:"no".
 func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) error {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -264,6 +286,9 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 			if err := calendar.CheckTyped(v); err != nil {
 				return &strictError{"input.date_range", path, err.Error()}
 			}
+		}
+		if tag.Get("blank") == "no" && procedure.IsBlank(v) {
+			return &strictError{"input.short", path, "不能是空的"}
 		}
 		if t.Kind() == reflect.String && tag.Get("text") != "file" {
 			return cleanText(path, v, tag.Get("text") == "lines")

@@ -11,16 +11,17 @@ func chinese(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool { return r >= 0x4e00 && r <= 0x9fff })
 }
 
-// FuzzStrict holds the strict reader against encoding/json: what it takes is the same value, and it takes nothing that
+// FuzzStrict holds the strict reader against encoding/json: what it takes has one canonical form without CR, and it takes nothing that
 // encoding/json refuses.
 func FuzzStrict(f *testing.F) {
-	for _, s := range []string{`{"a":1,"b":[true,null,"x\n"],"c":{"d":1.5e3}}`, `{"a":1,"a":2}`, `"\ud800"`, `[[[`, "\xff", `{"Title":1}`, `1 2`, `"\u202e"`, `{"kind":"x","title":"y","form":{}}`} {
+	for _, s := range []string{`{"a":1,"b":[true,null,"x\n"],"c":{"d":1.5e3}}`, `{"a":1,"a":2}`, `"\ud800"`, `[[[`, "\xff", `{"Title":1}`, `1 2`, `"\u202e"`, `{"kind":"x","title":"y","form":{}}`,
+		`{"kind":"\u200b","title":"\ufeffy","form":{"file":["a\r\nb\r"]}}`, `{"add[":{"":"\u0000"}}`} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		tree, err := parseStrict(data)
+		tree, err := new(parser).parse(data)
 		if err != nil {
-			if code, text := strictMessage(err.Error()); code == "" || !chinese(text) {
+			if e, ok := parseStrictError(err.Error()); !ok || !chinese(describeError("", e)) {
 				t.Fatalf("refused without words: %v", err)
 			}
 			return
@@ -36,13 +37,16 @@ func FuzzStrict(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		again, err := parseStrict(ours)
+		again, err := new(parser).parse(ours)
 		if err != nil {
 			t.Fatalf("its own canonical form is refused: %v", err)
 		}
 		twice, err := json.Marshal(again)
 		if err != nil || string(twice) != string(ours) {
 			t.Fatalf("not canonical: %s, %s", ours, twice)
+		}
+		if strings.Contains(strings.ReplaceAll(string(ours), `\\`, ""), `\r`) {
+			t.Fatalf("kept a carriage return: %s", ours)
 		}
 		var in struct {
 			Kind  string          `json:"kind"`

@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -16,13 +17,18 @@ type phrase struct {
 	chinese string // with the groups of the expression as %s
 }
 
+// missingProperty matches the message about a required member. Its location is the object that lacks the member.
+var missingProperty = regexp.MustCompile(`^expected required property \S+ to be present$`)
+
 // phrases are all messages that our schemas can cause.
 var phrases = []phrase{
 	{regexp.MustCompile(`^unexpected property$`), "input.unknown", "不认识的字段"},
 	{regexp.MustCompile(`^unknown query parameter$`), "input.unknown", "不认识的查询参数"},
-	{regexp.MustCompile(`^expected required property (\S+) to be present$`), "input.required", "缺少必填项 %s"},
-	{regexp.MustCompile(`^required \w+ parameter is missing$`), "input.required", "缺少必填参数"},
-	{regexp.MustCompile(`^(?:request body is required|File required)$`), "input.required", "缺少内容"},
+	{missingProperty, "input.required", "没有填写"},
+	{regexp.MustCompile(`^required \w+ parameter is missing$`), "input.required", "没有填写"},
+	{regexp.MustCompile(`^(?:File required|At least one file is required)$`), "input.required", "没有上传"},
+	{regexp.MustCompile(`^request body is required$`), "input.required", "缺少内容"},
+	{regexp.MustCompile(`^expected length >= 1$`), "input.short", "不能是空的"},
 	{regexp.MustCompile(`^expected length >= (\d+)$`), "input.short", "至少 %s 个字"},
 	{regexp.MustCompile(`^expected length <= (\d+)$`), "input.long", "至多 %s 个字"},
 	{regexp.MustCompile(`^expected array length >= (\d+)$`), "input.few", "至少 %s 项"},
@@ -58,7 +64,7 @@ func inChinese(message string) (code, text string) {
 }
 
 // translate turns huma's own errors into problems: in Chinese, with codes, and without echoing the input.
-func translate(_ huma.Context, _ string, v any) (any, error) {
+func translate(hc huma.Context, _ string, v any) (any, error) {
 	model, ok := v.(*huma.ErrorModel)
 	if !ok {
 		return v, nil
@@ -74,21 +80,41 @@ func translate(_ huma.Context, _ string, v any) (any, error) {
 	case http.StatusBadRequest:
 		p.Code = "input.malformed"
 	}
+	op := hc.Operation()
+	var sentences []string
 	for _, e := range model.Errors {
 		if e == nil {
 			continue
 		}
-		code, text := strictMessage(e.Message)
-		if code == "" {
-			code, text = inChinese(e.Message)
+		field := translateDetail(e)
+		named := field
+		if op.RequestBody != nil && op.RequestBody.Content["multipart/form-data"] != nil {
+			named.Path = strings.TrimPrefix(field.Path, "form.") // huma's location of an upload's fields
 		}
-		p.Errors = append(p.Errors, ProblemError{Path: strings.TrimPrefix(e.Location, "body."), Code: code, Message: text})
+		field.Message = describeError(op.OperationID, named)
+		p.Errors = append(p.Errors, field)
+		sentences = append(sentences, field.Message)
 	}
-	if len(p.Errors) == 1 {
-		p.Detail = p.Errors[0].Message + "。"
-		if path := p.Errors[0].Path; path != "" && path != "body" {
-			p.Detail = "「" + path + "」" + p.Detail
-		}
+	const maxSentences = 5
+	if len(sentences) > maxSentences {
+		sentences = append(sentences[:maxSentences], fmt.Sprintf("另有 %d 处", len(sentences)-maxSentences))
+	}
+	if len(sentences) > 0 {
+		p.Detail = strings.Join(sentences, "；") + "。"
 	}
 	return p, nil
+}
+
+// translateDetail translates one of huma's errors, and gives it the path of the field that it is about.
+func translateDetail(e *huma.ErrorDetail) ProblemError {
+	if strict, ok := parseStrictError(e.Message); ok {
+		strict.Path = cmp.Or(strict.Path, e.Location)
+		return strict
+	}
+	location := e.Location
+	if missingProperty.MatchString(e.Message) {
+		location += "." + strings.Fields(e.Message)[3]
+	}
+	code, text := inChinese(e.Message)
+	return ProblemError{Path: strings.TrimPrefix(location, "body."), Code: code, Message: text}
 }

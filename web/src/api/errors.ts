@@ -56,8 +56,7 @@ export async function errorOf(response: Response): Promise<ApiError> {
     // A proxy may answer with a page instead of a problem document.
   }
   const message =
-    // The server names a field by its key in the API, which is on no screen.
-    problem.detail?.replace(/^「[a-z][\w.[\]]*」/, "有一项填写得不对：") ||
+    problem.detail ||
     general[response.status] ||
     "服务暂时不可用，您的操作没有完成，请稍后再试；如果持续出现，请联系管理员。";
   const fields = (problem.errors ?? []).map((e) => ({

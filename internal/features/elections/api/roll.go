@@ -212,7 +212,7 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 type CorrectionInput struct {
 	Strike []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
 	Add    []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
-	Why    string                 `json:"why" minLength:"1" maxLength:"200"`
+	Why    string                 `json:"why" minLength:"1" blank:"no" maxLength:"200"`
 }
 
 // CorrectionView is the version of a roll that a correction has made.
@@ -277,9 +277,9 @@ func (s *Service) struckNominees(ctx context.Context, f franchise, strike []stri
 
 // RollObjectionInput is an objection to the roll, made at the counter or in writing.
 type RollObjectionInput struct {
-	Who   string `json:"who" minLength:"1" maxLength:"50"`
+	Who   string `json:"who" minLength:"1" blank:"no" maxLength:"50"`
 	Voter string `json:"voter,omitempty" maxLength:"10" doc:"number on the roll; empty: somebody who is missing"`
-	Text  string `json:"text" minLength:"1" maxLength:"2000" text:"lines"`
+	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
 type rollObjectionInput struct {

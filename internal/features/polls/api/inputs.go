@@ -51,9 +51,9 @@ type rollImportInput struct {
 // ObjectionInput is an objection to the roll or the result.
 type ObjectionInput struct {
 	About string `json:"about" enum:"roll,result"`
-	Who   string `json:"who" minLength:"1" maxLength:"50" doc:"as stated"`
+	Who   string `json:"who" minLength:"1" blank:"no" maxLength:"50" doc:"as stated"`
 	Line  string `json:"line,omitempty" maxLength:"64" doc:"code of the line of the roll"`
-	Text  string `json:"text" minLength:"1" maxLength:"2000" text:"lines"`
+	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
 type objectInput struct {
@@ -137,7 +137,7 @@ type DoorInput struct {
 // AsideInput is a paper ballot that does not count, with the reason.
 type AsideInput struct {
 	Voter  string `json:"voter" minLength:"1" maxLength:"20"`
-	Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"the witness reads it"`
+	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"200" doc:"the witness reads it"`
 }
 
 type asideInput struct {
@@ -167,8 +167,8 @@ type voterPath struct {
 
 // CertifiedInput is the result that an official platform certified.
 type CertifiedInput struct {
-	Platform string       `json:"platform" minLength:"1" maxLength:"100"`
-	Document string       `json:"document" minLength:"1" maxLength:"100" doc:"number of the certificate"`
+	Platform string       `json:"platform" minLength:"1" blank:"no" maxLength:"100"`
+	Document string       `json:"document" minLength:"1" blank:"no" maxLength:"100" doc:"number of the certificate"`
 	File     string       `json:"file" minLength:"1" maxLength:"80" doc:"attachment"`
 	Totals   rules.Totals `json:"totals"`
 }
@@ -190,7 +190,7 @@ type reminderInput struct {
 
 // ResumeInput is the reason for resuming a vote despite a gap in its ledger.
 type ResumeInput struct {
-	Reason string `json:"reason" minLength:"1" maxLength:"500" doc:"everybody reads it on the public page"`
+	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"500" doc:"everybody reads it on the public page"`
 }
 
 type resumeInput struct {

@@ -111,7 +111,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	for i, f := range files {
 		enclosed[i] = f.File
 	}
-	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: procedure.LetterAbout(v.form.Get("about")), Points: v.form.Text("points")}.Check(enclosed...)
+	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: procedure.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
 	if err != nil {
 		return page, err
 	}

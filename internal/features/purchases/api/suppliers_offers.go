@@ -42,7 +42,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	if err := page.Mandate.Trust.MayOffer(); err != nil {
 		return o, err
 	}
-	o = bidding.Offer{Supplier: *v.who, Statement: v.form.Text("statement")}
+	o = bidding.Offer{Supplier: *v.who, Statement: v.form.Line("statement")}
 	if o.Members, err = readMembers(t.Tender, *v.who, v.form); err != nil {
 		return o, err
 	}
@@ -51,7 +51,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	}
 	if t.Call != nil {
 		o.Project = v.form.Get("project")
-		if o.Lines, err = bidding.ReadLines(v.form.Text("lines")); err != nil {
+		if o.Lines, err = bidding.ReadLines(v.form.Line("lines")); err != nil {
 			return o, err
 		}
 		return o.Proposes(*t.Call)

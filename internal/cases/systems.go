@@ -75,7 +75,15 @@ func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.Stat
 	if err != nil {
 		return nil, err
 	}
-	call.Digest = rest.Digest(in.Kind, []byte(in.Form), contents)
+	canonical, err := rest.Strict(in.Form)
+	if err != nil {
+		return nil, err
+	}
+	call.Digest = rest.Digest(in.Kind, canonical, contents)
+	// A stored reference may have the digest of the form's bytes instead of its values.
+	if first, err := s.Reader.Command(ctx, call.Key); err == nil && first.Request == rest.Digest(in.Kind, []byte(in.Form), contents) {
+		call.Digest = first.Request
+	}
 	ctx = rest.WithCall(ctx, call)
 	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
 	if errors.Is(err, ErrKeyReused) {

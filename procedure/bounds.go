@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -16,14 +17,15 @@ import (
 const CodeChoice = "form.unknown_choice"
 
 // outOfBounds finds the days, sums of money and choices in one field of a form that lie outside what people may enter. A day is what the
-// schema gives the format date, a sum what the layout gives the widget money. What the field held before is not judged again.
+// schema gives the format date, a sum what the layout gives the widget money. It also applies the limits of a built-in form's schema; the
+// intake of a definition applies its own. What the field held before is not judged again.
 func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
 	_ = json.Unmarshal(p.UI, &ui) // one that cannot be read has no widgets
 	old := bounds(schema.Properties[field], ui.Widgets, field, field, content(was))
 	var found []Finding
 	for _, v := range bounds(schema.Properties[field], ui.Widgets, field, field, content(sent)) {
-		if !slices.Contains(old, v) {
+		if !slices.Contains(old, v) && (v.Code != CodeLimit || p.Definition == "") {
 			found = append(found, v.Finding)
 		}
 	}
@@ -33,15 +35,20 @@ func (p Procedure) outOfBounds(schema formSchema, field string, was, sent json.R
 // violation is a value outside its bounds.
 type violation struct {
 	Finding
-	value any // a text or a number
+	value any // a text or a number; nil for a list
 }
 
 // bounds walks a value. path names it in the form (parts.0.day), name in the layout (parts.day).
 func bounds(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
 	refuse := func(code string, why error) {
-		if why != nil {
-			found = append(found, violation{Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)}, value})
+		if why == nil || len(found) > 0 { // a value is told one reason
+			return
 		}
+		v := violation{Finding: Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)}}
+		if _, list := value.([]any); !list {
+			v.value = value
+		}
+		found = append(found, v)
 	}
 	switch v := value.(type) {
 	case map[string]any:
@@ -49,18 +56,28 @@ func bounds(f formField, widgets map[string]string, path, name string, value any
 			found = append(found, bounds(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
 		}
 	case []any:
+		refuse(CodeLimit, f.checkItems(v))
 		for i := 0; i < len(v) && f.Items != nil; i++ {
-			found = append(found, bounds(*f.Items, widgets, path+"."+strconv.Itoa(i), name, v[i])...)
+			item := *f.Items
+			item.Title = cmp.Or(item.Title, f.Title)
+			found = append(found, bounds(item, widgets, path+"."+strconv.Itoa(i), name, v[i])...)
 		}
 	case string:
 		if f.Format == "date" {
 			refuse("form.date_range", calendar.CheckTyped(v))
 		}
 		refuse(CodeChoice, f.checkChoice(v))
+		refuse(CodeLimit, f.checkLength(v))
 	case json.Number:
-		if fen, err := v.Int64(); err == nil && widgets[name] == "money" { // what is no integer the intake refuses
-			refuse("form.money_range", rules.CheckMoney("金额", fen))
+		n, err := v.Int64()
+		if err != nil { // what is no integer the intake refuses
+			break
 		}
+		money := widgets[name] == "money"
+		if money {
+			refuse("form.money_range", rules.CheckMoney("金额", n))
+		}
+		refuse(CodeLimit, f.checkRange(n, money))
 	}
 	return found
 }

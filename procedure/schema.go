@@ -13,6 +13,7 @@ type formField struct {
 	Properties map[string]formField
 	Items      *formField
 	OneOf      []struct{ Const, Title any }
+	fieldLimits
 }
 
 // formSchema is what the shared rules read of a form's JSON Schema.

@@ -31,6 +31,7 @@ func (i FilingIntake) Check(ctx context.Context, form []byte, who procedure.File
 // withRefused adds what the rules of all procedures refuse to what an intake has found. An intake that fails on a value out of bounds
 // is no fault: the value is refused.
 func withRefused(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
+	refused = dropRepeatedLimits(refused, check.Findings, err)
 	if err != nil || slices.ContainsFunc(check.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block }) {
 		// An intake refuses most unknown choices itself, under codes that programs rely on.
 		refused = slices.DeleteFunc(slices.Clone(refused), func(f procedure.Finding) bool { return f.Code == procedure.CodeChoice })

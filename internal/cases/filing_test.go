@@ -53,3 +53,18 @@ func TestAnIntakeKeepsItsCodeForAnUnknownChoice(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, shared, check.Findings)
 }
+
+func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
+	t.Parallel()
+	limit := procedure.Finding{Level: procedure.Block, Code: procedure.CodeLimit, Field: "lots.0.title"}
+	for field, want := range map[string]int{"lots": 1, "title": 2} {
+		own := procedure.Finding{Level: procedure.Block, Code: "form.required", Field: field}
+		check, err := withRefused(procedure.Check{Findings: []procedure.Finding{own}}, nil, []procedure.Finding{limit})
+		require.NoError(t, err)
+		require.Len(t, check.Findings, want)
+		require.Contains(t, check.Findings, own)
+	}
+	malformed := procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对")
+	_, err := withRefused(procedure.Check{}, malformed, []procedure.Finding{limit})
+	require.Equal(t, malformed, err)
+}

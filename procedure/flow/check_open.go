@@ -22,8 +22,7 @@ type childField struct {
 	MaxLength, MaxItems *int64
 	Minimum, Maximum    *int64
 
-	widget      string
-	conditional bool // it is asked only when other fields have certain values
+	widget string
 }
 
 type childChoice struct {
@@ -34,13 +33,10 @@ type childChoice struct {
 // childFields are the fields that the filing of a procedure may have.
 func childFields(p procedure.Procedure) map[string]childField {
 	var schema struct{ Properties map[string]childField }
-	var ui struct {
-		Widgets map[string]string
-		When    map[string]json.RawMessage
-	}
+	var ui struct{ Widgets map[string]string }
 	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui) // what cannot be read has no fields and no hints
 	for name, f := range schema.Properties {
-		f.widget, f.conditional = ui.Widgets[name], ui.When[name] != nil
+		f.widget = ui.Widgets[name]
 		for _, value := range f.Enum {
 			f.OneOf = append(f.OneOf, childChoice{Const: value})
 		}
@@ -78,7 +74,6 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 		c.flaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
 	}
 	_, required := child.Fields()
-	required = slices.DeleteFunc(required, func(name string) bool { return fields[name].conditional })
 	for _, name := range required {
 		typed := o.Who != nil && !slices.Contains(Untypable(child), name)
 		if !typed && !o.Gives(name) {

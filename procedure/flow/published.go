@@ -47,13 +47,22 @@ func objectSchema(title string, fields []Field) (json.RawMessage, error) {
 			return nil, err
 		}
 		properties = append(properties, property[1:len(property)-1])
-		if !f.Optional && f.Type != procedure.FieldYes && f.Computed == nil {
+		if f.mandatory() && f.alwaysAsked() {
 			required = append(required, f.Name)
 		}
 	}
 	return json.Marshal(map[string]any{"title": title, "type": "object", "additionalProperties": false, "required": required,
 		"properties": json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}")})
 }
+
+// mandatory reports whether a field must be filled in wherever it is asked.
+func (f Field) mandatory() bool {
+	return !f.Optional && f.Type != procedure.FieldYes && f.Computed == nil
+}
+
+// alwaysAsked reports whether every filing, or every row, is asked for a field. Only these can be required by the schema. The layout
+// lists the other mandatory fields as needed.
+func (f Field) alwaysAsked() bool { return f.At == "" && len(f.When) == 0 }
 
 func (f Field) schema() map[string]any {
 	s := map[string]any{"title": f.Title, "type": "string"}
@@ -100,7 +109,7 @@ func (d *Definition) layout() map[string]any {
 		Fields []string `json:"fields"`
 	}
 	var sections []section
-	var brief, anywhere []string
+	var brief, anywhere, needed []string
 	widgets, only, shared, when := map[string]string{}, map[string][]string{}, map[string]string{}, map[string]map[string]any{}
 	for _, f := range d.members() {
 		title := d.Name
@@ -132,7 +141,10 @@ func (d *Definition) layout() map[string]any {
 		if len(f.When) > 0 {
 			when[f.Name] = d.asked(f)
 		}
-		if f.At == "" && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes && len(f.When) == 0 {
+		if f.mandatory() && !f.alwaysAsked() {
+			needed = append(needed, f.Name)
+		}
+		if f.alwaysAsked() && (!f.Optional || f.Type == procedure.FieldPhone) && f.Type != procedure.FieldYes {
 			brief = append(brief, f.Name)
 		}
 	}
@@ -140,6 +152,9 @@ func (d *Definition) layout() map[string]any {
 		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
 	if retained := strings.TrimSpace(d.Retained); retained != "" {
 		hints["retained"] = retained
+	}
+	if len(needed) > 0 {
+		hints["needed"] = needed
 	}
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere

@@ -95,7 +95,7 @@ func (c *checker) name(name string) {
 
 // said insists on a text.
 func (c *checker) said(text, what string, most int) {
-	if strings.TrimSpace(text) == "" {
+	if procedure.IsBlank(text) {
 		c.flaw("text.missing", "请写明%s", what)
 	}
 	c.short(text, what, most)
@@ -126,10 +126,30 @@ func (c *checker) role(r procedure.Role) bool {
 	return known
 }
 
+// CheckSize says why a definition is too large to be published, or returns "".
+func (d *Definition) CheckSize() string {
+	const kilobyte = 1 << 10
+	for _, limit := range []struct {
+		size, most int
+		unit       string
+	}{
+		{len(d.Lines()), maxLines, "步"},
+		{len(d.Form), maxFields, "个栏目"},
+		{len(d.Clocks), 10, "个时限"},
+		{len(d.Prepare), 10, "项准备"},
+		{(len(d.Text()) + kilobyte - 1) / kilobyte, MaxBytes / kilobyte, "KB"},
+	} {
+		if limit.size > limit.most {
+			return fmt.Sprintf("一个事项最多 %d %s，现在有 %d %s。请删减，或者分成几个事项", limit.most, limit.unit, limit.size, limit.unit)
+		}
+	}
+	return ""
+}
+
 func (c *checker) whole() {
 	d := c.d
-	if len(d.Lines()) > maxLines || len(d.Form) > maxFields || len(d.Clocks) > 10 || len(d.Prepare) > 10 || len(d.Text()) > MaxBytes {
-		c.flaw("size", "一个事项最多 %d 步、%d 个栏目、10 个时限、10 项准备，共 %d KB", maxLines, maxFields, MaxBytes>>10)
+	if why := d.CheckSize(); why != "" {
+		c.flaw("size", "%s", why)
 		return
 	}
 	if !Readable(d.Format) {

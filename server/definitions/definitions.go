@@ -79,6 +79,7 @@ type DefinitionView struct {
 	Revision   int64             `json:"revision" doc:"to be sent with every change"`
 	Definition flow.Definition   `json:"definition" doc:"the draft, or else the version in force"`
 	Declined   string            `json:"declined,omitempty" doc:"why the second person has sent the draft back"`
+	Oversize   string            `json:"oversize,omitempty" doc:"why the draft is too large to be published"`
 	Versions   []VersionView     `json:"versions" doc:"the newest first"`
 	MayEdit    bool              `json:"may_edit"`
 	MayConfirm bool              `json:"may_confirm"`
@@ -211,7 +212,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	}
 	who := access.From(ctx)
 	view := DefinitionView{DefinitionRow: d.row(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
-		MayEdit: who.Has(procedure.Admin), MayConfirm: d.mayConfirm(who) == nil}
+		Oversize: d.text.CheckSize(), MayEdit: who.Has(procedure.Admin), MayConfirm: d.mayConfirm(who) == nil}
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
 	}

@@ -46,3 +46,13 @@ func TestAnEditedFileIsImportedAndCanBeSaved(t *testing.T) {
 		require.Contains(t, servertest.RefusedWith(t, admin.Do(http.MethodPost, "/definitions", body), 422, "definition.unreadable").Detail, says)
 	}
 }
+
+func TestADraftThatIsTooLargeIsSavedAndToldSo(t *testing.T) {
+	t.Parallel()
+	admin := servertest.New(t).As("admin")
+	v := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
+	require.Empty(t, v.Oversize)
+	v.Definition.Order = make([]flow.Line, 1200)
+	saved := admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), servertest.Object{"revision": v.Revision, "definition": v.Definition})
+	require.Contains(t, servertest.Read[definitions.DefinitionView](t, saved).Oversize, "最多 120 步，现在有 1200 步")
+}

@@ -122,6 +122,7 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
           <Unsaved draft={draft} />
         </div>
         {view.declined && <Alert type="warning" showIcon title={`复核没有同意：${view.declined}`} />}
+        {view.oversize && <Alert type="warning" showIcon title={`草稿已保存，但是不能发布：${view.oversize}。`} />}
         <NextStarts lead="现行版本自动发起的日期" starts={view.starts} />
         <div className="def-columns">
           <div className="stack">

@@ -36,6 +36,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	}
 	c.needlessFields()
 	c.computedWarnings()
+	c.warnOfDisclosures()
 	return c.warnings
 }
 

@@ -124,7 +124,8 @@ func audienceOf(d *flow.Definition) personal.Audience {
 	return personal.Applicant
 }
 
-// filerNotice is an audience's privacy notice, followed by how long the procedure keeps private fields and which fields it makes public.
+// filerNotice is an audience's privacy notice, followed by how long the procedure keeps private fields, which fields it makes
+// public, and what can be inferred from open fields about private ones.
 func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.Notice {
 	periods, posted := s.Periods, ""
 	if d.Retained != "" {
@@ -132,7 +133,7 @@ func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.
 	}
 	notice := periods.FilerNotice(a)
 	for _, f := range d.Form {
-		if f.At == "" && d.Posts(f.Name) {
+		if d.Posts(f.Name) {
 			posted += "「" + f.Title + "」"
 		}
 		if f.At == "" && f.Type == procedure.FieldPhone && !f.Optional {
@@ -145,7 +146,23 @@ func (s *Service) filerNotice(d *flow.Definition, a personal.Audience) personal.
 	if posted != "" {
 		notice.Text += "办理中要公示的，" + posted + "会公开。"
 	}
+	notice.Text += describeDisclosures(d)
 	return notice
+}
+
+// describeDisclosures tells a resident from which open fields the private ones can be inferred, or returns "".
+func describeDisclosures(d *flow.Definition) string {
+	var open, private []flow.Field
+	for _, x := range d.Disclosures() {
+		if len(x.Field.Only) == 0 {
+			open = append(open, x.Field)
+			private = append(private, x.Private...)
+		}
+	}
+	if len(open) == 0 {
+		return ""
+	}
+	return flow.QuoteTitles(open) + "不保密，别人可能由此推算出" + flow.QuoteTitles(private) + "的部分或者全部内容。"
 }
 
 // maxReports is how many filings one address may make before it must pause. It is high because carriers put many phones

@@ -14,7 +14,7 @@ form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准会在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
   - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, supply, repeated, dispute, examine, grant, first_pay, alive, yearly_pay]}
-  - {name: age, title: 申请时的周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁}
+  - {name: age, title: 申请时的周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码里的出生日期算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
     type: money

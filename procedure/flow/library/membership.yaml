@@ -13,7 +13,7 @@ retained: 模板建议：入党材料随党员档案长期保存
 form:
   - {name: candidate, title: 入党申请人姓名, type: text, most: 30}
   - {name: card, title: 身份证号码, type: id, only: &staff [interview, activist, nominate, vetting, preview, admit, ratify, prolong, regular, ratify_full]}
-  - {name: age, title: 申请时的周岁, type: number, least: 18, computed: {op: age, of: [card]}, help: 须年满 18 周岁}
+  - {name: age, title: 申请时的周岁, type: number, least: 18, computed: {op: age, of: [card]}, help: 须年满 18 周岁。按身份证号码算；号码保密，周岁不保密}
   - {name: letter, title: 入党申请书, type: file, only: *staff}
   - {name: vetted, title: 政治审查的结论性材料, type: file, at: vetting, only: *staff}
   - {name: trained, title: 集中培训的证明, type: file, at: vetting, help: 一般不少于 3 天或者 24 学时}

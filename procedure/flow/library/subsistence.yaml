@@ -1,5 +1,6 @@
 # 最低生活保障, where the street has been given the power to confirm. The periods are those of 郑州市中原区; the standard is no figure of this
-# file. Only the applicant's name, the size of the household and the amount are published.
+# file. Only the applicant's name, the size of the household and the amount are published. The verified income is private, but
+# follows from the amount and the standard.
 format: 2
 name: 最低生活保障
 summary: 困难家庭申请低保：街道调查、公示、确认，书面告知结果，以后定期核查。
@@ -19,7 +20,7 @@ form:
   - name: household
     title: 共同生活的家庭成员
     type: rows
-    help: 每人一行，包括申请人自己。没有收入的填 0
+    help: 每人一行，包括申请人自己。没有收入的填 0。各人的收入不公开，但是从公示的低保金能算出全家核定的收入
     only: *staff
     columns:
       - {name: name, title: 姓名, type: text, most: 30}
@@ -36,7 +37,7 @@ form:
   - {name: proofs, title: 收入、疾病、残疾等证明, type: file, optional: true, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
   - {name: standard, title: 本地低保标准（每人每月）, type: money, least: 1, most: 1000000, at: means, help: 按当地政府公布的现行标准填写}
-  - {name: verified, title: 核定的家庭月收入, type: money, most: 100000000, at: means, only: *staff, help: 填全家的合计，不是人均。按本地规定扣除不计入收入的部分}
+  - {name: verified, title: 核定的家庭月收入, type: money, most: 100000000, at: means, only: *staff, help: 填全家的合计，不是人均。按本地规定扣除不计入收入的部分。低保金须公示，别人用低保标准减去它，就能算出这个数}
   - {name: threshold, title: 全家的低保标准合计, type: money, at: means, computed: {op: product, of: [standard, heads]}}
   - {name: grant, title: 每月低保金, type: money, at: means, computed: {op: difference, of: [threshold, verified]}}
   - {name: adjusted, title: 调整后的每月低保金, type: money, least: 1, at: adjust}

@@ -1,0 +1,114 @@
+package flow
+
+import (
+	"maps"
+	"slices"
+	"strings"
+)
+
+// Disclosure is a field whose value tells something about private fields to people who may not read those.
+type Disclosure struct {
+	Field   Field
+	Private []Field // from which it is computed, or on which it depends
+}
+
+// Disclosures returns the fields that depend on private ones and have more readers than these. Notices, conditions and the names of
+// register rows cannot use a private field directly, so whatever they reveal passes through one of these fields.
+func (d *Definition) Disclosures() (all []Disclosure) {
+	for _, f := range d.Form {
+		if private := d.privateInputs(f); len(private) > 0 {
+			all = append(all, Disclosure{f, private})
+		}
+	}
+	return all
+}
+
+// privateInputs returns the private fields that some reader of a field may not read, among those that decide its value, its limit or
+// whether it is asked.
+func (d *Definition) privateInputs(f Field) (private []Field) {
+	inputs := slices.Concat(d.valueInputs(f), namesIn(f.When...), []string{f.Within})
+	for _, input := range d.Form {
+		narrower := len(f.Only) == 0 || slices.ContainsFunc(f.Only, func(stage string) bool { return !slices.Contains(input.Only, stage) })
+		if len(input.Only) > 0 && narrower && slices.Contains(inputs, input.Name) {
+			private = append(private, input)
+		}
+	}
+	return private
+}
+
+// valueInputs names the fields from which a field is computed, directly or through other open fields. A private field ends the search:
+// what it reveals is reported for itself. A count of cases says nothing about the identity number by which it counts.
+func (d *Definition) valueInputs(f Field) (names []string) {
+	direct := func(f Field) []string {
+		if f.op() == OpCases && len(f.Computed.Of) > 0 {
+			return f.Computed.Of[1:]
+		}
+		return f.sources()
+	}
+	names = direct(f)
+	for _, source := range slices.Backward(d.Form) {
+		if len(source.Only) == 0 && slices.Contains(names, source.Name) {
+			names = slices.Concat(names, direct(source))
+		}
+	}
+	return names
+}
+
+// QuoteTitles returns the titles of fields, each once and in brackets.
+func QuoteTitles(fields []Field) (titles string) {
+	for _, f := range fields {
+		if quoted := "「" + f.Title + "」"; !strings.Contains(titles, quoted) {
+			titles += quoted
+		}
+	}
+	return titles
+}
+
+// warnOfDisclosures warns of each way in which a private field can be inferred.
+func (c *checker) warnOfDisclosures() {
+	for _, x := range c.d.Disclosures() {
+		f := x.Field
+		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		relation, readers := "要看", "能看办件的人都看得到"
+		if f.Computed != nil {
+			relation = "算的时候用了"
+		}
+		if len(f.Only) > 0 {
+			readers = "能看它的环节却更多"
+		}
+		c.warn("private.derived", "它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
+			relation, QuoteTitles(x.Private), readers, c.d.describeOutlets(f))
+	}
+	c.at = Flaw{Message: "紧急事项和不让社区看到的条件"}
+	for _, name := range namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...) {
+		if f := c.d.Field(name); f != nil && len(f.Only) > 0 {
+			c.warn("private.derived", "用了保密的「%s」，从办件的标题和去向看得出它填了什么", f.Title)
+		}
+	}
+}
+
+// describeOutlets lists where the value of an open field appears beside the form, as the continuation of a sentence.
+func (d *Definition) describeOutlets(f Field) (words string) {
+	if len(f.Only) > 0 {
+		return ""
+	}
+	add := func(uses bool, outlet string) {
+		if uses && !strings.Contains(words, outlet) {
+			words += "，" + outlet
+		}
+	}
+	add(slices.Contains(variables(d.Title), f.Name), "会写进办件的标题")
+	add(d.Posts(f.Name), "会公示")
+	add(slices.Contains(namesIn(d.allTests()...), f.Name), "会决定办件怎样往下办")
+	for _, l := range d.Lines() {
+		switch {
+		case l.Enter != nil:
+			add(slices.Contains(l.Enter.Fields, f.Name), "会记入台账「"+l.Enter.Register+"」")
+		case l.Call != nil:
+			add(slices.Contains(l.Call.sent(), f.Name), "会发给「"+l.Call.Connection+"」")
+		case l.Open != nil:
+			add(slices.Contains(slices.AppendSeq(l.needs(), maps.Values(l.Open.Take)), f.Name), "会带到子办件里")
+		}
+	}
+	return words
+}

@@ -63,11 +63,10 @@ func (k Kind) Open(content []byte) (*Template, error) {
 
 // Accept checks an uploaded template, and returns it without links, fields, comments and the names of its authors.
 func (k Kind) Accept(upload []byte) ([]byte, error) {
-	file, err := docx.Open(upload)
+	clean, err := docx.Clean(upload)
 	if err != nil {
 		return nil, err
 	}
-	clean := file.Bytes()
 	_, err = k.Open(clean)
 	return clean, err
 }

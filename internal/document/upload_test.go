@@ -63,6 +63,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 	t.Parallel()
 	const relsPart = "word/_rels/document.xml.rels"
 	body := func(xml string) []byte { return upload(t, xml, nil) }
+	longFont := `<w:rFonts w:ascii="` + strings.Repeat("a", 100_000) + `"/>`
 	good := body(para("{{社区}}{别的字}"))
 	_, err := kindOf("").Accept(good)
 	require.NoError(t, err)
@@ -100,6 +101,14 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{"unpacked", "解压", body(strings.Repeat(" ", 25<<20))},
 		{"complex", "嵌套", body(strings.Repeat("<w:p>", 100) + strings.Repeat("</w:p>", 100))},
 		{"complex", "至多 2000", body(para(strings.Repeat("{{社区}}", 2001)))},
+		{"complex", "展开", body(para(strings.Repeat("字", 7<<20)))},
+		{"complex", "20 万字", body(para(strings.Repeat("字", 200_001)))},
+		{"complex", "5000 段", body(strings.Repeat("<w:p/>", 60_000))},
+		{"complex", "展开", body(`<w:p><w:r>` + strings.Repeat("<w:tab/>", 20_001) + `</w:r></w:p>`)},
+		{"complex", "展开", body(`<w:p><w:r><w:rPr>` + strings.Repeat("<w:b/>", 101) + `</w:rPr><w:tab/></w:r></w:p>`)},
+		{"complex", "展开", body(`<w:p><w:r><w:rPr>` + longFont + `</w:rPr>` + strings.Repeat("<w:tab/>", 100) + `</w:r></w:p>`)},
+		{"complex", "展开", upload(t, strings.Repeat(para("字"), 100), map[string]string{relsPart: rels(rel("s", "styles", "styles.xml")),
+			"word/styles.xml": `<w:styles` + namespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + longFont + `</w:rPr></w:rPrDefault></w:docDefaults></w:styles>`})},
 		{"unsupported", "嵌入的对象", body(`<w:p><w:r><w:object/></w:r></w:p>`)},
 		{"linked_image", "链接", upload(t, picture, map[string]string{relsPart: rels(rel("i", "image", "https://example.org/a.png"))})},
 		{"image", "PNG", upload(t, picture, map[string]string{relsPart: rels(rel("i", "image", "a.svg")), "word/a.svg": "<svg/>"})},
@@ -108,6 +117,15 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		require.ErrorContains(t, err, c.says, c.code)
 		require.Equal(t, "template."+c.code, procedure.AsError(err).Code, c.says)
 	}
+}
+
+func TestAStoredTemplateOpensBeyondTheLimitsOfUploads(t *testing.T) {
+	t.Parallel()
+	stored := upload(t, para("{{社区}}")+strings.Repeat("<w:p/>", 5000), nil)
+	_, err := kindOf("").Accept(stored)
+	require.ErrorContains(t, err, "5000 段")
+	_, err = kindOf("").Open(stored)
+	require.NoError(t, err)
 }
 
 // edited is a template as an editor leaves it: with split runs, tracked changes, links, fields, styles, a numbered list and a text box.
@@ -155,7 +173,8 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 
 // FuzzUpload: a body is refused with a cause, or gives a well-formed Word file and a harmless page.
 func FuzzUpload(f *testing.F) {
-	for _, seed := range []string{edited, `<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
+	for _, seed := range []string{edited, `<w:p><w:r><w:rPr><w:b/><w:b/></w:rPr><w:tab/><w:tab/></w:r></w:p>`,
+		`<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
 		row("{{#职务}}{{名称}}", "{{/职务}}") + para("{{^主任}}无{{/主任}}"), `<w:tr><w:tc>` + para("{{#监票人}}字") + `</w:tc><w:tc>` + para("{{/监票人}}") + `</w:tc></w:tr>`} {
 		f.Add(seed)
 	}

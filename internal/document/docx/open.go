@@ -50,12 +50,16 @@ type Margin struct {
 	Root  *Node // w:hdr or w:ftr
 }
 
-// Open reads a file that somebody uploaded. Every error is a refusal that names its cause.
-func Open(content []byte) (*File, error) {
+// Open reads a file, and keeps only what is harmless. Every error is a refusal that names its cause.
+func Open(content []byte) (*File, error) { return open(content, maxUnpacked) }
+
+// open is Open with a limit on the bytes of XML that are parsed.
+func open(content []byte, maxXML int) (*File, error) {
 	r, err := newReader(content)
 	if err != nil {
 		return nil, err
 	}
+	r.xmlLeft = maxXML
 	top, err := r.relations("")
 	if err != nil {
 		return nil, err
@@ -93,9 +97,10 @@ func (f *File) sharedParts() []sharedPart {
 }
 
 type reader struct {
-	files  map[string]*zip.File
-	images map[string]*Image
-	left   int64 // bytes that may still be unpacked
+	files   map[string]*zip.File
+	images  map[string]*Image
+	left    int64 // bytes that may still be unpacked
+	xmlLeft int   // bytes that may still be parsed
 }
 
 func newReader(content []byte) (*reader, error) {
@@ -158,6 +163,10 @@ func (r *reader) xml(name string) (*Node, error) {
 	content, err := r.read(name)
 	if err != nil {
 		return nil, err
+	}
+	r.xmlLeft -= len(content)
+	if r.xmlLeft < 0 {
+		return nil, errExpands
 	}
 	return parse(content)
 }

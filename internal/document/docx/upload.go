@@ -1,0 +1,65 @@
+package docx
+
+import (
+	"unicode/utf8"
+)
+
+// The limits of an upload, which keep filling it quick. Templates that are already stored open without them.
+const (
+	maxUploadXML  = 4 << 20 // bytes that are parsed
+	maxExpanded   = 8 << 20 // bytes of XML once every paragraph and run has its own formatting
+	maxParagraphs = 5_000
+	maxRuns       = 20_000
+	maxCharacters = 200_000
+	maxProperties = 100 // in one set, such as w:rPr
+)
+
+var errExpands = refuse("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
+
+// Clean checks an uploaded file and returns it as it is stored. Every error is a refusal that names its cause.
+func Clean(upload []byte) ([]byte, error) {
+	file, err := open(upload, maxUploadXML)
+	if err != nil {
+		return nil, err
+	}
+	if err := file.checkSize(); err != nil {
+		return nil, err
+	}
+	clean := file.Bytes()
+	file.Flatten() // it copies each style to wherever it is used
+	return clean, file.checkSize()
+}
+
+// checkSize refuses a file beyond the limits. It stops at the first that is passed, and counts a shared node wherever it appears.
+func (f *File) checkSize() error {
+	roots := []*Node{f.Styles, f.Numbering, f.Fonts, f.Theme}
+	for _, s := range f.Sections {
+		roots = append(roots, s.Props, s.Body)
+		for _, m := range s.Margins {
+			roots = append(roots, m.Root)
+		}
+	}
+	var size, paragraphs, runs, characters int
+	for n := range (&Node{Kids: roots}).All {
+		size += len(n.Name) + len(n.Text)
+		for _, a := range n.Attrs {
+			size += len(a.Name) + len(a.Value)
+		}
+		characters += utf8.RuneCountInString(n.Text)
+		switch n.Name {
+		case "w:p":
+			paragraphs++
+		case "w:r":
+			runs++
+		}
+		switch {
+		case paragraphs > maxParagraphs:
+			return refuse("complex", "模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
+		case characters > maxCharacters:
+			return refuse("complex", "模板至多 %d 万字。请删去用不着的内容。", maxCharacters/10_000)
+		case size > maxExpanded, runs > maxRuns, order[n.Name] != "" && len(n.Kids) > maxProperties:
+			return errExpands
+		}
+	}
+	return nil
+}

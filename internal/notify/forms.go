@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"cmp"
 	"html"
 	"strings"
 )
@@ -55,4 +56,6 @@ func (l Letter) Chat(link string) string {
 }
 
 // Short renders the letter as an SMS.
-func (l Letter) Short() string { return cut(strings.ReplaceAll(l.Text, "\n", " "), 300) }
+func (l Letter) Short() string {
+	return cut(strings.ReplaceAll(cmp.Or(l.SMSText, l.Text), "\n", " "), 300)
+}

@@ -184,6 +184,8 @@ type Person struct {
 type Letter struct {
 	Subject string `json:"subject"`
 	Text    string `json:"text"`
+	// SMSText replaces Text in an SMS. It is empty where they are the same.
+	SMSText string `json:"sms_text,omitempty"`
 }
 
 // Delivery is one message to one person over one channel.

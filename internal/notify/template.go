@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -301,14 +302,18 @@ func allowedPipe(p *parse.PipeNode) error {
 
 // Write renders the template. The result is plain text, which each channel escapes as it needs.
 func (w Words) Write(f Fields) (Letter, error) {
-	var subject, text strings.Builder
+	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
 		return Letter{}, badTemplate(SubjectPart, "不能填写：%s。", reason(err))
 	}
-	if err := w.text.Execute(&text, f); err != nil {
+	if err := cmp.Or(w.text.Execute(&text, f), w.text.Execute(&sms, f.cleanForSMS())); err != nil {
 		return Letter{}, badTemplate(TextPart, "不能填写：%s。", reason(err))
 	}
-	return Letter{Subject: cut(oneLine(subject.String()), maxSubject), Text: cut(strings.TrimSpace(text.String()), maxText)}, nil
+	l := Letter{Subject: cut(oneLine(subject.String()), maxSubject), Text: cut(strings.TrimSpace(text.String()), maxText)}
+	if sms.String() != text.String() {
+		l.SMSText = cut(strings.TrimSpace(sms.String()), maxText)
+	}
+	return l, nil
 }
 
 // oneLine keeps line ends and other control characters out of a subject: they would end a header.

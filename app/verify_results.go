@@ -154,7 +154,7 @@ func (r *resultReader) challenges(ctx context.Context, number string) (all []res
 }
 
 func (r *resultReader) prices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
-	secret, err := r.store.CaseSecret(ctx, round.Case)
+	secret, err := r.store.CaseKey(ctx, round.Case, "")
 	if err != nil {
 		return nil, err
 	}

@@ -23,9 +23,29 @@ type filingRow struct {
 	Files      string
 	At         int64
 	KeyID      string
+	UID        string `gorm:"column:uid"` // see CaseUID
 }
 
 func (filingRow) TableName() string { return "filings" }
+
+// CaseUID returns the random id that a case got when it was stored. Unlike its number, no other case has it after any restore. It is empty
+// for a case that an earlier release stored, and for an unknown number.
+func (r *Reader) CaseUID(ctx context.Context, number string) (string, error) {
+	uids, err := readCaseUIDs(r.db.Read(ctx), []string{number})
+	return uids[number], err
+}
+
+func readCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
+	var rows []filingRow
+	if err := tx.Select("case_number", "uid").Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the random ids of cases: %w", err)
+	}
+	uids := make(map[string]string, len(rows))
+	for _, row := range rows {
+		uids[row.CaseNumber] = row.UID
+	}
+	return uids, nil
+}
 
 // CaseFiling returns the application in force, with every wording where it was corrected (补正). The first is kept as it was filed,
 // each correction as the fields of the event that recorded it: both are covered by the hashes of the record.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -106,7 +107,7 @@ func newFilingRow(c record.Command, title string, form []byte) (filingRow, error
 	files, err := db.Encode(append([]string{}, c.Files...))
 	return filingRow{
 		CaseNumber: c.Case, Command: c.ID, Title: title, Form: string(form), FormHash: hash(form),
-		Reapplies: c.Filing.Follows, Files: files, At: db.Micros(c.At),
+		Reapplies: c.Filing.Follows, Files: files, At: db.Micros(c.At), UID: rand.Text(),
 	}, err
 }
 

@@ -112,6 +112,11 @@ func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error)
 	return s.safe.Secret(s.db.Read(ctx), number)
 }
 
+// CaseKey returns the key for the codes, checkpoints and offers of a case: see rolls.Safe.CaseKey. scope may be empty.
+func (s *Store) CaseKey(ctx context.Context, number, scope string) (seal.Key, error) {
+	return s.safe.CaseKey(s.db.Read(ctx), number, scope)
+}
+
 // Unlock sets the encryption keys. It writes nothing.
 func (s *Store) Unlock(ring seal.Ring) {
 	s.vault = newVault(ring)

@@ -3,6 +3,7 @@ package calls
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -18,6 +19,7 @@ import (
 type Reader interface {
 	Connections(ctx context.Context, district string) ([]record.Connection, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	CaseUID(ctx context.Context, number string) (string, error)
 	Units(ctx context.Context) ([]record.Unit, error)
 }
 
@@ -76,8 +78,22 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall) error {
 	if err != nil {
 		return err
 	}
-	return c.post(ctx, to, call.ID(), "case.call",
+	uid, err := c.reader.CaseUID(ctx, call.Case)
+	if err != nil {
+		return err
+	}
+	return c.post(ctx, to, messageID(call, uid), "case.call",
 		Data{Connection: call.Connection, Case: call.Case, Kind: call.Kind, Step: call.Line, Title: call.Title, Fields: fields, Replies: call.Replies})
+}
+
+// messageID returns the id by which a receiver recognises a repeated call. It ends in a digest of the case's random id, so that another
+// case with the same number never looks like a repetition.
+func messageID(call procedure.SystemCall, caseUID string) string {
+	if caseUID == "" {
+		return call.ID()
+	}
+	digest := sha256.Sum256([]byte(caseUID))
+	return fmt.Sprintf("%s_%x", call.ID(), digest[:6])
 }
 
 // Try sends a message without a case, also to a disabled connection.

@@ -13,7 +13,13 @@ import (
 // Safe seals rolls. It gets its secrets after the database was opened, which says whether they are the right ones; until then it refuses.
 type Safe struct {
 	ring seal.Ring
-	ids  sync.Map // by the number of a case, the id of its secret, which never changes
+	ids  sync.Map // caseIDs by the number of a case
+}
+
+// caseIDs are the columns of a filing from which its keys follow. They never change.
+type caseIDs struct {
+	KeyID string
+	UID   string `gorm:"column:uid"`
 }
 
 const purpose = "gongzhi roll 1 "
@@ -33,24 +39,40 @@ func (s *Safe) KeyID() string {
 
 // Secret is the one under which a case was filed; for what is no case, the installation's first.
 func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
+	secret, _, err := s.findSecret(tx, number)
+	return secret, err
+}
+
+// CaseKey derives a key that belongs to one case from its secret, its random id and an optional scope within it. A case without a random
+// id keeps the secret itself, with which its codes were printed and its offers encrypted.
+func (s *Safe) CaseKey(tx *gorm.DB, number, scope string) (seal.Key, error) {
+	secret, uid, err := s.findSecret(tx, number)
+	if err != nil || uid == "" {
+		return secret, err
+	}
+	return secret.For("gongzhi case 1 " + uid + " " + scope), nil
+}
+
+func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid string, _ error) {
 	if len(s.ring.Keys) == 0 {
-		return seal.Key{}, errLocked
+		return seal.Key{}, "", errLocked
 	}
-	id, known := s.ids.Load(number)
+	cached, known := s.ids.Load(number)
 	if !known {
-		var filed []string
-		if err := tx.Raw("SELECT key_id FROM filings WHERE case_number = ?", number).Scan(&filed).Error; err != nil || len(filed) == 0 {
-			return s.ring.First, err
+		var filed []caseIDs
+		if err := tx.Raw("SELECT key_id, uid FROM filings WHERE case_number = ?", number).Scan(&filed).Error; err != nil || len(filed) == 0 {
+			return s.ring.First, "", err
 		}
-		id = filed[0]
-		s.ids.Store(number, id)
+		cached = filed[0]
+		s.ids.Store(number, cached)
 	}
+	ids := cached.(caseIDs)
 	for _, k := range s.ring.Keys {
-		if s.ring.ID(k) == id {
-			return k, nil
+		if s.ring.ID(k) == ids.KeyID {
+			return k, ids.UID, nil
 		}
 	}
-	return seal.Key{}, fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, id)
+	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, ids.KeyID)
 }
 
 // Roll is the one of a case, unless the secret under which that was filed is missing.

@@ -161,7 +161,7 @@ func Refused(tb testing.TB, err error, want string) {
 	require.Equal(tb, want, refusal.Code)
 }
 
-var sealed = regexp.MustCompile(`=v1\.\S+`)
+var sealed = regexp.MustCompile(`=v1\.\S+| (uid|tag)=\S+`)
 
 // Same has the same written to two databases and compares every row of some tables, column by column.
 func Same(t *testing.T, a, b string, tables []string, write func(Bundle)) {
@@ -171,7 +171,7 @@ func Same(t *testing.T, a, b string, tables []string, write func(Bundle)) {
 		s := Bundle{Store: OpenURL(t, url), URL: url}
 		write(s)
 		dump := Dump(t, s, tables...)
-		for i, row := range dump { // what is sealed is another text each time, of the same length
+		for i, row := range dump { // what is sealed or random is another text each time, of the same length
 			dump[i] = sealed.ReplaceAllStringFunc(row, func(text string) string { return fmt.Sprint("sealed ", len(text)) })
 		}
 		rows = append(rows, dump)

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +21,9 @@ import (
 
 // platformName is the connection that definitions call and wait for.
 const platformName = "城运平台"
+
+// randomSuffix ends the id of a call. The receiver drops it, so that a seed decides which calls fail.
+var randomSuffix = regexp.MustCompile(`_[0-9a-f]{12}$`)
 
 // platform is that system: a local server that receives calls, and a service account that answers.
 type platform struct {
@@ -52,7 +56,7 @@ func (p *platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		Data struct{ Fields []struct{ Name string } }
 	}
 	body, _ := io.ReadAll(r.Body) // a part fails the signature
-	id := r.Header.Get("webhook-id")
+	id := randomSuffix.ReplaceAllString(r.Header.Get("webhook-id"), "")
 	switch verifier, err := standardwebhooks.NewWebhook(p.connection.Secret); {
 	case err != nil || verifier.Verify(body, r.Header) != nil || json.Unmarshal(body, &m) != nil:
 		p.forged = append(p.forged, id)

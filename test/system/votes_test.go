@@ -136,6 +136,9 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 	p := start()
 	number, codes, err := demo.OpenVote(t.Context(), p.url, t.Output())
 	require.NoError(t, err)
+	var announced, public struct{ Verifier string }
+	stranger(p.url).get(t, "/public/polls/"+number, &announced)
+	require.NotEmpty(t, announced.Verifier)
 	choices := []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}
 	todo := make([]given, len(codes))
 	want := map[ballot.Choice]int64{}
@@ -173,11 +176,8 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 		}
 	}
 	require.Len(t, receipts, len(codes))
-	var public struct{ Verifier string }
 	stranger(p.url).get(t, "/public/polls/"+number, &public)
-	second, err := ballot.Secret{2}.Verifier(ballot.Origin(number))
-	require.NoError(t, err)
-	require.Equal(t, second, public.Verifier)
+	require.Equal(t, announced, public)
 
 	var board struct {
 		Poll   ballot.Poll

@@ -91,12 +91,17 @@ func New(d Deps) module.Module {
 	return m
 }
 
-// secrets finds the secret under which a poll's case was filed.
+// secrets derives the secrets of a poll from the key of its case.
 type secrets struct{ store *store.Store }
 
 // Of implements ballot.Secrets.
 func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
-	secret, err := s.store.CaseSecret(ctx, number)
+	return s.OfRoll(ctx, number, "")
+}
+
+// OfRoll implements ballot.Secrets.
+func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot.Secret, error) {
+	secret, err := s.store.CaseKey(ctx, number, fingerprint)
 	return ballot.Secret(secret), err
 }
 

@@ -80,11 +80,11 @@ func New(d Deps) module.Module {
 	return m
 }
 
-// keys derives the key of a case's offers from the secret under which it was filed.
+// keys derives the key of a case's offers from the key of the case.
 type keys struct{ store *store.Store }
 
 // Of implements bidding.Keys.
 func (k keys) Of(ctx context.Context, number string) (bidding.Key, error) {
-	secret, err := k.store.CaseSecret(ctx, number)
+	secret, err := k.store.CaseKey(ctx, number, "")
 	return bidding.NewKey(secret), err
 }

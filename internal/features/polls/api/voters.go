@@ -99,7 +99,7 @@ func (h *Handlers) Letters(ctx context.Context, in *lettersInput) (*rest.Reply[L
 	if out.Poll, err = h.pollHead(ctx, m.poll); err != nil {
 		return nil, err
 	}
-	secret, err := h.Secret.Of(ctx, in.Number)
+	secret, err := ballot.FindCodeSecret(ctx, h.Secret, h.Store, in.Number)
 	if err != nil {
 		return nil, err
 	}

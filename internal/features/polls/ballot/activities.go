@@ -157,7 +157,11 @@ func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	if err != nil {
 		return err
 	}
-	return c.Store.FreezeRoll(ctx, p.Number, v.Version, secret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
+	codeSecret, err := c.Secret.OfRoll(ctx, p.Number, v.Fingerprint)
+	if err != nil {
+		return err
+	}
+	return c.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
 		roll, lines, err := countLines(rollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
 		if err != nil {
 			yield(Voter{}, err)

@@ -2,6 +2,7 @@ package ballot
 
 import (
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -40,6 +41,17 @@ func signNote(s Secret, number, text string) (string, error) {
 		return "", fmt.Errorf("sign for %s: %w", number, err)
 	}
 	return string(signed), nil
+}
+
+// hasOtherSigner reports whether a note is well formed and has no signature that names a key. A damaged note has no other signer.
+func hasOtherSigner(signed, verifierKey string) bool {
+	verifier, err := note.NewVerifier(verifierKey)
+	if err != nil {
+		return false
+	}
+	_, err = note.Open([]byte(signed), note.VerifierList(verifier))
+	var unverified *note.UnverifiedNoteError
+	return errors.As(err, &unverified)
 }
 
 // openCheckpoint checks the signature of a checkpoint's note and returns what it says.

@@ -77,7 +77,7 @@ func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkp
 	var notes []string
 	if k.Copies != nil {
 		var err error
-		if notes, err = k.Copies.Read(number); err != nil { // before the poll: what was signed until now must be there
+		if notes, err = k.readCopies(ctx, number); err != nil { // before the poll: what was signed until now must be there
 			return Poll{}, nil, fmt.Errorf("checkpoint of %s outside of the database: %w", number, err)
 		}
 	}
@@ -114,6 +114,20 @@ func (k *Checkpointer) whole(ctx context.Context, number string) (Poll, []Checkp
 		}
 	}
 	return poll, kept, nil
+}
+
+// readCopies returns the checkpoints of a poll that are kept outside the database. It leaves out those with another signer: they are of
+// a vote that had the same number and was lost in a restore.
+func (k *Checkpointer) readCopies(ctx context.Context, number string) ([]string, error) {
+	notes, err := k.Copies.Read(number)
+	if err != nil || len(notes) == 0 {
+		return nil, err
+	}
+	key, err := VerifierOf(ctx, k.Secret, number)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(notes, func(signed string) bool { return hasOtherSigner(signed, key) }), nil
 }
 
 // own reads a checkpoint that this installation has signed.

@@ -98,3 +98,35 @@ func TestVoteThatIsGone(t *testing.T) {
 	require.NoError(t, k.Look(t.Context()))
 	require.Equal(t, []string{"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote"}, told)
 }
+
+// TestCheckpointOfALostVoteHaltsNoOther: after a restore, a new vote has the number of a lost one whose checkpoint is still kept.
+func TestCheckpointOfALostVoteHaltsNoOther(t *testing.T) {
+	t.Parallel()
+	lost, kept := vote(t, 5), drawer{}
+	for i := range 5 {
+		lost.cast(i, ballot.Yes)
+	}
+	k := checkpointer(lost)
+	k.Secret = ballot.Secret{9}
+	k.Copies = kept
+	_, err := k.Checkpoint(t.Context(), number)
+	require.NoError(t, err)
+
+	s := vote(t, 5)
+	s.cast(0, ballot.No)
+	k = checkpointer(s)
+	k.Copies = kept
+	poll, err := s.Poll(t.Context(), number)
+	require.NoError(t, err)
+	_, faults, err := k.Check(t.Context(), poll, nil)
+	require.NoError(t, err)
+	require.Empty(t, faults)
+	signed, err := k.Checkpoint(t.Context(), number)
+	require.NoError(t, err)
+	require.False(t, s.poll.Held)
+	require.Equal(t, drawer{number: signed.Note}, kept)
+
+	kept[number] = "x" + signed.Note
+	_, err = k.Checkpoint(t.Context(), number)
+	require.ErrorContains(t, err, "签名无效", "a damaged checkpoint of its own is still reported")
+}

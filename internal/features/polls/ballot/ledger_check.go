@@ -20,7 +20,7 @@ func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Ch
 		faults = append(faults, fmt.Sprintf("应有 %d 条表决记录，现有 %d 条", p.Leaves, size))
 	}
 	last, err := k.Store.LastCheckpoints(ctx, p.Number, 1)
-	notes, copiesErr := k.Copies.Read(p.Number)
+	notes, copiesErr := k.readCopies(ctx, p.Number)
 	if err := errors.Join(err, copiesErr); err != nil {
 		return newest, nil, err
 	}

@@ -13,17 +13,31 @@ import (
 	"gongzhi/internal/seal"
 )
 
-// Secret is an installation's master secret. Pseudonyms, personal codes and the checkpoint signing key are derived
-// from it, so none of them is stored.
+// Secret is the secret of a poll. Pseudonyms, personal codes and the checkpoint signing key are derived from it, so none of them is stored.
 type Secret [32]byte
 
-// Secrets returns the secret of a poll. A poll keeps the one under which it was filed, across key rotations.
+// Secrets returns the secrets of a poll. They stay the same across key rotations, and differ between two polls with the same number.
 type Secrets interface {
 	Of(ctx context.Context, number string) (Secret, error)
+	// OfRoll returns the secret of the personal codes for the roll with a fingerprint. Codes go by a voter's place on the roll, and after
+	// a restore the poll may get a roll on which somebody else has that place.
+	OfRoll(ctx context.Context, number, fingerprint string) (Secret, error)
 }
 
 // Of implements Secrets where there is only one.
 func (s Secret) Of(context.Context, string) (Secret, error) { return s, nil }
+
+// OfRoll implements Secrets where there is only one.
+func (s Secret) OfRoll(context.Context, string, string) (Secret, error) { return s, nil }
+
+// FindCodeSecret returns the secret of the personal codes of a poll whose roll is frozen.
+func FindCodeSecret(ctx context.Context, all Secrets, r Reader, number string) (Secret, error) {
+	v, err := newestRoll(ctx, r, number)
+	if err != nil {
+		return Secret{}, err
+	}
+	return all.OfRoll(ctx, number, v.Fingerprint)
+}
 
 // VerifierOf returns the public key of a poll's checkpoints.
 func VerifierOf(ctx context.Context, all Secrets, number string) (string, error) {

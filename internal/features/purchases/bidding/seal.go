@@ -24,7 +24,7 @@ type Keys interface {
 // Of implements Keys where there is only one.
 func (k Key) Of(context.Context, string) (Key, error) { return k, nil }
 
-// NewKey derives the key from the secret of the installation.
+// NewKey derives the key from that of a case.
 func NewKey(secret [32]byte) Key { return Key(seal.Key(secret).For("gongzhi offers 1")) }
 
 // derive is a key for one purpose within one round.

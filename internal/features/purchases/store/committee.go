@@ -75,7 +75,7 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 		return m, err
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		secret, err := w.safe.Secret(tx, of.Case)
+		secret, err := w.safe.CaseKey(tx, of.Case, "")
 		if err != nil {
 			return err
 		}

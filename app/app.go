@@ -110,6 +110,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		return err
 	}
 	a.watchEngine(cfg, s, machine)
+	a.watchRestores(ctx, s)
 	eng, err := newEngine(ctx, cfg, cases, s)
 	if err != nil {
 		return err

@@ -207,6 +207,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.manifest(a.Manifest)
 	c.folder(ctx, f.Dir, a.Manifest, func(s *store.Store, _ backup.Tables) {
+		c.recordRestore(ctx, s, a.Manifest)
 		if err := VerifyAll(ctx, out, s, f.filesURL()); err != nil {
 			c.fault("记录和附件：%w", err)
 		}

@@ -125,7 +125,8 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 		if err != nil {
 			return err
 		}
-		if len(missed) == maxReplayed {
+		restored := slices.ContainsFunc(missed, func(c record.Change) bool { return c.Type == record.Restored })
+		if len(missed) == maxReplayed || restored {
 			if err := l.out.event(0, "resync", struct{}{}); err != nil {
 				return err
 			}

@@ -70,6 +70,14 @@ func TestStreamThatMissedTooMuch(t *testing.T) {
 	require.Equal(t, "resync", w.Listen("member", "1").Next().Event)
 }
 
+func TestStreamResyncsAfterARestore(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	_, err := w.RecordRestore(t.Context(), w.Now, w.Now)
+	require.NoError(t, err)
+	require.Equal(t, "resync", w.Listen("member", "900").Next().Event)
+}
+
 func TestStreamEndsWithTheSession(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

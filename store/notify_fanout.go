@@ -120,6 +120,7 @@ type fanOut struct {
 	plans   map[string]notify.Plan // by unit
 	words   map[notify.Kind]notify.Words
 	ended   map[string]bool // tasks and incidents, by id
+	salts   deliverySalts
 
 	last   int64
 	made   map[string]bool
@@ -147,6 +148,9 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 		return err
 	}
 	if f.ended, err = readEnded(tx, messages); err != nil {
+		return err
+	}
+	if f.salts, err = readDeliverySalts(tx, messages); err != nil {
 		return err
 	}
 	f.words, err = allWords(tx)
@@ -181,6 +185,7 @@ func (f *fanOut) fan(m notify.Message) error {
 }
 
 func (f *fanOut) add(d notify.Delivery) error {
+	d.ID = f.salts.deriveID(d)
 	if f.made[d.ID] {
 		return nil
 	}

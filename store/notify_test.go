@@ -56,7 +56,7 @@ func TestTenThousandReminders(t *testing.T) {
 			require.Equal(t, 2*reminders, deliveries)
 			asked := statements.Swap(0)
 			require.GreaterOrEqual(t, asked, int64(runs), "the control: they are counted")
-			require.LessOrEqual(t, asked, int64(runs*30), "statements of a fan-out")
+			require.LessOrEqual(t, asked, int64(runs*32), "statements of a fan-out")
 			fanned := time.Since(began)
 
 			began = time.Now()

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"strconv"
 
@@ -18,9 +19,17 @@ type changeRow struct {
 	Seq        int64
 	Type       string
 	At         int64
+	Tag        string
 }
 
 func (changeRow) TableName() string { return "changes" }
+
+func (r changeRow) change() (record.Change, error) {
+	return record.Change{ID: r.ID, Case: r.CaseNumber, Seq: r.Seq, Type: procedure.EventType(r.Type), At: db.Moment(r.At), Tag: r.Tag}, nil
+}
+
+// tagLength gives a tag 50 random bits. It only has to tell apart events with the same case number and sequence number.
+const tagLength = 10
 
 // announce adds events to the feed. The row of feed stays locked until the commit, so ids become visible in order.
 func announce(c *db.Script, list []procedure.Event) error {
@@ -33,16 +42,18 @@ func announce(c *db.Script, list []procedure.Event) error {
 	if err := c.Add("UPDATE feed SET last = last + ? WHERE id = 1", len(list)); err != nil {
 		return fmt.Errorf("advance the feed: %w", err)
 	}
+	tag := rand.Text()[:tagLength]
 	for piece := range db.Pieces(rows) {
-		if err := c.Add(insertChanges, piece); err != nil {
+		if err := c.Add(insertChanges, tag, piece); err != nil {
 			return fmt.Errorf("write the feed: %w", err)
 		}
 	}
 	return nil
 }
 
-const insertChanges = `INSERT INTO changes (id, case_number, seq, type, at)
-	SELECT last - CAST(v.column1 AS BIGINT), v.column2, CAST(v.column3 AS BIGINT), v.column4, CAST(v.column5 AS BIGINT)
+const insertChanges = `INSERT INTO changes (id, case_number, seq, type, at, tag)
+	SELECT last - CAST(v.column1 AS BIGINT), v.column2, CAST(v.column3 AS BIGINT), v.column4, CAST(v.column5 AS BIGINT),
+		CAST(? AS TEXT)
 	FROM feed, (VALUES ?) v WHERE feed.id = 1`
 
 // Changes returns the feed after an id, oldest first.
@@ -52,13 +63,7 @@ func (r *Reader) Changes(ctx context.Context, afterID int64, limit int) ([]recor
 	if err != nil {
 		return nil, fmt.Errorf("read the feed: %w", err)
 	}
-	list := make([]record.Change, 0, len(rows))
-	for _, row := range rows {
-		list = append(list, record.Change{
-			ID: row.ID, Case: row.CaseNumber, Seq: row.Seq, Type: procedure.EventType(row.Type), At: db.Moment(row.At),
-		})
-	}
-	return list, nil
+	return db.Convert(rows, changeRow.change)
 }
 
 // LastChange returns the id of the newest line of the feed, 0 when it is empty: where a new reader begins.

@@ -18,12 +18,14 @@ func caseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }
 
-// next counts without gaps: the counter's row stays locked until the transaction ends, and goes back with it.
+// next counts without gaps: the counter's row stays locked until the transaction ends, and goes back with it. A new counter begins after
+// the numbers that restores have skipped, because the lost data may have had it.
 func next(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	var n int64
-	err := tx.Raw(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, 1)
+	err := tx.Raw(`INSERT INTO counters (district, prefix, year, n)
+		VALUES (?, ?, ?, 1 + (SELECT COALESCE(sum(skipped), 0) FROM restores WHERE last_year >= ?))
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = counters.n + 1 RETURNING n`,
-		district, prefix, year).Scan(&n).Error
+		district, prefix, year, year).Scan(&n).Error
 	if err != nil {
 		return 0, fmt.Errorf("count: %w", err)
 	}

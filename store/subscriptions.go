@@ -204,7 +204,5 @@ func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types [
 	if err := q.Order("id").Limit(limit).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the feed: %w", err)
 	}
-	return db.Convert(rows, func(row changeRow) (record.Change, error) {
-		return record.Change{ID: row.ID, Case: row.CaseNumber, Seq: row.Seq, Type: procedure.EventType(row.Type), At: db.Moment(row.At)}, nil
-	})
+	return db.Convert(rows, changeRow.change)
 }

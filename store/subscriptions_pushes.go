@@ -156,7 +156,7 @@ func (s *Store) ResendPushes(ctx context.Context, account, subscription, id stri
 		if id != "" {
 			q = q.Where("id = ?", id)
 		} else {
-			q = q.Where("state IN ? AND failures > 0 AND case_number <> ''", []record.PushState{record.PushPending, record.PushFailed})
+			q = q.Where("state IN ? AND failures > 0 AND type <> 'ping'", []record.PushState{record.PushPending, record.PushFailed})
 		}
 		done := q.Updates(map[string]any{"state": string(record.PushPending), "failures": 0, "due": db.Micros(now)})
 		if done.Error != nil {
@@ -201,8 +201,8 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 		CASE WHEN sum(CASE WHEN state = 'pending' THEN failures END) > 1 THEN count(CASE WHEN state = 'pending' AND failures > 0 THEN 1 END) ELSE 0 END AS failing,
 		count(CASE WHEN state = 'failed' THEN 1 END) AS failed,
 		coalesce((SELECT attempts FROM pushes AS oldest WHERE oldest.subscription = pushes.subscription AND oldest.state IN ('pending', 'failed')
-			AND oldest.failures > 0 AND oldest.case_number <> '' ORDER BY oldest.place LIMIT 1), '[]') AS attempts
-		FROM pushes WHERE state IN ('pending', 'failed') AND case_number <> '' GROUP BY subscription`).Scan(&rows).Error
+			AND oldest.failures > 0 AND oldest.type <> 'ping' ORDER BY oldest.place LIMIT 1), '[]') AS attempts
+		FROM pushes WHERE state IN ('pending', 'failed') AND type <> 'ping' GROUP BY subscription`).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("count the pushes: %w", err)
 	}

@@ -82,7 +82,7 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 	seen := fixed{kind: ops.Overdue, found: []ops.Finding{finding("a", "XW-BG", storetest.Now), finding("b", "XW-BG", storetest.Now)}}
 	storetest.Sweep(t, b, storetest.Now, seen)
 	require.Len(t, feed(), 1)
-	require.Equal(t, record.Change{ID: 1, Type: ops.ChangeType, At: storetest.Now.UTC()}, feed()[0])
+	require.Equal(t, record.Change{ID: 1, Type: ops.ChangeType, At: storetest.Now.UTC(), Tag: feed()[0].Tag}, feed()[0])
 	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), seen)
 	require.Len(t, feed(), 1)
 	_, err := b.ActOnIncident(t.Context(), district, storetest.Live(t, b)[0].ID, ops.Act{What: ops.Comment, Version: 1, Text: "x", At: storetest.Now})

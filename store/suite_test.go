@@ -55,6 +55,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Start/Numbers":             testStartNumbers,
 		"Start/Idempotent":          testStartIdempotent,
 		"Start/Counter":             testStartCounter,
+		"Restore/Numbers":           testRestoreSkipsNumbers,
+		"Restore/CaseKeys":          testCaseKeys,
 		"Start/Rejected":            testRejectedTitled,
 		"Start/Reapply":             testStartReapply,
 		"Scope/Cases":               testScopeCases,

@@ -126,7 +126,7 @@ func PushOf(subscription string, e FeedEvent) (record.Push, error) {
 
 // attempt sends a push, unless the account has lost sight of its case since it was queued. After an error the lease runs out.
 func (d *Dispatcher) attempt(ctx context.Context, sub record.Subscription, who *access.Principal, p record.Push) (record.PushOutcome, error) {
-	if p.Type != Ping {
+	if p.Case != "" {
 		visible, err := d.Queue.Visible(ctx, who.Scope, []string{p.Case})
 		if err != nil || !visible[p.Case] {
 			return record.PushOutcome{State: record.PushWithheld, Attempt: record.PushAttempt{At: d.Now(), Error: "这个对接系统已经无权查看该办件，没有发送"}}, err

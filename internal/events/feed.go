@@ -38,6 +38,16 @@ func Known(t procedure.EventType) bool {
 // Ping is the type of the test event of a subscription.
 const Ping procedure.EventType = "ping"
 
+// Title returns the Chinese name of a type of event, or the type itself if it has none.
+func Title(t procedure.EventType) string {
+	for _, k := range append(Kinds(), EventKind{record.Restored, "数据已从备份恢复"}) {
+		if k.Type == t {
+			return k.Title
+		}
+	}
+	return string(t)
+}
+
 // FeedEvent is an item of the feed and the body of a webhook. It has ids and codes, and nothing that a person has written.
 type FeedEvent struct {
 	ID        string              `json:"id" doc:"the same in the feed and at every delivery"`
@@ -59,6 +69,8 @@ type FeedEventData struct {
 	Stage     string              `json:"stage,omitempty"`
 	Answer    procedure.Answer    `json:"answer,omitempty"`
 	Yours     bool                `json:"yours,omitempty" doc:"the event gives the task to the reader by name, or records the reader's answer"`
+	// KeptUntil belongs to record.Restored, which has no other member.
+	KeptUntil *time.Time `json:"kept_until,omitempty" doc:"of system.restored: the timestamp of the last event that the backup had; absent if it had none"`
 }
 
 // Reader is the part of the store that the feed reads.
@@ -66,6 +78,7 @@ type Reader interface {
 	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	LastChange(ctx context.Context) (int64, error)
+	NextRestore(ctx context.Context, after int64) (*record.Restore, error)
 	VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int) ([]record.Change, error)
 }
 
@@ -87,7 +100,7 @@ type Batch struct {
 // window is how many changes one read looks at, which bounds its time for a reader who sees few of them.
 const window = 100_000
 
-// Read returns the events after a position that a principal may see now, oldest first.
+// Read returns the events after a position that a principal may see now, oldest first. Every reader gets a restore, whatever it selects.
 func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch, error) {
 	head, err := r.LastChange(ctx)
 	if err != nil {
@@ -96,12 +109,22 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	if q.After > head {
 		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead", "这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
 	}
+	restore, err := r.NextRestore(ctx, q.After)
+	if err != nil {
+		return Batch{}, err
+	}
+	if restore != nil && q.After >= restore.KeptPosition { // it has read all that the backup had, and perhaps events that are lost
+		return Batch{Events: []FeedEvent{describeRestore(*restore)}, Next: restore.Position, More: restore.Position < head}, nil
+	}
 	if len(q.Types) == 0 {
 		for _, k := range Kinds() {
 			q.Types = append(q.Types, k.Type)
 		}
 	}
 	b := Batch{Events: []FeedEvent{}, Next: min(head, q.After+window)}
+	if restore != nil {
+		b.Next = min(b.Next, restore.KeptPosition)
+	}
 	changes, err := r.VisibleChanges(ctx, who.Scope, q.Types, q.Case, q.After, b.Next, q.Limit)
 	if err != nil {
 		return b, err
@@ -126,6 +149,14 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		b.Events = append(b.Events, e)
 	}
 	return b, nil
+}
+
+func describeRestore(r record.Restore) FeedEvent {
+	e := FeedEvent{ID: fmt.Sprintf("restored_%d", r.Position), Type: record.Restored, Timestamp: r.At, position: r.Position}
+	if !r.KeptUntil.IsZero() {
+		e.Data.KeptUntil = &r.KeptUntil
+	}
+	return e
 }
 
 func describe(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
@@ -153,5 +184,8 @@ func describe(ctx context.Context, r Reader, c record.Change, kase record.Case, 
 		data.Reference = kase.Reference
 	}
 	id := fmt.Sprintf("%s_%d", strings.ReplaceAll(c.Case, ".", "_"), c.Seq) // dots separate the signed parts
+	if c.Tag != "" {
+		id += "_" + c.Tag
+	}
 	return FeedEvent{ID: id, Type: c.Type, Timestamp: c.At, Data: data, position: c.ID}, nil
 }

@@ -109,4 +109,6 @@ type Change struct {
 	Seq  int64               `json:"seq"`
 	Type procedure.EventType `json:"type"`
 	At   time.Time           `json:"at"`
+	// Tag is random. It tells an event from one with the same case and sequence number that a restore has lost. Empty in earlier releases.
+	Tag string `json:"-"`
 }

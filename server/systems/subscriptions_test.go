@@ -91,8 +91,12 @@ func (s *subscriber) answers(status int, headers ...string) {
 func (s *subscriber) files(unit string) string {
 	s.filed++
 	number := fmt.Sprintf("XW-ZR-2026-1%02d", s.filed)
+	head, err := s.LastChange(s.T.Context())
+	require.NoError(s.T, err)
 	s.AppendScript(storetest.NewScriptBy(number, procedure.Actor{User: "somebody", Unit: unit, Role: procedure.DepartmentClerk}, "XW"))
-	return number + "_1"
+	changes, err := s.Changes(s.T.Context(), head, 1)
+	require.NoError(s.T, err)
+	return number + "_1_" + changes[0].Tag
 }
 
 // after advances time, runs the dispatcher, and returns what the receiver has got.

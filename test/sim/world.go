@@ -34,6 +34,7 @@ type World struct {
 	model      Model
 	planned    Model    // drives the case that FileDriven is filing
 	without    []string // features that the program lacks
+	config     app.Config
 	program    *app.InProcess
 	engine     *memengine.Engine
 	platform   *platform
@@ -85,14 +86,20 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
 	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.platform = newPlatform(w.Seed)
-	cfg := app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",
+	w.config = app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",
 		WebhookHosts: w.platform.server.URL + ", 127.0.0.1/32"}
-	var err error
-	if w.program, err = app.NewInProcess(ctx, cfg, w.engine, skipped{w}, slog.New(errorLog{w}), w.without...); err != nil {
+	if err := w.startProgram(ctx); err != nil {
+		return err
+	}
+	return w.generateDistrict(ctx)
+}
+
+func (w *World) startProgram(ctx context.Context) (err error) {
+	if w.program, err = app.NewInProcess(ctx, w.config, w.engine, skipped{w}, slog.New(errorLog{w}), w.without...); err != nil {
 		return err
 	}
 	w.engine.Register(w.program.Activities...)
-	return w.generateDistrict(ctx)
+	return nil
 }
 
 func (w *World) close() error {

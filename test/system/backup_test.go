@@ -36,12 +36,18 @@ func TestBackup(t *testing.T) {
 	number := w.file(t, "tjj.sun", admission.Kind, form)
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	must(t, "backup", backup, "--data", dir)
+	verified := must(t, "verify", "all", "--data", dir)
+	lost := w.file(t, "tjj.sun", admission.Kind, soon("备份以后的"))
 	p.kill()
 
 	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "没有覆盖")
 	require.Contains(t, mustFail(t, "restore", backup, "--data", dir), "已经存在")
-	require.Contains(t, must(t, "restore", backup, "--data", restored), must(t, "verify", "all", "--data", dir))
-	w.moved(up(t, nil, restored, "--demo").url).answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+	said := must(t, "restore", backup, "--data", restored)
+	require.Contains(t, said, verified)
+	require.Regexp(t, `跳过 \d{4,} 个`, said)
+	w = w.moved(up(t, nil, restored, "--demo").url)
+	w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+	require.NotEqual(t, lost, w.file(t, "tjj.sun", admission.Kind, soon("恢复以后的")))
 
 	whole := filetest.Read(t, backup)
 	whole[1000] ^= 1

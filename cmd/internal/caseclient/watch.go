@@ -168,16 +168,14 @@ func printEvent(w io.Writer, e cases.EventView) {
 }
 
 func printFeedEvent(w io.Writer, e events.FeedEvent) {
-	words := []string{moment(e.Timestamp), e.Data.Case, string(e.Type)}
-	for _, k := range events.Kinds() {
-		if k.Type == e.Type {
-			words[2] = k.Title
-		}
-	}
-	for _, more := range []string{e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
+	words := []string{moment(e.Timestamp)}
+	for _, more := range []string{e.Data.Case, events.Title(e.Type), e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
 		if more != "" {
 			words = append(words, more)
 		}
+	}
+	if e.Data.KeptUntil != nil {
+		words = append(words, moment(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
 	}
 	fmt.Fprintln(w, plain(strings.Join(words, "  ")))
 }

@@ -39,5 +39,6 @@ export function useWrite(write: () => Promise<string | undefined>) {
 }
 
 export function eventTitle(all: Systems, type: string): string {
+  if (type === "system.restored") return "数据已从备份恢复";
   return type === "ping" ? "测试事件" : (all.events.find((e) => e.type === type)?.title ?? type);
 }

@@ -1,0 +1,113 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// A backup cannot know what was given out after it. So a restore skips more than can have been: the amount grows with real time, which
+// makes a second restore of the same backup skip what the first has given out too.
+const (
+	minSkippedNumbers       = 1000
+	skippedNumbersPerSecond = 10
+)
+
+type restoreRow struct {
+	Place     int64 `gorm:"primaryKey;autoIncrement:false"`
+	KeptPlace int64
+	KeptUntil int64
+	At        int64
+	Skipped   int64
+	LastYear  int
+}
+
+func (restoreRow) TableName() string { return "restores" }
+
+func (r restoreRow) restore() *record.Restore {
+	restore := &record.Restore{Position: r.Place, KeptPosition: r.KeptPlace, At: db.Moment(r.At), Skipped: r.Skipped}
+	if r.KeptUntil != 0 {
+		restore.KeptUntil = db.Moment(r.KeptUntil)
+	}
+	return restore
+}
+
+// RecordRestore prepares a restored database for use: it advances all counters and the feed beyond what may have been given out since the
+// backup, and marks the restore in the feed. Both times are real; backedUp is zero if it is unknown.
+func (s *Store) RecordRestore(ctx context.Context, backedUp, now time.Time) (restore *record.Restore, err error) {
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil { // or the next start would record it again
+			return fmt.Errorf("forget the database instance: %w", err)
+		}
+		restore, err = recordRestore(tx, backedUp, now)
+		return err
+	})
+	return restore, err
+}
+
+func recordRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error) {
+	if backedUp.IsZero() {
+		var err error
+		if backedUp, err = readLastActivity(tx, now); err != nil {
+			return nil, err
+		}
+	}
+	row := restoreRow{At: db.Micros(now), Skipped: countSkippedNumbers(backedUp, now)}
+	if err := tx.Exec("UPDATE counters SET n = n + ?", row.Skipped).Error; err != nil {
+		return nil, fmt.Errorf("skip numbers: %w", err)
+	}
+	if err := tx.Raw("UPDATE feed SET last = last WHERE id = 1 RETURNING last").Scan(&row.KeptPlace).Error; err != nil {
+		return nil, fmt.Errorf("lock the feed: %w", err)
+	}
+	if err := tx.Raw("SELECT at FROM changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1").Scan(&row.KeptUntil).Error; err != nil {
+		return nil, fmt.Errorf("read the last event: %w", err)
+	}
+	row.LastYear = calendar.DateOf(db.Moment(max(row.At, row.KeptUntil))).Year // a demonstration's cases may be ahead of real time
+	// The feed grows by less than one position in a microsecond, so the time is beyond every cursor, also those of an earlier restore.
+	row.Place = max(row.At, row.KeptPlace+1)
+	if err := tx.Exec("UPDATE feed SET last = ? WHERE id = 1", row.Place).Error; err != nil {
+		return nil, fmt.Errorf("advance the feed: %w", err)
+	}
+	if err := tx.Create(&changeRow{ID: row.Place, Type: string(record.Restored), At: row.At}).Error; err != nil {
+		return nil, fmt.Errorf("write the feed: %w", err)
+	}
+	if err := tx.Create(&row).Error; err != nil {
+		return nil, fmt.Errorf("record the restore: %w", err)
+	}
+	return row.restore(), nil
+}
+
+// readLastActivity returns a real time at which a backup had not been taken yet: that of its last command, or else of its last audit entry.
+func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
+	var last int64
+	err := tx.Raw("SELECT COALESCE((SELECT max(stored) FROM commands), (SELECT max(at) FROM deeds WHERE at < ?), ?)",
+		db.Micros(now), db.Micros(now)).Scan(&last).Error
+	if err != nil {
+		return time.Time{}, fmt.Errorf("read the time of the last activity: %w", err)
+	}
+	return db.Moment(last), nil
+}
+
+// countSkippedNumbers counts from the full hour, so that backups of the same hour can be restored in any order.
+func countSkippedNumbers(backedUp, now time.Time) int64 {
+	elapsed := max(0, now.Sub(backedUp.Truncate(time.Hour)))
+	return minSkippedNumbers + int64(elapsed/(time.Second/skippedNumbersPerSecond))
+}
+
+// NextRestore returns the first restore after a position of the feed, or nil.
+func (r *Reader) NextRestore(ctx context.Context, after int64) (*record.Restore, error) {
+	var rows []restoreRow
+	if err := r.db.Read(ctx).Where("place > ?", after).Order("place").Limit(1).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the restores: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	return rows[0].restore(), nil
+}

@@ -20,13 +20,10 @@ type PersonCase struct {
 	Forms  []json.RawMessage // the one in force, then those of corrections that are not applied yet
 }
 
-// PersonSeen is an identity number in a form that was checked. The store refuses the form with CodePersonChanged if another form with that
+// PersonSeen is an identity number in a form that was checked. The store refuses the form with CodeConcurrent if another form with that
 // number was stored after the check, because a count of the person's cases would have missed it.
 type PersonSeen struct {
 	Kind   Kind
 	Number string
 	Seen   int64 // how many forms with the number had been stored
 }
-
-// CodePersonChanged is the code of that refusal.
-const CodePersonChanged = "form.concurrent"

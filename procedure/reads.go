@@ -103,7 +103,8 @@ func Hits(items []rules.Item, text string) []ListHit {
 	return out
 }
 
-// Cases reads other cases without an access check, so an intake must disclose no more of them than necessary.
+// Cases reads other cases without an access check, so an intake must disclose no more of them than necessary. The lists count what is
+// stored but not yet applied: such a filing is a running case without events, and such a correction is in force.
 type Cases interface {
 	// Filed finds a case by its number; nil: there is none.
 	Filed(ctx context.Context, number string) (*Filed, error)

@@ -47,7 +47,7 @@ func (s *Store) notePersons(tx *gorm.DB, c record.Command) error {
 			return fmt.Errorf("index the identity number: %w", created.Error)
 		}
 		if created.RowsAffected == 0 {
-			return db.Conflict(procedure.CodePersonChanged, "表里的数需要重新核算，请再提交一次")
+			return errConcurrent()
 		}
 	}
 	return nil

@@ -70,7 +70,7 @@ func (r *Reader) yieldTitled(ctx context.Context, rows []titleRow, match func(st
 		if !match(row.Title) {
 			continue
 		}
-		found, err := r.filed(ctx, "cases.number = ?", row.Number)
+		found, err := r.listProjected(ctx, where("cases.number = ?", row.Number))
 		if err != nil {
 			yield(procedure.Filed{}, err)
 			return false

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -48,7 +49,7 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores a remedy that needs a second person's approval. It is idempotent by id.
+// Propose stores a remedy that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(kept{p, p.Post})
@@ -66,6 +67,9 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 		}
 		if made.RowsAffected == 0 {
 			return nil
+		}
+		if err := LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
+			return err
 		}
 		if p.Incident == "" {
 			if err := tellConfirmers(tx, p); err != nil {

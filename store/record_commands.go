@@ -43,16 +43,20 @@ func (r commandRow) values() []any {
 }
 
 // SubmitCommand stores an official's action before it is sent. The same id with the same request returns what is
-// stored and fresh=false; with another request CodeIdempotent. Its files become files of the case.
+// stored and fresh=false; with another request CodeIdempotent. Its files become files of the case. It locks the claims of the context.
 func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
 	}
-	if len(c.Files)+len(c.Persons) == 0 { // one statement is whole by itself
+	claims := procedure.TakeClaims(ctx)
+	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // one statement is whole by itself
 		return s.store(s.db.Write(ctx), c)
 	}
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
+			return err
+		}
+		if err := LockClaims(tx, claims, c.ID); err != nil {
 			return err
 		}
 		if err := s.notePersons(tx, stored); err != nil {

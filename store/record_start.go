@@ -20,6 +20,7 @@ import (
 
 // StartCase accepts a filing: it allocates the next number of its district, procedure and year (the civil year of Command.At), and stores the
 // form and the command that starts the workflow. Repeating it with the same command id and request returns the same number.
+// It locks the claims of the context.
 func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored record.Command, fresh bool, err error) {
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
@@ -32,6 +33,9 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		c := in.Command
 		c.Files = in.Files
 		if stored, fresh, err = s.store(tx, c); err != nil || !fresh {
+			return err
+		}
+		if err := LockClaims(tx, procedure.TakeClaims(ctx), c.ID); err != nil {
 			return err
 		}
 		if err := numberCase(tx, &stored, in.Prefix); err != nil {
@@ -128,7 +132,7 @@ func compact(form json.RawMessage) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// Followers counts the cases that follow one (再次申请). One that its applicant has withdrawn does not count.
+// Followers counts the cases that follow one (再次申请). One that was withdrawn, or that the engine has refused, does not count.
 func (r *Reader) Followers(ctx context.Context, number string) (int, error) {
 	n, err := followers(r.db.Read(ctx), number)
 	return int(n), err
@@ -139,7 +143,9 @@ func followers(tx *gorm.DB, number string) (n int64, err error) {
 		return 0, nil
 	}
 	const withdrawn = "EXISTS (SELECT 1 FROM cases WHERE cases.number = filings.case_number AND cases.state = ?)"
-	err = tx.Model(&filingRow{}).Where("reapplies = ?", number).Where("NOT "+withdrawn, string(procedure.Withdrawn)).Count(&n).Error
+	const refused = "EXISTS (SELECT 1 FROM commands WHERE commands.id = filings.command AND commands.state = 'refused')"
+	err = tx.Model(&filingRow{}).Where("reapplies = ?", number).
+		Where("NOT "+withdrawn+" AND NOT "+refused, string(procedure.Withdrawn)).Count(&n).Error
 	if err != nil {
 		return 0, fmt.Errorf("count reapplications: %w", err)
 	}
@@ -167,52 +173,4 @@ func mayFollow(tx *gorm.DB, f procedure.Filing) error {
 		return db.Conflict(CodeReapplied, "办件 %s 已有人再次申请，一件只能再申请 %d 次", f.Follows, f.Most)
 	}
 	return nil
-}
-
-// Running returns a district's open cases of a kind, with those that its units filed before they came to it.
-func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
-	c := running(district, kind)
-	return r.filed(ctx, c.sql, c.args...)
-}
-
-// Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
-func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	return r.filed(ctx, "cases.kind IN ? AND EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", kinds, unit)
-}
-
-// Mentioning returns the cases of some kinds that a unit, its present or a former parent or a 区政府办 has filed with the unit's code in the
-// application, oldest first.
-func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	u, err := r.Unit(ctx, unit)
-	if err != nil && procedure.AsError(err) == nil { // an unknown unit has no parent
-		return nil, err
-	}
-	return r.filed(ctx, "cases.kind IN ? AND (cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
-		kinds, append(u.Parents(), unit), string(procedure.GovernmentOffice), `%"`+unit+`"%`)
-}
-
-func (r *Reader) filed(ctx context.Context, which string, args ...any) ([]procedure.Filed, error) {
-	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
-	err := r.db.Read(ctx).Table("cases").
-		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
-		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
-		Where(which, args...).Order("cases.started_at, cases.number").Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read applications: %w", err)
-	}
-	list := make([]procedure.Filed, len(rows))
-	for i, row := range rows {
-		list[i] = procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), District: row.District, Unit: row.Unit, UnitName: row.UnitName,
-			State: procedure.CaseState(row.State), Form: json.RawMessage(row.Form)}
-		if c, err := db.Decode[caseDoc](row.Body); err != nil {
-			return nil, err
-		} else if len(c.Amended) > 0 || isSealed(list[i].Form) { // corrected since (补正), or with private fields
-			filing, err := r.CaseFiling(ctx, row.Number)
-			if err != nil {
-				return nil, err
-			}
-			list[i].Form = filing.Form
-		}
-	}
-	return list, nil
 }

@@ -58,6 +58,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Restore/Numbers":           testRestoreSkipsNumbers,
 		"Restore/CaseKeys":          testCaseKeys,
 		"Start/Rejected":            testRejectedTitled,
+		"Start/Claims":              testStartClaims,
+		"Start/PendingCounts":       testPendingCounts,
 		"Start/Reapply":             testStartReapply,
 		"Scope/Cases":               testScopeCases,
 		"Scope/Boxes":               testScopeBoxes,

@@ -38,6 +38,13 @@ type Prepared struct {
 
 // ActOnTask checks an action on a task, stores it and sends it to the workflow.
 func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*rest.StatusReply[ActionResult], error) {
+		return s.attemptOnTask(ctx, id, action)
+	})
+}
+
+// attemptOnTask is one attempt of ActOnTask.
+func (s *Service) attemptOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	if err == nil {
 		err = s.Access.RequireTwoPeople(ctx, a.pairing.step, a.pairing.earlier...)
@@ -94,7 +101,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err != nil {
 		return a, err
 	}
-	if err := Unexpected(a.action, b); err != nil {
+	if err := cmp.Or(Unexpected(a.action, b), s.recheckApproval(ctx, t, c)); err != nil {
 		return a, err
 	}
 	a.Input.Opinion = a.action.recorded(w.Opinion)

@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -12,30 +11,29 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// maxRecounts is how often a filing is checked again because others with the same identity number were stored meanwhile.
-const maxRecounts = 8
-
 // StoreFiling stores a validated application. The form of a definition gets its computed fields here, whatever was sent for them.
 func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
-	if p, _ := s.Procedure(in.Kind); p.Definition == "" {
-		return s.storeFiling(ctx, intake, in, who, parent, procedure.Check{})
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
+		if p, _ := s.Procedure(in.Kind); p.Definition == "" {
+			return s.storeFiling(ctx, intake, in, who, parent, procedure.Check{})
+		}
+		return s.computeAndStore(ctx, intake, in, who, parent)
+	})
+}
+
+// computeAndStore stores the application of a definition with its computed fields.
+func (s *Service) computeAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+	check, err := intake.Check(ctx, in.Form, who, s.Clock.Now())
+	if err != nil {
+		return nil, err
 	}
-	for n := 0; ; n++ {
-		check, err := intake.Check(ctx, in.Form, who, s.Clock.Now())
-		if err != nil {
-			return nil, err
-		}
-		if len(check.Derived) > 0 && slices.ContainsFunc(check.Findings, IsBlocking) {
-			return nil, blockedFiling(check)
-		}
-		if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
-			return nil, err
-		}
-		stored, err := s.storeFiling(ctx, intake, in, who, parent, check)
-		if refusal := (*procedure.Error)(nil); !errors.As(err, &refusal) || refusal.Code != procedure.CodePersonChanged || n == maxRecounts {
-			return stored, err
-		}
+	if len(check.Derived) > 0 && slices.ContainsFunc(check.Findings, IsBlocking) {
+		return nil, blockedFiling(check)
 	}
+	if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
+		return nil, err
+	}
+	return s.storeFiling(ctx, intake, in, who, parent, check)
 }
 
 // countsCases reports whether a procedure has a field that counts the same person's cases.

@@ -84,6 +84,9 @@ func (s *Service) submit(ctx context.Context, kase record.Case, t *record.Task, 
 		Persons: w.persons, Warnings: w.warnings,
 		Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 	})
+	if procedure.IsConcurrent(err) { // the request is checked again
+		return nil, err
+	}
 	if err != nil {
 		return nil, s.keep(ctx, kase, t, w, err)
 	}

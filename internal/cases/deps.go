@@ -49,6 +49,7 @@ type Service struct {
 // Reader is the part of the store that this package reads. Refusals are *procedure.Error; every other error is a fault. Methods that take
 // only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
+	procedure.ClaimReader
 	procedure.Staffing
 	vacancy.Posts
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)

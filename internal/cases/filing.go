@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -76,6 +75,13 @@ func (s *Service) file(ctx context.Context, in CaseInput, parent *procedure.Pare
 
 // fileAs is file for a filer who may start the procedure.
 func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
+		return s.fileDraftOnce(ctx, in, func() (*record.Command, error) { return s.checkAndStore(ctx, intake, in, who, parent) })
+	})
+}
+
+// checkAndStore is one attempt to file an application.
+func (s *Service) checkAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
 	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}
@@ -91,7 +97,7 @@ func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseIn
 		return nil, err
 	}
 	if p.Definition != "" {
-		return s.StoreFiling(ctx, intake, in, who, parent)
+		return s.computeAndStore(ctx, intake, in, who, parent)
 	}
 	return s.storeFiling(ctx, intake, in, who, parent, check)
 }
@@ -172,15 +178,4 @@ func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*r
 	}
 	out.State, out.Where = record.CommandPending, rest.Path(ctx, rest.Prefix+"/commands/"+c.ID)
 	return &rest.StatusReply[FilingResult]{Status: http.StatusAccepted, Body: out}, nil
-}
-
-// dropDraft removes the draft of a filed application. That it stays is a nuisance, not a failure of the filing.
-func (s *Service) dropDraft(ctx context.Context, id string) {
-	if id == "" {
-		return
-	}
-	var refusal *procedure.Error
-	if err := s.Drafts.DeleteDraft(ctx, access.From(ctx).User.ID, id); err != nil && !errors.As(err, &refusal) {
-		s.Logger.WarnContext(ctx, "draft could not be removed", "error", err)
-	}
 }

@@ -31,13 +31,49 @@ func rewritesApplication(stage procedure.Stage) bool {
 	return slices.Contains(stage.Writes, procedure.Application)
 }
 
-// warnings returns what the applicant was warned of in the last version of the application that he wrote.
+// warnings returns what the applicant was warned of in the last version of the application that he wrote, and what has changed
+// outside the case since.
 func (s *Service) warnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
 	command, err := s.Reader.Command(ctx, m.lastApplication(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
 		return nil, err
 	}
-	return command.Warnings, nil
+	warnings := command.Warnings
+	for _, t := range m.Tasks {
+		found, err := s.recheck(ctx, t)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range found {
+			f.Level = procedure.Warn
+			if !slices.Contains(warnings, f) {
+				warnings = append(warnings, f)
+			}
+		}
+	}
+	return warnings, nil
+}
+
+// recheck returns the findings of a procedure.Rechecker for an open task.
+func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Findings, error) {
+	rechecker, ok := s.Intakes[t.Kind].(procedure.Rechecker)
+	if !ok || !t.Unfinished() {
+		return nil, nil
+	}
+	return rechecker.Recheck(ctx, t.Case, t.Stage)
+}
+
+// recheckApproval refuses an approval that a finding of recheck blocks. It is no blocker of the task, because lists of tasks would then
+// have to read the other cases for each row.
+func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedure.Command) error {
+	if c.Action != procedure.ActAnswer || c.Answer != procedure.Agree {
+		return nil
+	}
+	found, err := s.recheck(ctx, t)
+	if i := slices.IndexFunc(found, IsBlocking); i >= 0 {
+		return procedure.Errorf(procedure.Conflict, found[i].Code, "%s", found[i].Message)
+	}
+	return err
 }
 
 // lastApplication returns the command that filed or last corrected an application.

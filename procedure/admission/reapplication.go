@@ -123,6 +123,9 @@ func (i intake) rejected(ctx context.Context, f Form, who procedure.Filer) ([]Re
 
 // reapplied describes a case that an application applies for again. All applications for one matter count against its first one.
 func (i intake) reapplied(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
+	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
+		return Earlier{}, err
+	}
 	_, followers, err := i.firstApplication(ctx, named.Number)
 	if err != nil {
 		return Earlier{}, err

@@ -42,6 +42,9 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
+	if err := procedure.ClaimUnit(ctx, Kind, who.Actor.Unit); err != nil {
+		return check, err
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err

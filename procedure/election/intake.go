@@ -170,6 +170,9 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today 
 	if !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
 		return block("election.community", "这个社区不归本街道管，请由它所在的街道部署"), nil
 	}
+	if err := ClaimCommittee(ctx, f.Community); err != nil {
+		return nil, err
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return nil, err
@@ -188,6 +191,11 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, today 
 		}
 	}
 	return nil, nil
+}
+
+// ClaimCommittee declares a claim on the cases about a community's committee: its elections, recalls, departures and rulings.
+func ClaimCommittee(ctx context.Context, community string) error {
+	return procedure.ClaimUnit(ctx, Kind, community)
 }
 
 // File implements procedure.Intake.

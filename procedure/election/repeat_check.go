@@ -75,6 +75,9 @@ func (k *checker) repeatedOnce(ctx context.Context, r Records, g Repeating) erro
 	if g.Partial() {
 		kind = "by-election"
 	}
+	if err := ClaimCommittee(ctx, k.form.Community); err != nil {
+		return err
+	}
 	others, err := r.Mentioning(ctx, k.form.Community, kind)
 	for _, o := range others {
 		var other Form

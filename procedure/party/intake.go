@@ -107,6 +107,9 @@ func (i intake) against(ctx context.Context, f Form, who procedure.Filer, now ti
 			return []procedure.Finding{{Level: procedure.Block, Code: "party.community", Field: "community", Message: "这个社区不归本街道管，请由它所在的街道部署"}}, nil
 		}
 	}
+	if err := procedure.ClaimUnit(ctx, Kind, home); err != nil {
+		return nil, err
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return nil, err

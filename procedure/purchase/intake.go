@@ -192,15 +192,13 @@ func (i intake) earlier(ctx context.Context, who procedure.Filer) ([]rules.Bough
 // inCases returns the filer's unit with the units merged into it, and their purchase cases except those that came to nothing. Lots count
 // in the place of their parent.
 func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
+	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
+		return nil, nil, err
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return nil, nil, err
 	}
-	merged, err := i.MergedInto(ctx, who.Actor.Unit)
-	if err != nil {
-		return nil, nil, err
-	}
-	units = append([]string{who.Actor.Unit}, merged...)
 	seen, divided := map[string]bool{who.Case: true}, map[string]bool{}
 	for _, unit := range units {
 		ended, err := i.Concerning(ctx, unit, Kind)
@@ -216,8 +214,7 @@ func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.B
 				continue
 			}
 			if seen[o.Number] = true; o.State.Open() || o.State == procedure.Completed {
-				all = append(all, rules.Bought{Number: o.Number, Item: old.Item, Day: old.Start.String(), Budget: old.Budget, BudgetYear: old.From.Year,
-					Channel: old.Channel, Approved: old.Approval != ""})
+				all = append(all, old.bought(o.Number))
 			}
 		}
 	}

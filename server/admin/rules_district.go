@@ -203,6 +203,12 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 }
 
 func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
+	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
+		return s.attemptRuleProposal(ctx, in)
+	})
+}
+
+func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
 	d, err := s.ruledDistrict(ctx, in.Body.District)
 	if err != nil {
 		return nil, err
@@ -216,6 +222,9 @@ func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalIn
 	}
 	changes, err := changesBetween(now.Rules, next)
 	if err != nil {
+		return nil, err
+	}
+	if err := procedure.DeclareClaim(ctx, "rules/"+d.Code); err != nil {
 		return nil, err
 	}
 	pending, _, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)

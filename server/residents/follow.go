@@ -239,7 +239,9 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 
 // sendOnce stores a resident's command unless his key has one, sends it, and returns the case as it is then.
 func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func() (*record.Command, error)) (*rest.Reply[Followed], error) {
-	stored, err := s.Cases.StoredOnce(ctx, store)
+	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
+		return s.Cases.StoredOnce(ctx, store) // a correction can collide with another form of the same person
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -40,7 +40,7 @@ func testPersons(t *testing.T, b bundle) {
 		_, err := file(fmt.Sprint("at once ", i), 0)
 		return err
 	})
-	refused := len(errs) - len(storetest.Winners(t, errs, procedure.CodePersonChanged))
+	refused := len(errs) - len(storetest.Winners(t, errs, procedure.CodeConcurrent))
 	first := counted()
 	require.Equal(t, []int{3, 1}, []int{refused, len(first)})
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b.Bundle, "case_persons", "commands", "filings")), card[:14])

@@ -140,6 +140,9 @@ func (i intake) filing(ctx context.Context, check procedure.Check, f Form, again
 	if !f.Day.IsZero() { // only a repeated election is filed with its day
 		found.Block("form.later", "day", "「投票日」到「%s」环节才填写，这里请留空。", Scheme.Title)
 	}
+	if err := election.ClaimCommittee(ctx, f.Community); err != nil {
+		return check, err
+	}
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err

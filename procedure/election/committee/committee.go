@@ -104,6 +104,9 @@ type change struct {
 // CasesOf returns the cases of some kinds about a community, the oldest first, including those that the street handled without the
 // community.
 func CasesOf(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+	if err := election.ClaimCommittee(ctx, community); err != nil {
+		return nil, err
+	}
 	filed, err := cases.Mentioning(ctx, community, kinds...)
 	return slices.DeleteFunc(slices.Clone(filed), func(f procedure.Filed) bool {
 		var about struct{ Community string }

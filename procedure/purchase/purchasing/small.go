@@ -85,19 +85,40 @@ type CaseReads interface {
 	procedure.Merges
 }
 
+// ClaimBuyer declares a claim on all that a unit and the units merged into it buy: their purchases of every kind, their contracts and
+// their vouchers. It returns those units.
+func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string, error) {
+	merged, err := r.MergedInto(ctx, buyer)
+	if err != nil {
+		return nil, err
+	}
+	units := append([]string{buyer}, merged...)
+	for _, unit := range units {
+		if err := ClaimPurchases(ctx, unit); err != nil {
+			return nil, err
+		}
+	}
+	return units, nil
+}
+
+// ClaimPurchases is ClaimBuyer for one unit.
+func ClaimPurchases(ctx context.Context, unit string) error {
+	return procedure.DeclareClaim(ctx, "purchases/"+unit)
+}
+
 // ReadSmallCases returns the small purchases of the filer's unit and of the units merged into it, without the filer's own case and those
 // that came to nothing.
 func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all SmallCases, err error) {
+	units, err := ClaimBuyer(ctx, r, who.Actor.Unit)
+	if err != nil {
+		return nil, err
+	}
 	running, err := r.Running(ctx, who.District, Small)
 	if err != nil {
 		return nil, err
 	}
-	merged, err := r.MergedInto(ctx, who.Actor.Unit)
-	if err != nil {
-		return nil, err
-	}
 	seen := map[string]bool{who.Case: true}
-	for _, unit := range append([]string{who.Actor.Unit}, merged...) {
+	for _, unit := range units {
 		concerning, err := r.Concerning(ctx, unit, Small)
 		if err != nil {
 			return nil, err

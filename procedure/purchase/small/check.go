@@ -189,7 +189,7 @@ func (k *checker) similarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	k.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", numbers(similar), rules.Yuan(t.fen), result)
+	k.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
 // sameSupplier warns of a purchase that seems to be filed twice, and of the year's purchases from the same supplier under other items, if
@@ -210,7 +210,7 @@ func (k *checker) sameSupplier(own total) {
 		}
 	}
 	if len(twice) > 0 {
-		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", numbers(twice), f.Supplier)
+		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
 	}
 	tier := TierOf(k.Pack, fen)
 	result := "属于" + tier.name()
@@ -219,7 +219,7 @@ func (k *checker) sameSupplier(own total) {
 	} else if tier.No == own.tier.No {
 		return
 	}
-	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", numbers(others), f.Supplier, rules.Yuan(fen), result)
+	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
 // otherQuotes validates the quotes of the other suppliers, and asks why a lower one was passed over.

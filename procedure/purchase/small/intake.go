@@ -19,6 +19,7 @@ type intake struct{ procedure.Reads }
 var (
 	_ procedure.Announcer     = intake{}
 	_ procedure.AnswerGuard   = intake{}
+	_ procedure.Rechecker     = intake{}
 	_ procedure.Supposer      = intake{}
 	_ procedure.OutcomeWriter = intake{}
 	_ purchasing.Advertiser   = intake{}

@@ -1,11 +1,14 @@
 package small
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/identity"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -42,14 +45,26 @@ func (t total) String() string {
 	if len(t.with) == 0 {
 		return "本次 " + rules.Yuan(t.own) + " 元"
 	}
-	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元", rules.Yuan(t.own), t.year, t.item, numbers(t.with), rules.Yuan(t.fen))
+	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元", rules.Yuan(t.own), t.year, t.item, purchase.ListNumbers(t.with), rules.Yuan(t.fen))
 }
 
-// numbers lists the numbers of purchases, the last few of a long list.
-func numbers(all []string) string {
-	const most = 5
-	if len(all) <= most {
-		return strings.Join(all, "、")
+// Recheck implements procedure.Rechecker: an approver is told the year's total as it is now.
+func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
+	approval, overrun := strings.CutPrefix(stage, "overrun_")
+	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, approval) {
+		return nil, nil
 	}
-	return fmt.Sprintf("%s 等 %d 件", strings.Join(all[len(all)-most:], "、"), len(all))
+	filed, err := i.Filed(ctx, number)
+	if err != nil || filed == nil {
+		return nil, err
+	}
+	f, err := Parse(filed.Form)
+	if err != nil {
+		return nil, err
+	}
+	own := rules.Bought{Number: number, Item: f.Item, Day: f.From.String(), Budget: f.Amount, Channel: rules.BelowLimit}
+	if overrun {
+		own.Budget = f.Final
+	}
+	return purchase.RecheckTotal(ctx, i.Reads, *filed, own)
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -295,6 +296,11 @@ func (s *Service) offerActions(ctx context.Context, h heldContract, v *ContractV
 			return err
 		}
 		line.Review = may && e.By.User != by.User
+		current, err := s.recheckReview(ctx, h, contracts.Review{Seq: line.Seq})
+		if err != nil {
+			return err
+		}
+		line.Demands = cmp.Or(current, line.Demands)
 	}
 	return nil
 }

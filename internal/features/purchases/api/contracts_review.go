@@ -56,6 +56,46 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 	return text + "审批不在本系统里。", err
 }
 
+// recheckReview returns the demands on an entry of a contract without a case with the year's total as it is now; empty: it is another
+// entry. It refuses an approval that takes the purchases below the limit up to it. Contracts that nobody has approved do not count for that.
+func (s *Service) recheckReview(ctx context.Context, h heldContract, r contracts.Review) (string, error) {
+	b := h.book
+	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
+		return "", nil
+	}
+	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.units)}
+	limits, err := s.limits(ctx, b.Unit, "")
+	if err != nil {
+		return "", err
+	}
+	others, err := s.otherPurchases(ctx, h.id, b.Unit, who)
+	if err != nil {
+		return "", err
+	}
+	terms := b.Terms
+	terms.Budget = max(terms.Budget, b.Total())
+	demands, err := s.demands(ctx, terms, who, limits, others)
+	if err != nil || !r.Approved || terms.Channel != rules.BelowLimit {
+		return demands, err
+	}
+	all, err := s.Contracts.Contracts(ctx)
+	if err != nil {
+		return "", err
+	}
+	others = slices.DeleteFunc(others, func(o rules.Bought) bool {
+		unapproved := func(c contracts.Summary) bool {
+			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && (c.Review || c.Rejected)
+		}
+		return o.Channel != rules.BelowLimit || slices.ContainsFunc(all, unapproved)
+	})
+	total, err := terms.YearTotal(limits, others)
+	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
+		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit, "同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
+			rules.Yuan(total), rules.Yuan(limit))
+	}
+	return demands, err
+}
+
 // headAvailable reports whether the buyer has a head who did not write an entry.
 func (s *Service) headAvailable(ctx context.Context, b *contracts.Book, seq int) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())

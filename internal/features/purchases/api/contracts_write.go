@@ -111,6 +111,12 @@ func (s *Service) streetOf(ctx context.Context, terms contracts.Terms, units map
 
 // registerContract begins the book of a contract.
 func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+		return s.attemptRegistration(ctx, in)
+	})
+}
+
+func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -140,6 +146,9 @@ func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.
 	id := rest.Digest("contract", call.User, call.Key)[:length]
 	limits, err := s.limits(ctx, terms.Unit, terms.Case)
 	if err != nil {
+		return nil, err
+	}
+	if err := purchasing.ClaimPurchases(ctx, terms.Unit); err != nil {
 		return nil, err
 	}
 	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
@@ -183,6 +192,19 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	if err != nil {
 		return nil, err
 	}
+	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
+		if err := purchasing.ClaimPurchases(ctx, h.book.Unit); err != nil {
+			return nil, err
+		}
+		return s.attemptEntry(ctx, in)
+	})
+}
+
+func (s *Service) attemptEntry(ctx context.Context, in *contractEntryInput) (*rest.Reply[ContractView], error) {
+	h, err := s.contract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
 	b := in.Body
 	e := contracts.Entry{Key: requestKey(ctx), Work: b.Work, Acceptance: b.Acceptance, Payment: b.Payment, Undo: b.Undo, Void: b.Void, Supplement: b.Supplement,
 		Change: b.Change, Fund: b.Fund, Refund: b.Refund, Settlement: b.Settlement, Return: b.Return, Termination: b.Termination, Review: b.Review}
@@ -213,6 +235,9 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	}
 	if b.Review != nil {
 		if err := s.requireSecondPerson(ctx, h.book, *b.Review); err != nil {
+			return nil, err
+		}
+		if e.Demands, err = s.recheckReview(ctx, h, *b.Review); err != nil {
 			return nil, err
 		}
 	}

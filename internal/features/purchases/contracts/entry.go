@@ -36,7 +36,7 @@ type Entry struct {
 	// to one, is paid only after it.
 	// Earlier releases wrote both without one.
 	Pending bool `json:"pending,omitempty"`
-	// Demands tells the reviewer of a contract without a case what a case would have required.
+	// Demands tells the reviewer of a contract without a case what a case would have required. A review has it as of its own day.
 	Demands string `json:"demands,omitempty"`
 	// Corrects marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Corrects bool `json:"corrects,omitempty"`

@@ -85,6 +85,6 @@ type Store interface {
 	SetOpenDataPrefix(ctx context.Context, district, prefix string) error
 	// WriteContract appends an entry to a contract's book; an entry with Agreed creates the book. It is idempotent.
 	// It refuses an entry that the book does not accept, and a contract number or voucher that the buyer has already
-	// used (Book.CheckUnique).
+	// used (Book.CheckUnique). It locks the claims of the context.
 	WriteContract(ctx context.Context, id string, e Entry, l Limits, today calendar.Date) (*Book, error)
 }

@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,11 +40,11 @@ func (b *Book) Line(e Entry, place func(code string) string) string {
 	case e.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)
 	case e.Review != nil && e.Review.Seq == Registration && e.Review.Approved:
-		return "复核同意这份合同。" + b.Entries[0].Demands + e.Review.Why
+		return "复核同意这份合同。" + cmp.Or(e.Demands, b.Entries[0].Demands) + e.Review.Why
 	case e.Review != nil && e.Review.Seq == Registration:
 		return "复核不同意这份合同：" + e.Review.Why
 	case e.Review != nil && b.IsAgreement(e.Review.Seq) && e.Review.Approved:
-		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) + b.Entries[e.Review.Seq-1].Demands
+		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) + cmp.Or(e.Demands, b.Entries[e.Review.Seq-1].Demands)
 	case e.Review != nil && b.IsAgreement(e.Review.Seq):
 		return fmt.Sprintf("复核不同意第 %d 笔补充合同：%s", e.Review.Seq, e.Review.Why)
 	case e.Review != nil && e.Review.Approved:

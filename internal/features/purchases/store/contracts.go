@@ -13,6 +13,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/procedure"
+	"gongzhi/store"
 	"gongzhi/store/db"
 )
 
@@ -134,6 +136,9 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		}
 		var added bool
 		if b, added, err = before.Add(e, l, today); err != nil || !added {
+			return err
+		}
+		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
 			return err
 		}
 		for _, o := range others {

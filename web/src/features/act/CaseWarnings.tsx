@@ -1,7 +1,7 @@
 import { Alert } from "antd";
 import type { CaseDetail } from "../../api/types";
 
-/** Shows a reviewer what the applicant was warned of. A case that has published a notice or is being carried out is past its review. */
+/** Shows a reviewer the warnings on an application. A case that has published a notice or is being carried out is past its review. */
 export function CaseWarnings({ detail }: { detail: CaseDetail }) {
   const warnings = detail.filing.warnings ?? [];
   if (warnings.length === 0 || detail.case.state !== "running" || detail.notices.length > 0) {
@@ -11,7 +11,7 @@ export function CaseWarnings({ detail }: { detail: CaseDetail }) {
     <Alert
       type="warning"
       showIcon
-      title="申请时系统提示过，请留意"
+      title="系统提示，请留意"
       description={
         <ul>
           {warnings.map((w) => (

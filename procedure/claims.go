@@ -1,0 +1,86 @@
+package procedure
+
+import (
+	"context"
+	"slices"
+)
+
+// A rule across cases, such as one election at a time, reads other cases before its request is stored. It declares a claim first.
+// The transaction that stores the request locks the claim, and fails if another request has been stored under it since the declaration.
+// The request is then checked again, and so gets the answer that it would have got in turn.
+//
+// A claim only orders requests. Whether a case stands in the way is read from the case, so a claim never has to be released.
+
+// Claim is the subject of a rule across cases, with its state at one moment.
+type Claim struct {
+	Subject string // such as "election/0101"
+	Version int64  // how many requests have been stored under it
+	Command string // the last of them, if it was a command
+}
+
+// ClaimReader reads claims.
+type ClaimReader interface {
+	// Claim returns the state of a claim. One that was never locked has version 0.
+	Claim(ctx context.Context, subject string) (Claim, error)
+}
+
+// CodeConcurrent refuses a request because another one was stored after its check, which would have had to count it.
+const CodeConcurrent = "form.concurrent"
+
+// IsConcurrent reports whether an error has the code CodeConcurrent.
+func IsConcurrent(err error) bool {
+	refusal := AsError(err)
+	return refusal != nil && refusal.Code == CodeConcurrent
+}
+
+// maxAttempts bounds WithClaims. An attempt fails only if another request has succeeded.
+const maxAttempts = 100
+
+type claimsKey struct{}
+
+// declaredClaims are the claims of one attempt.
+type declaredClaims struct {
+	reader ClaimReader
+	claims []Claim
+	taken  bool
+}
+
+// WithClaims runs attempt, which checks a request and stores it, until it does not fail with CodeConcurrent.
+func WithClaims[T any](ctx context.Context, r ClaimReader, attempt func(context.Context) (T, error)) (T, error) {
+	for n := 1; ; n++ {
+		result, err := attempt(context.WithValue(ctx, claimsKey{}, &declaredClaims{reader: r}))
+		if !IsConcurrent(err) || n == maxAttempts {
+			return result, err
+		}
+	}
+}
+
+// DeclareClaim declares a claim for the current request. Call it before reading what the rule depends on. Outside WithClaims, where
+// nothing is going to be stored, it does nothing.
+func DeclareClaim(ctx context.Context, subject string) error {
+	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
+	if declared == nil || declared.taken || slices.ContainsFunc(declared.claims, func(c Claim) bool { return c.Subject == subject }) {
+		return nil
+	}
+	claim, err := declared.reader.Claim(ctx, subject)
+	if err != nil {
+		return err
+	}
+	declared.claims = append(declared.claims, claim)
+	return nil
+}
+
+// TakeClaims returns the declared claims for the transaction that stores the request. Later writes of the same attempt get none.
+func TakeClaims(ctx context.Context) []Claim {
+	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
+	if declared == nil || declared.taken {
+		return nil
+	}
+	declared.taken = true
+	return declared.claims
+}
+
+// ClaimUnit declares a claim on the cases of a kind that concern a unit.
+func ClaimUnit(ctx context.Context, kind Kind, unit string) error {
+	return DeclareClaim(ctx, string(kind)+"/"+unit)
+}

@@ -1,0 +1,130 @@
+package purchase
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+var _ procedure.Rechecker = intake{}
+
+// Recheck implements procedure.Rechecker: the reviewers of a purchase are told the year's total as it is now.
+func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
+	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
+		return nil, nil
+	}
+	r, err := ReadRecord[Form](ctx, i, number)
+	if err != nil || r == nil || r.Form.IsLot() || r.Form.IsRenewal() {
+		return nil, err
+	}
+	return i.recheckTotal(ctx, r.Filed, r.Form.bought(number))
+}
+
+// bought returns a purchase as the rule against splitting counts it.
+func (f Form) bought(number string) rules.Bought {
+	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
+		Approved: f.Approval != ""}
+}
+
+// RecheckTotal adds the buyer's other purchases of the same item and year to one that is up for approval. It warns of the total if there
+// are any, and blocks a purchase below the limit that those before it take up to the limit.
+func RecheckTotal(ctx context.Context, r procedure.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
+	return intake{r}.recheckTotal(ctx, filed, own)
+}
+
+func (i intake) recheckTotal(ctx context.Context, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
+	started, err := i.Events(ctx, filed.Number, 0, 1)
+	if err != nil {
+		return nil, err
+	}
+	history, err := HistoryOf(started)
+	if err != nil {
+		return nil, err
+	}
+	who := procedure.Filer{Actor: procedure.Actor{Unit: filed.Unit}, District: filed.District, Case: filed.Number, Rules: history.Pinned}
+	pack, err := who.Load(PackID)
+	if err != nil {
+		return nil, err
+	}
+	addUp := func(others []rules.Bought) rules.ChannelChoice {
+		p := rules.Purchase{Item: own.Item, Kind: rules.Services, Day: own.Day, Budget: own.Budget, BudgetYear: own.BudgetYear}
+		choice, _ := rules.ChooseChannel(p, others, pack.Limits()) // a purchase that cannot be counted has no total
+		return choice
+	}
+	others, err := i.earlier(ctx, who)
+	if err != nil {
+		return nil, err
+	}
+	all := addUp(others)
+	if len(all.With) == 0 {
+		return nil, nil
+	}
+	finding := procedure.Finding{Level: procedure.Warn, Code: "purchase.total", Message: fmt.Sprintf("现在重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
+		rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total))}
+	if own.Channel != rules.BelowLimit || slices.Contains(all.Open, rules.BelowLimit) {
+		return procedure.Findings{finding}, nil
+	}
+	finding.Message += "，达到采购限额 " + pack.Figures[rules.PurchaseLimit].Text()
+	before, err := i.listPreceding(ctx, who, all.With)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.Contains(addUp(before).Open, rules.BelowLimit) {
+		finding.Level, finding.Code = procedure.Block, rules.CodePurchaseSplit
+		finding.Message += "，不能同意自行采购。请退回或者不同意，改按政府采购办理"
+	}
+	return procedure.Findings{finding}, nil
+}
+
+// ListOwn is Earlier without the units merged into the filer's. What was lawful for each of two buyers stays so after their merger.
+func ListOwn(ctx context.Context, r procedure.Reads, who procedure.Filer) ([]rules.Bought, error) {
+	return intake{unmerged{r}}.earlier(ctx, who)
+}
+
+// unmerged reads as if no unit had taken over another.
+type unmerged struct{ reads }
+
+// MergedInto implements procedure.Merges.
+func (unmerged) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
+
+// listPreceding returns those of some purchases that the filer's own unit makes below the limit and that take precedence over the filer's
+// case: contracts, cases with a lower number, and cases to which somebody has agreed.
+func (i intake) listPreceding(ctx context.Context, who procedure.Filer, numbers []string) ([]rules.Bought, error) {
+	all, err := intake{unmerged{i.reads}}.earlier(ctx, who)
+	if err != nil {
+		return nil, err
+	}
+	var preceding []rules.Bought
+	for _, b := range all {
+		if b.Channel != rules.BelowLimit || !slices.Contains(numbers, b.Number) {
+			continue
+		}
+		events, err := i.Events(ctx, b.Number, 0, 0)
+		if err != nil {
+			return nil, err
+		}
+		if len(events) == 0 || b.Number < who.Case || slices.ContainsFunc(events, isAgreement) {
+			preceding = append(preceding, b)
+		}
+	}
+	return preceding, nil
+}
+
+func isAgreement(e procedure.Event) bool {
+	var left procedure.Left
+	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Answer == procedure.Agree
+}
+
+// ListNumbers lists the numbers of purchases, the last few of a long list.
+func ListNumbers(all []string) string {
+	const most = 5
+	if len(all) <= most {
+		return strings.Join(all, "、")
+	}
+	return fmt.Sprintf("%s 等 %d 件", strings.Join(all[len(all)-most:], "、"), len(all))
+}

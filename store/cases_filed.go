@@ -1,0 +1,125 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// The lists of procedure.Cases: the projection, together with the filings and corrections that it does not have yet.
+
+// Running returns a district's open cases of a kind, with those that its units filed before they came to it.
+func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
+	return r.listFiled(ctx, []procedure.Kind{kind}, running(district, kind), func(f procedure.Filed) bool { return f.District == district })
+}
+
+// Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
+func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+	held := where("cases.kind IN ? AND EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", kinds, unit)
+	return r.listFiled(ctx, kinds, held, func(f procedure.Filed) bool { return f.Unit == unit })
+}
+
+// Mentioning returns the cases of some kinds that a unit, its present or a former parent or a 区政府办 has filed with the unit's code in the
+// application, oldest first.
+func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+	u, err := r.Unit(ctx, unit)
+	if err != nil && procedure.AsError(err) == nil { // an unknown unit has no parent
+		return nil, err
+	}
+	quoted := `"` + unit + `"`
+	named := where("cases.kind IN ? AND (cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
+		kinds, append(u.Parents(), unit), string(procedure.GovernmentOffice), "%"+quoted+"%")
+	return r.listFiled(ctx, kinds, named, func(f procedure.Filed) bool { return bytes.Contains(f.Form, []byte(quoted)) })
+}
+
+// listFiled returns the projected cases that meet a condition, and then the pending filings that match.
+func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projected condition, match func(procedure.Filed) bool) ([]procedure.Filed, error) {
+	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
+	pending, err := r.pendingCommandsOfKinds(ctx, kinds)
+	if err != nil {
+		return nil, err
+	}
+	list, err := r.listProjected(ctx, projected)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range pending {
+		i := slices.IndexFunc(list, func(f procedure.Filed) bool { return f.Number == c.Case })
+		switch {
+		case i < 0 && c.Filing != nil && slices.Contains(kinds, c.Filing.Kind):
+			filed, err := r.readPendingFiling(ctx, c)
+			if err != nil {
+				return nil, err
+			}
+			if match(filed) {
+				list = append(list, filed)
+			}
+		case i >= 0 && c.Amended != nil && procedure.FormCommand(ctx, c.Case) == "": // an activity reads its own case as of its command
+			corrected := procedure.AsOf{Case: c.Case, Command: c.ID}
+			if list[i].Form, err = r.CaseForm(corrected.Context(ctx), c.Case); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return list, nil
+}
+
+// pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case yet, oldest first.
+// It may return other commands too.
+func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
+	ofKind := []condition{where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, `%"amended":%`)}
+	for _, kind := range kinds {
+		ofKind = append(ofKind, where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
+	}
+	c := where("commands.state = 'pending'").and(either(ofKind))
+	var bodies []string
+	err := r.db.Read(ctx).Table("commands").Joins("LEFT JOIN cases ON cases.number = commands.case_number").
+		Where(c.sql, c.args...).Order("commands.stored, commands.id").Pluck("commands.body", &bodies).Error
+	if err != nil {
+		return nil, fmt.Errorf("read pending commands: %w", err)
+	}
+	return db.Convert(bodies, db.Decode[record.Command])
+}
+
+func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (procedure.Filed, error) {
+	unit, err := r.Unit(ctx, c.Filing.Initiator.Unit)
+	if err != nil && !absent(err) {
+		return procedure.Filed{}, err
+	}
+	form, err := r.CaseForm(ctx, c.Case)
+	return procedure.Filed{
+		Number: c.Case, Kind: c.Filing.Kind, District: unit.District, Unit: unit.Code, UnitName: unit.Name, State: procedure.Running, Form: form,
+	}, err
+}
+
+func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedure.Filed, error) {
+	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
+	err := r.db.Read(ctx).Table("cases").
+		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
+		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
+		Where(which.sql, which.args...).Order("cases.started_at, cases.number").Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read applications: %w", err)
+	}
+	list := make([]procedure.Filed, len(rows))
+	for i, row := range rows {
+		list[i] = procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), District: row.District, Unit: row.Unit, UnitName: row.UnitName,
+			State: procedure.CaseState(row.State), Form: json.RawMessage(row.Form)}
+		c, err := db.Decode[caseDoc](row.Body)
+		if err != nil {
+			return nil, err
+		}
+		if len(c.Amended) > 0 || isSealed(list[i].Form) { // corrected since (补正), or with private fields
+			if list[i].Form, err = r.CaseForm(ctx, row.Number); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return list, nil
+}

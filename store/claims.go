@@ -1,0 +1,50 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Claim implements procedure.ClaimReader.
+func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, error) {
+	claim := procedure.Claim{Subject: subject}
+	if db.CheckText(subject) != nil { // it comes from a form that its check is going to refuse
+		return claim, nil
+	}
+	err := r.db.Read(ctx).Raw("SELECT version, command FROM claims WHERE subject = ?", subject).Row().Scan(&claim.Version, &claim.Command)
+	if err != nil && !errors.Is(err, sql.ErrNoRows) {
+		return claim, fmt.Errorf("read the claim: %w", err)
+	}
+	return claim, nil
+}
+
+// LockClaims raises the versions of claims and locks them until the transaction ends. It fails with procedure.CodeConcurrent if one has
+// changed since it was declared. command is the one that the transaction stores, if any.
+func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
+	bySubject := func(a, b procedure.Claim) int { return strings.Compare(a.Subject, b.Subject) } // one order prevents deadlocks
+	for _, claim := range slices.SortedFunc(slices.Values(claims), bySubject) {
+		result := tx.Exec(`INSERT INTO claims (subject, version, command) VALUES (?, ?, ?)
+			ON CONFLICT (subject) DO UPDATE SET version = excluded.version, command = excluded.command WHERE claims.version = ?`,
+			claim.Subject, claim.Version+1, command, claim.Version)
+		if result.Error != nil {
+			return fmt.Errorf("lock the claim: %w", result.Error)
+		}
+		if result.RowsAffected == 0 {
+			return errConcurrent()
+		}
+	}
+	return nil
+}
+
+func errConcurrent() error {
+	return db.Conflict(procedure.CodeConcurrent, "同时有别人提交了相关的内容，需要重新核对，请再提交一次")
+}

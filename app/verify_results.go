@@ -7,6 +7,7 @@ import (
 	"fmt"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"io"
+	"maps"
 	"slices"
 
 	"gongzhi/internal/features/purchases/bidding"
@@ -17,7 +18,7 @@ import (
 	"gongzhi/store"
 )
 
-// WrongResults is the number of cases whose event log is intact but whose result breaks a rule.
+// WrongResults is the number of cases and contracts whose event log is intact but whose result breaks a rule.
 type WrongResults int
 
 func (n WrongResults) Error() string {
@@ -38,27 +39,45 @@ func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Confi
 	if r.unlocked, err = Unlock(ctx, s, cfg); err != nil {
 		return err
 	}
-	var wrong WrongResults
+	units, err := s.Units(ctx)
+	if err != nil {
+		return err
+	}
+	named := map[string]bool{}
+	name := func(number string, f resultcheck.Finding) {
+		named[number] = true
+		fmt.Fprintf(out, "  %s 第 %d 条：%s（%s）\n", number, f.Seq, f.Text, f.Code)
+	}
 	var failed []error
-	for _, number := range numbers {
-		found, err := r.check(ctx, number)
+	noteFailure := func(what string, err error) {
 		if !r.unlocked && errors.Is(err, store.ErrPrivateLocked) {
 			r.skipped = true
 		} else if err != nil {
-			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", number, err))
+			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", what, err))
 		}
-		if len(found) > 0 {
-			wrong++
-		}
+	}
+	for _, number := range numbers {
+		found, err := r.check(ctx, number)
+		noteFailure(number, err)
 		for _, f := range found {
-			fmt.Fprintf(out, "  %s 第 %d 条：%s（%s）\n", number, f.Seq, f.Text, f.Code)
+			name(number, f)
+		}
+	}
+	for _, unit := range units {
+		if unit.Level != procedure.Street { // only streets buy
+			continue
+		}
+		found, err := r.checkBuyer(ctx, unit)
+		noteFailure(unit.Name+"采购", err)
+		for _, number := range slices.Sorted(maps.Keys(found)) {
+			name(number, found[number])
 		}
 	}
 	if r.skipped {
 		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
 	}
-	if len(failed) == 0 && wrong > 0 {
-		return wrong
+	if len(failed) == 0 && len(named) > 0 {
+		return WrongResults(len(named))
 	}
 	return errors.Join(failed...)
 }
@@ -111,7 +130,7 @@ func (r *resultReader) check(ctx context.Context, number string) ([]resultcheck.
 			p = published.Procedure
 		}
 	}
-	kase := resultcheck.Case{Events: events, Judges: func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) }}
+	kase := resultcheck.Case{Events: events, Procedure: p, Judges: func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) }}
 	var unreadable error
 	switch {
 	case started.Filing.Kind != "purchase":

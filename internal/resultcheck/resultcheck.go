@@ -13,6 +13,8 @@ import (
 // Case is a case's events with the related data that the checks need.
 type Case struct {
 	Events []procedure.Event
+	// Procedure is the one that the case follows; the zero value if it is unknown.
+	Procedure procedure.Procedure
 	// Judges reports whether a stage decides on the application.
 	Judges func(stage string) bool
 	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name and by credit code. It may be nil.
@@ -39,6 +41,7 @@ type Finding struct {
 type entry struct {
 	procedure.Event `json:"-"`
 	Filing          struct{ Kind procedure.Kind }
+	Task            string
 	Stage, Title    string
 	Answer          procedure.Answer
 	What            string
@@ -100,6 +103,7 @@ func Check(kase Case) ([]Finding, error) {
 		return nil, c.err
 	}
 	c.selfApproval()
+	c.checkEnding()
 	switch c.entries[0].Filing.Kind {
 	case "election", "by-election":
 		c.seats()

@@ -21,6 +21,11 @@ type reads struct {
 	offers bidding.Safe
 }
 
+// Books returns the contract ledger for a reader that runs no modules.
+func Books(core *store.Reader) procedure.Books {
+	return reads{Reader: purchasestore.NewReader(core), core: core}
+}
+
 // ContractBook implements procedure.Books.
 func (r reads) ContractBook(ctx context.Context, number string) (*procedure.ContractBook, error) {
 	all, err := r.Contracts(ctx)

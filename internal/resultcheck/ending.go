@@ -1,0 +1,136 @@
+package resultcheck
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"gongzhi/procedure"
+)
+
+// sameMoment is how soon after the end of a stage a command counts as having overtaken its effects. A case that stands still for longer,
+// on an activity that keeps failing, may be ended.
+const sameMoment = time.Minute
+
+// answer is an answer that decides, with what was open when it was given.
+type answer struct {
+	entry
+	option procedure.Option
+	// settles: its stage waits for nobody else.
+	settles bool
+	// left is when its stage was left; zero: never.
+	left time.Time
+	// followed: a task or a wait was opened after it. beside: another was open when its stage was left.
+	followed, beside bool
+}
+
+// checkEnding finds a withdrawal or a termination that was recorded although an earlier answer forbade it, or before that answer had had
+// its effects.
+func (c *checker) checkEnding() {
+	closed := c.entries[len(c.entries)-1]
+	if closed.Type != procedure.CaseClosed || closed.Command == "" {
+		return
+	}
+	withdrawn := closed.Outcome.State == procedure.Withdrawn || closed.Outcome.State == procedure.Cancelled
+	ended := "终止"
+	if withdrawn {
+		ended = "撤回"
+	}
+	answers := c.listAnswers()
+	for _, a := range answers {
+		switch {
+		case !withdrawn:
+		case a.option.Pays:
+			c.report("ending.paid", closed, "「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登", a.Title, a.option.Label, a.Seq)
+			return
+		case a.Stage == c.Procedure.Sealed || a.Stage == c.Procedure.SealedToo:
+			c.report("ending.sealed", closed, "「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理", a.Title, a.option.Label, a.Seq)
+			return
+		}
+	}
+	if len(answers) == 0 {
+		return
+	}
+	last := answers[len(answers)-1]
+	if stage, _ := c.Procedure.Stage(last.Stage); stage.Amends == nil && last.isOvertaken(closed.At) {
+		c.report("ending.overtaken", closed, "「%s」已答复「%s」（第 %d 条），答复还没有生效，办件就被%s了。请核对应当以哪一个为准", last.Title, last.option.Label, last.Seq, ended)
+	}
+}
+
+// isOvertaken reports whether a case was closed between an answer and the end to which it leads. An answer that leads to another stage
+// forbids nothing, so the order does not matter there.
+func (a answer) isOvertaken(closed time.Time) bool {
+	if a.followed || len(a.option.Then) > 0 || a.option.Effect == procedure.Back {
+		return false
+	}
+	if a.left.IsZero() {
+		return a.settles
+	}
+	ends := a.option.Last || a.option.Effect == procedure.Stop
+	return ends && !a.beside && closed.Sub(a.left) < sameMoment
+}
+
+// listAnswers returns the answers that stand, in order: no advice, and none that was taken back.
+func (c *checker) listAnswers() []answer {
+	var answers []answer
+	tasks := map[string]procedure.Opened{}
+	open := map[string]bool{} // tasks and waits
+	for _, e := range c.Events {
+		var data struct {
+			procedure.Opened
+			Wait   string
+			Answer procedure.Answer
+		}
+		// Other payloads use these names for other types. The events below decode whole.
+		_ = json.Unmarshal(e.Data, &data)
+		last := &answer{}
+		if len(answers) > 0 {
+			last = &answers[len(answers)-1]
+		}
+		switch e.Type {
+		case procedure.TaskOpened:
+			tasks[data.Task] = data.Opened
+			open[data.Task] = true
+			last.followed = true
+		case procedure.WaitOpened:
+			open[data.Wait] = true
+			last.followed = true
+		case procedure.WaitClosed:
+			delete(open, data.Wait)
+		case procedure.TaskClosed, procedure.TaskReopened:
+			delete(open, data.Task)
+			if e.Type == procedure.TaskReopened {
+				open[data.Task] = true
+				last.followed = true
+			}
+			answers = slices.DeleteFunc(answers, func(a answer) bool { return a.Task == data.Task })
+		case procedure.StageLeft:
+			if last.Stage == data.Stage {
+				last.left, last.beside = e.At, len(open) > 0
+			}
+		case procedure.TaskAnswered:
+			delete(open, data.Task)
+			task := tasks[data.Task]
+			i := slices.IndexFunc(task.Options, func(o procedure.Option) bool { return o.Answer == data.Answer })
+			if i < 0 || task.Added != "" {
+				last.followed = true
+				continue
+			}
+			given := entry{Event: e, Task: data.Task, Stage: data.Stage, Title: data.Title}
+			answers = append(answers, answer{entry: given, option: task.Options[i], settles: settles(task, tasks, open)})
+		default:
+		}
+	}
+	return answers
+}
+
+// settles reports whether the answer to a task leaves nobody in its stage to wait for.
+func settles(answered procedure.Opened, tasks map[string]procedure.Opened, open map[string]bool) bool {
+	for id := range open {
+		other := tasks[id]
+		if other.Stage == answered.Stage && (answered.Sign != procedure.Any || other.Added != "") {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,44 @@
+package resultcheck
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/identity"
+	"gongzhi/rules"
+)
+
+// Purchase is what a buyer buys by its own rules, below the purchase limit: a case, or a contract without one. Money is in fen.
+type Purchase struct {
+	Number string
+	Item   string
+	Year   int
+	Sum    int64
+	Limit  int64 // under which it was accepted
+}
+
+// CheckSplit returns, by number, the purchases of one buyer that reach the limit together with the others of their item and year. Where
+// the limit has changed, the highest counts.
+func CheckSplit(purchases []Purchase) map[string]Finding {
+	found := map[string]Finding{}
+	for _, p := range purchases {
+		var total, limit int64
+		var numbers []string
+		for _, o := range purchases {
+			if o.Year == p.Year && identity.SameItem(o.Item, p.Item) {
+				total += o.Sum
+				limit = max(limit, o.Limit)
+				numbers = append(numbers, o.Number)
+			}
+		}
+		if len(numbers) < 2 || total < limit {
+			continue
+		}
+		slices.Sort(numbers)
+		found[p.Number] = Finding{Code: "purchase.split", Seq: 1, Text: fmt.Sprintf(
+			"%d 年自行采购的“%s”（%s）合计 %s 元，达到采购限额 %s 元。还没有买的请撤销或者作废，改按政府采购办理；已经买了的请报告财政部门",
+			p.Year, p.Item, strings.Join(numbers, "、"), rules.Yuan(total), rules.Yuan(limit))}
+	}
+	return found
+}

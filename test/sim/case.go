@@ -43,7 +43,7 @@ func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response
 	if w.Upset(15) {
 		prepared = w.prepareFiling(by, body)
 	}
-	r := by.Post("/cases", prepared.signed(body))
+	r := w.fileWithRival(by, kind, form, prepared.signed(body))
 	if !r.OK() {
 		return nil, r
 	}

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"gongzhi/app"
@@ -41,6 +42,7 @@ type World struct {
 	engineNow  time.Time
 	requests   int
 	trace      []string
+	logging    sync.Mutex // a script may send requests at once
 	violations []Violation
 	coverage   Coverage
 	observing  bool
@@ -127,6 +129,8 @@ func (l errorLog) WithGroup(string) slog.Handler              { return l }
 func (l errorLog) Handle(_ context.Context, r slog.Record) error {
 	line := "log: " + r.Message
 	r.Attrs(func(a slog.Attr) bool { line += " " + a.String(); return true })
+	l.w.logging.Lock()
+	defer l.w.logging.Unlock()
 	l.w.Logf("%s", line)
 	return nil
 }

@@ -97,6 +97,11 @@ func (e *Engine) ExecuteWorkflow(_ context.Context, o client.StartWorkflowOption
 // UpdateWithStartWorkflow implements client.Client. The workflow takes its first step before the update arrives; if that ends it, the
 // update has an empty result.
 func (e *Engine) UpdateWithStartWorkflow(ctx context.Context, o client.UpdateWithStartWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+	if e.OnStart != nil {
+		if err := e.OnStart(); err != nil {
+			return nil, err
+		}
+	}
 	s, ok := o.StartWorkflowOperation.(startOperation)
 	if !ok || e.workflows[s.workflow] == nil {
 		return nil, fmt.Errorf("no workflow %q is registered", s.workflow)

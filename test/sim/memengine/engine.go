@@ -18,6 +18,9 @@ type Engine struct {
 	// Client is nil: the methods in client.go are all that the simulated program may call.
 	client.Client
 
+	// OnStart, if set, runs when a filing is stored and its case is about to start. An error leaves the filing pending.
+	OnStart func() error
+
 	now        time.Time
 	workflows  map[string]any
 	activities map[string]reflect.Value

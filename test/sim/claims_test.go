@@ -1,0 +1,257 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/app"
+	"gongzhi/internal/apiclient"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/storetest"
+	"gongzhi/test/pgtest"
+)
+
+// racers is how many requests are sent at once.
+const racers = 6
+
+// claimScript plays the rules across cases in one street.
+type claimScript struct{ scriptedSmall }
+
+// playClaims plays a script on a database. It holds no invariant, because some scripts plant wrong results.
+func playClaims(t *testing.T, url string, script func(claimScript)) {
+	t.Helper()
+	finished := false
+	m := Model{Name: "script", File: func(w *World) {
+		w.Calm = true
+		s := claimScript{scriptedSmall{&scriptedTender{T: t, w: w, street: w.Streets[0].Code}}}
+		w.Actor(s.street, procedure.StreetHead)
+		script(s)
+		finished = true
+		panic(abort{})
+	}}
+	var r Result
+	var err error
+	if url == "" {
+		r, err = onSQLite(t.Context(), scriptSeed, m)
+	} else {
+		r, err = Run(t.Context(), scriptSeed, m, Models(), url, t.TempDir())
+	}
+	require.NoError(t, err)
+	require.True(t, finished, "%v", r.Violations)
+}
+
+// stopWorker leaves every filing pending. The engine is not touched then, so requests may run at once.
+func (s claimScript) stopWorker() {
+	s.w.engine.OnStart = func() error { return errors.New("no worker") }
+}
+
+// postAtOnce sends requests at once, each with a key of its own, and returns those that are accepted. The others must be refused with a code.
+func (s claimScript) postAtOnce(by *Client, code string, request func(i int) (path string, body Object)) (accepted []apiclient.Response) {
+	s.Helper()
+	by.Get("/procedures").Must() // it signs in
+	s.w.requests++
+	responses := make([]apiclient.Response, racers)
+	storetest.RunConcurrently(s.T, racers, func(i int) (err error) {
+		path, body := request(i)
+		key := fmt.Sprintf("at-once-%012d-%d", s.w.requests, i)
+		responses[i], err = by.api.Send(s.Context(), apiclient.Request{Method: http.MethodPost, Path: path, Key: key, Body: body})
+		return err
+	})
+	for _, r := range responses {
+		if r.Status < http.StatusBadRequest {
+			accepted = append(accepted, r)
+		} else {
+			require.True(s, r.Refusal().HasCode(code), "want %s: %s", code, r.Body)
+		}
+	}
+	return accepted
+}
+
+func (s claimScript) fileAtOnce(by *Actor, code string, body Object) []apiclient.Response {
+	s.Helper()
+	return s.postAtOnce(by.Client, code, func(int) (string, Object) { return "/cases", body })
+}
+
+// largeForm is a small purchase with all that the highest tier requires.
+func (s claimScript) largeForm(item string, yuan int64) Object {
+	from := s.w.Today().AddDays(30)
+	return s.form(yuan, Object{"item": item, "quotes": otherQuotes(yuan+100, yuan+200), "from": from.String(), "until": from.AddDays(1).String()})
+}
+
+// contractTerms are those of a contract of 200,000 yuan without a case.
+func (s claimScript) contractTerms(number, item string) Object {
+	const fen = 200_000_00
+	from := s.w.Today().AddDays(30)
+	until := from.AddDays(1).String()
+	return Object{"number": number, "title": "小额服务", "item": item, "channel": "below_limit", "price": fen, "budget": fen, "pay_within": 30,
+		"communities": []string{s.w.CommunitiesOf(s.street)[0].Code}, "signed": s.w.Today().String(),
+		"provider":   Object{"name": s.w.suppliers()[0].name, "code": s.w.suppliers()[0].code},
+		"term":       Object{"from": from.String(), "until": until, "fixed": false, "continuous": false, "funded": false, "stable": false},
+		"funds":      []Object{{"year": from.Year, "fen": fen, "basis": "部门预算"}},
+		"milestones": []Object{{"name": "完成", "due": until, "items": []Object{{"name": "服务", "fen": fen}}}}}
+}
+
+func (s claimScript) exec(statement string, args ...any) {
+	s.Helper()
+	require.NoError(s, s.w.program.Store.DB().Write(s.Context()).Exec(statement, args...).Error)
+}
+
+func (s claimScript) verifyAll() (string, error) {
+	var out strings.Builder
+	err := app.VerifyResults(s.Context(), &out, s.w.program.Store, app.Config{BallotKey: ballotKey})
+	return out.String(), err
+}
+
+func TestClaims_RequestsAtOnceEndAsInTurn(t *testing.T) {
+	t.Parallel()
+	for name, url := range map[string]string{"sqlite": "", "postgres": pgtest.Copies(t, store.Migrate)(t)} {
+		t.Run(name, func(t *testing.T) { playClaims(t, url, sendRequestsAtOnce) })
+	}
+}
+
+func sendRequestsAtOnce(s claimScript) {
+	w, clerk := s.w, s.clerk()
+	community := w.CommunitiesOf(s.street)[0].Code
+	director, secretary := w.Actor(community, procedure.CommunityDirector), w.Actor(community, procedure.PartySecretary)
+	w.suppliers() // they register with the first call
+	s.stopWorker()
+
+	convention := Object{"kind": "convention", "form": Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": "residents"}}
+	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1)
+	s.exec("UPDATE commands SET state = 'refused' WHERE state = 'pending'")
+	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1, "a refused filing stands in nobody's way")
+
+	party := Object{"kind": "party", "form": Object{"term": 3, "day": w.Today().AddDays(40), "seats": 5}}
+	require.Len(s, s.fileAtOnce(secretary, "party.running", party), 1)
+
+	small := func(item string, yuan int64) Object {
+		return Object{"kind": "small-purchase", "form": s.largeForm(item, yuan)}
+	}
+	require.Len(s, s.fileAtOnce(clerk, "small.limit", small("保洁", 70_000)), 4)
+	require.Len(s, s.fileAtOnce(clerk, "", small("绿化", 40_000)), racers, "lawful filings do not refuse each other")
+
+	contract := func(i int) (string, Object) { return "/contracts", s.contractTerms(fmt.Sprint("HT-", i), "维修") }
+	require.Len(s, s.postAtOnce(clerk.Client, "rules.purchase_split", contract), 1)
+	s.refused(clerk.Post("/contracts", s.contractTerms("HT-A", "保洁")), "rules.purchase_split")
+
+	draft := small("印刷", 200_000)
+	draft["draft"] = "d1"
+	sent := s.fileAtOnce(clerk, "", draft)
+	require.Len(s, sent, racers)
+	for _, r := range sent {
+		require.JSONEq(s, string(sent[0].Body), string(r.Body), "one draft makes one case")
+	}
+
+	setting := Object{"pack": "purchase", "key": "tier1_approver", "value": 0, "document": "临河区小额采购办法", "number": "临政办〔2026〕5号"}
+	proposal := func(int) (string, Object) {
+		return "/rules/proposal", Object{"base": 0, "choices": Object{"settings": []Object{setting}}, "reason": "区里发了新文件"}
+	}
+	require.Len(s, s.postAtOnce(w.Admin.Client, "rules.pending", proposal), 1)
+}
+
+func TestClaims_ADraftMakesOneCase(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		file := func(draft string, yuan int64) string {
+			var filed struct{ Number string }
+			s.clerk().Post("/cases", Object{"kind": "small-purchase", "form": s.form(yuan, nil), "draft": draft}).Into(&filed)
+			return filed.Number
+		}
+		first := file("d1", 100)
+		require.Equal(t, first, file("d1", 100))
+		require.NotEqual(t, first, file("d2", 100), "another draft")
+		require.NotEqual(t, first, file("d1", 200), "other content is not dropped")
+	})
+}
+
+func TestClaims_TheApproverIsToldTheTotalOfToday(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		first := s.file(3000, nil)
+		require.Empty(t, s.warnings(first))
+		second := s.file(1000, Object{"supplier": "示例-东风商行"})
+		requireWords(t, s.warnings(first), second.Number, "合计 4,000.00 元")
+
+		large := mustFile(s.clerk(), "purchase", s.purchaseForm(Object{"item": "活动服务"}))
+		requireWords(t, s.warnings(first), large.Number, "达到采购限额")
+		s.answer(first, "approval", "agree", nil).Must() // the large one is put out to competition
+		out, err := s.verifyAll()
+		require.NoError(t, err, out)
+	})
+}
+
+// warnings returns what the street's head is warned of in a case.
+func (s claimScript) warnings(c *Case) (text string) {
+	var detail struct {
+		Filing struct{ Warnings []procedure.Finding }
+	}
+	s.w.Actor(s.street, procedure.StreetHead).Get("/cases/" + c.Number).Into(&detail)
+	for _, f := range detail.Filing.Warnings {
+		text += f.Message
+	}
+	return text
+}
+
+func TestClaims_StoredPurchasesOverTheLimitAreNamedAndOneIsRefused(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		first := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
+		s.exec("UPDATE cases SET kind = 'hidden'") // the second is checked without the first
+		second := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
+		s.exec("UPDATE cases SET kind = 'small-purchase'")
+
+		out, err := s.verifyAll()
+		require.Equal(t, app.WrongResults(2), err)
+		requireWords(t, out, "  "+first.Number+" 第 1 条", "  "+second.Number+" 第 1 条", "合计 400,000.00 元", "purchase.split")
+		requireWords(t, s.warnings(first), "合计 400,000.00 元")
+		s.refused(s.answer(second, "approval", "agree", nil), "rules.purchase_split")
+		s.answer(first, "approval", "agree", nil).Must()
+		s.answer(second, "approval", "object", nil).Must()
+		out, err = s.verifyAll()
+		require.NoError(t, err, out)
+	})
+}
+
+func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		var first, second struct{ ID string }
+		s.clerk().Post("/contracts", s.contractTerms("HT-1", "保洁")).Into(&first)
+		s.exec(`UPDATE contracts SET summary = replace(summary, '"unit":"', '"unit":"hidden')`)
+		s.clerk().Post("/contracts", s.contractTerms("HT-2", "保洁")).Into(&second)
+		s.exec(`UPDATE contracts SET summary = replace(summary, '"unit":"hidden', '"unit":"')`)
+
+		out, err := s.verifyAll()
+		require.Equal(t, app.WrongResults(2), err)
+		requireWords(t, out, "  HT-1 第 1 条", "  HT-2 第 1 条", "合计 400,000.00 元")
+		head, approve := s.w.Actor(s.street, procedure.StreetHead), Object{"review": Object{"seq": 1, "approved": true}}
+		requireWords(t, string(head.Get("/contracts/"+first.ID).Must().Body), "合计 400,000.00 元")
+		approved := head.Post("/contracts/"+first.ID+"/entries", approve).Must()
+		requireWords(t, string(approved.Body), "复核同意这份合同。同一品目全年的预算合计 400,000.00 元")
+		s.refused(head.Post("/contracts/"+second.ID+"/entries", approve), "rules.purchase_split")
+	})
+}
+
+// The control of the invariant claims.rival: a first filing that the check cannot see lets its rival pass.
+func TestClaims_ARivalThatPassesIsReported(t *testing.T) {
+	t.Parallel()
+	for _, hidden := range []bool{false, true} {
+		r, _ := runScript(t, scriptSeed, conventionModel(), func(w *World) {
+			if hidden {
+				const hide = `CREATE TRIGGER hide AFTER INSERT ON filings BEGIN
+					UPDATE commands SET body = replace(body, '"kind":"convention"', '"kind": "convention"') WHERE id = NEW.command; END`
+				require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec(hide).Error)
+			}
+			w.Calm = false
+			fileConvention(w)
+		})
+		require.Positive(t, r.Coverage["claims/convention"])
+		require.Equal(t, hidden, len(r.Violations) > 0 && r.Violations[0].Rule == "claims.rival", "%v", r.Violations)
+	}
+}

@@ -87,6 +87,13 @@ func TestLineEndsAreNormalised(t *testing.T) {
 	require.Contains(t, r.Body.String(), `{"exit":"","need":"一\n二"}`)
 }
 
+func TestTheNoticePreviewTakesAnOpinionOfSeveralLines(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/notices", map[string]any{"answer": "object", "opinion": "一\r\n二"})
+	require.Equal(t, 200, r.Code, r.Body.String())
+}
+
 func TestAnInvisibleOpinionIsNone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -102,7 +109,7 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 		{"POST", "/tasks/x.1/actions", `{"action":"extend","days":400}`, "「天数」不得大于 366。", "days"},
 		{"POST", "/tasks/x.1/actions", `{"action":"transfer","target":{}}`, "「交给谁」的「单位」没有填写。", "target.unit"},
 		{"POST", "/drafts", `{"kind":"\u200b","form":{}}`, "「标题」没有填写；「事项」不能是空的。", "title"},
-		{"POST", "/drafts", `{"kind":"admission","title":"a\nb","form":{}}`, "「标题」含有不可见的控制字符，请删除后重试。", "title"},
+		{"POST", "/drafts", `{"kind":"admission","title":"a\nb","form":{}}`, "「标题」只能写一行，请删去换行。", "title"},
 		{"POST", "/drafts", `{"kind":"admission","title":"a","form":{"need":"a\u0007"}}`, "「表格」含有不可见的控制字符，请删除后重试。", "form.need"},
 	} {
 		var p rest.Problem

@@ -15,7 +15,7 @@ import (
 // PreviewInput is an answer that the user is about to give, with the form as currently filled in.
 type PreviewInput struct {
 	Answer  procedure.Answer `json:"answer" maxLength:"40"`
-	Opinion string           `json:"opinion,omitempty" maxLength:"20000"`
+	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
 	Form    json.RawMessage  `json:"form,omitempty"`
 }
 

@@ -233,6 +233,8 @@ func cleanText(path, s string, lines bool) error {
 	for _, r := range s {
 		switch {
 		case lines && (r == '\n' || r == '\t'):
+		case r == '\n':
+			return &strictError{"input.control", path, "只能写一行，请删去换行"}
 		case r < 0x20 || r >= 0x7f && r < 0xa0, // C0, DEL, C1
 			r == 0x2028 || r == 0x2029,                             // line and paragraph separators
 			r >= 0x202a && r <= 0x202e, r >= 0x2066 && r <= 0x2069, // direction overrides

@@ -191,7 +191,7 @@ func testBadRequests(t *testing.T, w *town) {
 		"unknown state":       {clerk, request{Method: "GET", Path: "/cases?state=lost"}, 422, "input.choice"},
 		"forged cursor":       {clerk, request{Method: "GET", Path: "/cases?after=' OR 1=1 --"}, 422, ""},
 		"office as admin":     {w.as(t, "office.qian"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "Nine-Rivers-2026"}}, 403, "auth.forbidden"},
-		"a name with control": {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
+		"a name with control": {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"}}, 422, "input.control"},
 		"a name that turns":   {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\u202e乙", "password": "Nine-Rivers-2026"}}, 400, "input.control"},
 		"a weak password":     {w.as(t, "admin.shui"), request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "password"}}, 422, "password.weak"},
 		"a unit with control": {w.as(t, "admin.shui"), request{Method: "POST", Path: "/units", Body: map[string]any{"code": "XW-99", "name": "甲\x07", "level": "department", "parent": "XW"}}, 400, "input.control"},

@@ -112,7 +112,7 @@ func TestChoice(t *testing.T) {
 		`{"channels":["sms"],"phone":"13800000000"` + same:                            "notify.unconfigured",
 		`{"channels":["mail"]` + same:                                                 notify.CodeChoice,
 		`{"channels":["webhook"],"url":"https://evil.example/","form":"wecom"` + same: notify.CodeChoice,
-		`{"channels":["mail"],"address":"li@example.cn\r\nBcc: x@example.cn"` + same:  "input.control",
+		`{"channels":["mail"],"address":"li@example.cn\r\nBcc: x@example.cn"` + same:  "input.invalid",
 		`{"channels":["fax"]` + same:                                                  "input.invalid",
 		`{"channels":[],"quiet":true,"from":"21:00","to":"25:00","digest":false}`:     notify.CodeChoice,
 		`{"channels":["mail"],"address":"示例 <li@example.cn>"` + same:                  notify.CodeChoice,

@@ -41,6 +41,15 @@ func noCase(number string) error {
 // CaseDesk reads a case with its tasks in the order they were opened and its stages in the order they were entered, all as of
 // one moment; CodeCase as Case.
 func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+	return r.readDesk(ctx, s, number, "")
+}
+
+// CurrentDesk is CaseDesk without the superseded tasks. Its time does not grow with the rounds that a case has had.
+func (r *Reader) CurrentDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+	return r.readDesk(ctx, s, number, " AND superseded = FALSE")
+}
+
+func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
 	c := seen(s, casesTable, "number")
 	found := false
@@ -57,7 +66,10 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 			desk.Case, err = r.named(body, unit)
 		case !found: // the case comes first, if the scope sees it
 			return noCase(number)
-		case what == "task":
+		case what == "task" || what == "superseded":
+			if what == "superseded" {
+				desk.Superseded = append(desk.Superseded, len(desk.Tasks))
+			}
 			var t record.Task
 			t, err = r.task(body)
 			if t.Unfinished() { // its unit may have been renamed since it was opened
@@ -76,8 +88,8 @@ func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (r
 	}
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.sql+`
-		UNION ALL SELECT 'task', opened_seq, id, body, `+holderNames+`
-			FROM tasks WHERE case_number = ?
+		UNION ALL SELECT CASE WHEN superseded THEN 'superseded' ELSE 'task' END, opened_seq, id, body, `+holderNames+`
+			FROM tasks WHERE case_number = ?`+ofTasks+`
 		UNION ALL SELECT 'stage', seq, id, body, '', '' FROM stages WHERE case_number = ?
 		ORDER BY seq, id`, append(append([]any{number}, c.args...), number, number))
 	if err == nil && !found {
@@ -123,6 +135,11 @@ func (r *Reader) named(body string, unit unitRow) (record.Case, error) {
 // CaseDeadlines returns the clocks of a case, without the day-by-day ledger.
 func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error) {
 	return bodies[record.Deadline](r.db.Read(ctx), deadlinesTable, number)
+}
+
+// ClockDeadlines is CaseDeadlines for the one clock of a name. It returns none if the case has no such clock.
+func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
+	return bodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
 }
 
 // CaseWaits returns the waits of a case, closed ones too.

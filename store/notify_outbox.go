@@ -101,7 +101,11 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	if p != nil {
 		state.Procedure = *p
 	}
-	tasks, err := f.tasks.all()
+	read := f.tasks.loaded
+	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed { // their news sum up the whole case
+		read = f.tasks.all
+	}
+	tasks, err := read()
 	if err != nil {
 		return state, err
 	}
@@ -148,14 +152,14 @@ func (o *outbox) add(f *fold, e procedure.Event) error {
 		return nil
 	}
 	task := func(id string) (record.Task, error) {
-		tasks, err := f.tasks.all()
+		it, err := f.tasks.get(id)
 		if err != nil {
 			return record.Task{}, err
 		}
-		if tasks[id] == nil {
+		if it == nil {
 			return record.Task{}, unknown(e, "待办", id)
 		}
-		return tasks[id].value.Task, nil
+		return it.value.Task, nil
 	}
 	if notify.Told(e.Type) {
 		m, err := notify.Of(e, f.c.Case, task)

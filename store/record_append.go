@@ -232,7 +232,6 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	var rows []eventRow
 	var all []procedure.Event
 	chains := make([]chainRow, 0, len(parts))
-	numbers := make([]string, 0, len(parts))
 	for _, p := range parts {
 		chain := p.chain
 		for i := range p.list {
@@ -244,13 +243,12 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 			rows = append(rows, row)
 		}
 		chains = append(chains, chain)
-		numbers = append(numbers, chain.CaseNumber)
 		all = append(all, p.list...)
 	}
 	if err := db.Insert(c, insertEvents, rows, eventRow.values); err != nil {
 		return fmt.Errorf("append events: %w", err)
 	}
-	from, err := readProjections(c.TX, numbers)
+	from, err := readProjections(c.TX, parts)
 	if err != nil {
 		return err
 	}

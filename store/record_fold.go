@@ -34,17 +34,16 @@ type fold struct {
 
 // newFold starts from what is there.
 func newFold(from projections, number string) (*fold, error) {
-	of := func(table string) []storedRow { return from[[2]string{table, number}] }
 	f := &fold{
 		number:    number,
-		tasks:     newShelf[taskDoc](of(tasksTable)),
-		copies:    newShelf[record.Copy](of(copiesTable)),
-		waits:     newShelf[record.Wait](of(waitsTable)),
-		stages:    newShelf[record.Stage](of(stagesTable)),
-		deadlines: newShelf[record.Deadline](of(deadlinesTable)),
-		notices:   newShelf[record.Notice](of(noticesTable)),
+		tasks:     newShelf(from, tasksTable, number, func(t taskDoc) bool { return !t.Superseded }),
+		copies:    newShelf[record.Copy](from, copiesTable, number, nil),
+		waits:     newShelf(from, waitsTable, number, func(w record.Wait) bool { return w.Closed == nil }),
+		stages:    newShelf[record.Stage](from, stagesTable, number, nil),
+		deadlines: newShelf(from, deadlinesTable, number, func(d record.Deadline) bool { return d.State == "paused" }),
+		notices:   newShelf[record.Notice](from, noticesTable, number, nil),
 	}
-	rows := of(casesTable)
+	rows := from.rows[[2]string{casesTable, number}]
 	if len(rows) == 0 {
 		return f, nil
 	}
@@ -146,7 +145,7 @@ func (f *fold) apply(events []procedure.Event) error {
 // clock of the case stands (补正).
 func (f *fold) summarize() error {
 	c := &f.c
-	tasks, err := f.tasks.all()
+	tasks, err := f.tasks.current()
 	if err != nil {
 		return err
 	}
@@ -165,10 +164,8 @@ func (f *fold) summarize() error {
 	if len(open) == 0 || c.Paused || c.NextDue != nil {
 		return nil
 	}
-	clocks, err := f.deadlines.all()
-	for _, it := range clocks {
-		c.Paused = c.Paused || it.value.State == "paused"
-	}
+	paused, err := f.deadlines.current()
+	c.Paused = len(paused) > 0
 	return err
 }
 

@@ -19,13 +19,16 @@ func (f *fold) backTo(t *taskDoc, p procedure.Answered) (string, error) {
 	if i < 0 || len(t.Options[i].Then) == 0 {
 		return "", nil
 	}
-	stages, err := f.stages.all()
-	if err != nil {
+	here, err := f.stages.get(stageKey(p.Stage, 1))
+	if err != nil || here == nil {
 		return "", err
 	}
-	here := stages[stageKey(p.Stage, 1)]
 	for _, next := range t.Options[i].Then {
-		if there := stages[stageKey(next, 1)]; here != nil && there != nil && there.seq < here.seq {
+		there, err := f.stages.get(stageKey(next, 1))
+		if err != nil {
+			return "", err
+		}
+		if there != nil && there.seq < here.seq {
 			return next, nil
 		}
 	}

@@ -79,7 +79,7 @@ func caseContinued(f *fold, _ procedure.Event, _ procedure.Suspended) error { re
 // suspend marks a case and its open tasks as lying still, or not.
 func (f *fold) suspend(s *procedure.Suspension) error {
 	f.c.Suspended = s
-	tasks, err := f.tasks.all()
+	tasks, err := f.tasks.current()
 	for _, it := range tasks {
 		if taskIsOpen(it.value.Task) {
 			it.value.Suspended, it.dirty = s, true
@@ -177,13 +177,13 @@ func waitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 }
 
 func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
-	items, err := f.waits.all()
+	items, err := f.waits.current()
 	if err != nil {
 		return err
 	}
 	var last *item[record.Wait]
 	for _, it := range items {
-		if it.value.Wait == p.Wait && it.value.Closed == nil && (last == nil || it.seq > last.seq) {
+		if it.value.Wait == p.Wait && (last == nil || it.seq > last.seq) {
 			last = it
 		}
 	}

@@ -36,7 +36,7 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
 	}
-	tasks, err := f.tasks.all()
+	tasks, err := f.tasks.current()
 	post := *cmp.Or(p.Seat, &p.Holder)
 	lapsed := 0
 	for _, it := range tasks {
@@ -245,7 +245,41 @@ func taskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if err == nil && p.Amends != nil {
 		err = cmp.Or(f.amend(e.Seq, p.Amends.Title), f.reroute(*p.Amends))
 	}
+	return cmp.Or(err, f.supersede(e, t))
+}
+
+// supersede marks, in a long case, the tasks that one which has just ended repeats. Rights, recusals and news ask whether somebody has
+// held or answered a stage, or who did so last, and the latest of such tasks answers that as well as all of them.
+func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
+	if e.Seq <= longRecord {
+		return nil
+	}
+	tasks, err := f.tasks.current()
+	busy := map[string]bool{} // lanes
+	for _, it := range tasks {
+		if taskIsOpen(it.value.Task) {
+			busy[it.value.Lane] = true
+		}
+	}
+	for _, it := range tasks {
+		t := &it.value.Task
+		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may still be taken back.
+		laneEnded := t.Round+1 < latest.Round && !busy[t.Lane]
+		if (t.Lane == latest.Lane || laneEnded) && repeats(&latest.Task, t) {
+			it.touch().Superseded = true
+		}
+	}
 	return err
+}
+
+// repeats reports whether a task is a later round of another, with the same people and the same end.
+func repeats(later, earlier *record.Task) bool {
+	if later.Stage != earlier.Stage || later.Added != earlier.Added || later.Round <= earlier.Round {
+		return false
+	}
+	samePeople := later.Holder.Same(earlier.Holder) && later.Post().Same(earlier.Post()) &&
+		later.ActorUser == earlier.ActorUser && later.ActorFor == earlier.ActorFor
+	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
 }
 
 // disputed are the fields of the application that an answer names as wrong.
@@ -287,6 +321,7 @@ func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 		return err
 	}
 	t.State, t.ClosedAt, t.WhyClosed = record.TaskOpen, nil, ""
+	t.Superseded = false
 	t.Answer = procedure.NoAnswer
 	t.Label = ""
 	t.Opinion = ""
@@ -305,15 +340,16 @@ func taskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 
 func taskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	t, err := f.task(e, p.Task)
-	if err == nil {
-		t.State = record.TaskClosed
-		t.ClosedAt = ptr(db.Clean(e.At))
-		t.WhyClosed = p.Why
-		t.Card = ""
-		t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil
+	if err != nil {
+		return err
 	}
-	if err == nil && p.Why == procedure.WhySilent {
+	t.State = record.TaskClosed
+	t.ClosedAt = ptr(db.Clean(e.At))
+	t.WhyClosed = p.Why
+	t.Card = ""
+	t.Paused, t.Unmanned, t.AllRecused, t.Suspended = false, false, false, nil
+	if p.Why == procedure.WhySilent {
 		f.spellOf(t)
 	}
-	return err
+	return f.supersede(e, t)
 }

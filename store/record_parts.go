@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -20,11 +21,30 @@ func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event)
 	if err != nil {
 		return nil, fmt.Errorf("read the filing: %w", err)
 	}
-	answers, err := earlier(tx, number, procedure.TaskAnswered, before)
+	answers, err := lastAmendment(tx, number)
 	if err != nil {
 		return nil, err
 	}
+	for _, e := range before {
+		if e.Type == procedure.TaskAnswered {
+			answers = append(answers, e)
+		}
+	}
 	return s.openForm(tx, number, corrected(filing.Form, answers))
+}
+
+// lastAmendment returns the last recorded answer that has changed the form of a case, if there is one.
+func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
+	cases, err := readCaseDocs(tx, []string{number})
+	if err != nil || len(cases) == 0 || len(cases[0].Amended) == 0 {
+		return nil, err
+	}
+	var rows []eventRow
+	err = tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)).Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the last amendment: %w", err)
+	}
+	return events(rows)
 }
 
 // detailPart gives the answer of a lane the whole form: the one in force, with the part that the answer has changed. Its command was

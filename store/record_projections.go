@@ -77,22 +77,24 @@ type taskRow struct {
 	Search     string
 	Body       string
 	OpenedAt   int64
+	Superseded bool
 }
 
 func (taskRow) TableName() string { return "tasks" }
 
 const upsertTasks = `INSERT INTO tasks (id, case_number, opened_seq, state, open, holder_unit, holder_role,
-	holder_user, due, day, card, paused, closed_at, actor_user, actor_for, search, body, opened_at) VALUES ?
+	holder_user, due, day, card, paused, closed_at, actor_user, actor_for, search, body, opened_at, superseded) VALUES ?
 	ON CONFLICT (id) DO UPDATE SET case_number = excluded.case_number, opened_seq = excluded.opened_seq,
 		state = excluded.state, open = excluded.open, holder_unit = excluded.holder_unit,
 		holder_role = excluded.holder_role, holder_user = excluded.holder_user, due = excluded.due,
 		day = excluded.day, card = excluded.card, paused = excluded.paused, closed_at = excluded.closed_at, actor_user = excluded.actor_user,
-		actor_for = excluded.actor_for, search = excluded.search, body = excluded.body, opened_at = excluded.opened_at`
+		actor_for = excluded.actor_for, search = excluded.search, body = excluded.body, opened_at = excluded.opened_at,
+		superseded = excluded.superseded`
 
 func (r taskRow) values() []any {
 	return []any{
 		r.ID, r.CaseNumber, r.OpenedSeq, r.State, r.Open, r.HolderUnit, r.HolderRole, r.HolderUser, r.Due, r.Day, r.Card, r.Paused,
-		r.ClosedAt, r.ActorUser, r.ActorFor, r.Search, r.Body, r.OpenedAt,
+		r.ClosedAt, r.ActorUser, r.ActorFor, r.Search, r.Body, r.OpenedAt, r.Superseded,
 	}
 }
 
@@ -207,6 +209,8 @@ type taskDoc struct {
 	Since *time.Time `json:"since,omitempty"` // when it came to a holder with a deadline of his own; nil: when it was opened
 	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.
 	Misrouted bool `json:"misrouted,omitempty"`
+	// Superseded: a later task repeats it. See fold.supersede.
+	Superseded bool `json:"superseded,omitempty"`
 }
 
 func taskIsOpen(t record.Task) bool {
@@ -220,7 +224,7 @@ func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
 		HolderUnit: t.Holder.Unit, HolderRole: string(t.Holder.Role), HolderUser: t.Holder.User,
 		Due: db.MicrosOr(t.Due, db.Never), Day: t.Day, Card: t.Card, Paused: t.Paused, ClosedAt: db.MicrosOr(t.ClosedAt, db.Never),
 		ActorUser: t.ActorUser, ActorFor: t.ActorFor,
-		Search: folded(t.Case, t.CaseTitle, t.Title, t.Subject), Body: body, OpenedAt: db.Micros(t.OpenedAt),
+		Search: folded(t.Case, t.CaseTitle, t.Title, t.Subject), Body: body, OpenedAt: db.Micros(t.OpenedAt), Superseded: t.Superseded,
 	}, err
 }
 

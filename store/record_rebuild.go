@@ -142,7 +142,7 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	f, err := newFold(nil, number)
+	f, err := newFold(projections{}, number)
 	if err != nil {
 		return 0, err
 	}

@@ -29,6 +29,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Fold/Rebuild":              testRebuild,
 		"Fold/RebuildRepairs":       testRebuildRepairs,
 		"Fold/OneByOne":             testFoldOneByOne,
+		"Fold/Long":                 testFoldLong,
 		"Fold/Delegate":             testFoldDelegate,
 		"Fold/Corrected":            testFoldCorrected,
 		"Fold/Cards":                testFoldCards,

@@ -78,7 +78,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	}
 	a := Prepared{Case: m.Case, Task: &t, Input: w, Place: m.place()}
 	if b.Action == procedure.ActExtend { // only this depends on the clocks
-		if m.deadlines, err = s.Deadlines(ctx, t.Case); err != nil {
+		if m.deadlines, err = s.taskDeadlines(ctx, t); err != nil {
 			return a, err
 		}
 	}

@@ -43,6 +43,19 @@ func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadli
 	if err != nil {
 		return nil, err
 	}
+	return s.updateDeadlines(ctx, number, deadlines)
+}
+
+// taskDeadlines is Deadlines for the clock of one task, which is all that its view and its actions read.
+func (s *Service) taskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
+	deadlines, err := s.Reader.ClockDeadlines(ctx, t.Case, t.Clock)
+	if err != nil {
+		return nil, err
+	}
+	return s.updateDeadlines(ctx, t.Case, deadlines)
+}
+
+func (s *Service) updateDeadlines(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
 			if deadlines[i].WaitFor, err = s.applicant(ctx, number); err != nil {

@@ -56,12 +56,21 @@ type interrupted struct {
 	by func()
 }
 
-func (o *interrupted) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+func (o *interrupted) interrupt() {
 	if by := o.by; by != nil {
 		o.by = nil
 		by()
 	}
+}
+
+func (o *interrupted) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+	o.interrupt()
 	return o.Reader.CaseDesk(ctx, s, number)
+}
+
+func (o *interrupted) CurrentDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
+	o.interrupt()
+	return o.Reader.CurrentDesk(ctx, s, number)
 }
 
 // TestDoubleClick: of two requests with one key, one is done while the other is on its way. That one is told so too, and not that somebody

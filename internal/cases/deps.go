@@ -60,6 +60,9 @@ type Reader interface {
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	// CurrentDesk is CaseDesk without the superseded tasks.
+	CurrentDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+	ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)

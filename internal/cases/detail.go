@@ -29,16 +29,17 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 		return nil, err
 	}
 	m.Case.StateName = m.proc.StateName(m.Case.State)
+	current := m.withoutSuperseded()
 	d := CaseDetail{
 		Case: m.Case, Procedure: s.procedureHead(m),
-		Stages: m.stages, Actions: views(shown(m.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
+		Stages: m.stages, Actions: views(shown(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
 	}
 	if d.Replies, err = s.replies(ctx, m); err != nil {
 		return nil, err
 	}
 	alsoFor := m.alsoFor()
 	for _, t := range m.Tasks {
-		v, err := s.withForm(ctx, m, s.taskView(m, t, cal))
+		v, err := s.withForm(ctx, current, s.taskView(current, t, cal))
 		if err != nil {
 			return nil, err
 		}

@@ -28,8 +28,15 @@ func (s *Service) Load(ctx context.Context, number string) (Loaded, error) {
 
 // loadForReading loads what decides which parts of a case the session may read. It is not enough to list actions.
 func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, error) {
+	return s.loadDesk(ctx, number, s.Reader.CaseDesk)
+}
+
+// deskReader is Reader.CaseDesk or Reader.CurrentDesk.
+type deskReader func(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
+
+func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	who := access.From(ctx)
-	desk, err := s.Reader.CaseDesk(ctx, who.Scope, number)
+	desk, err := read(ctx, who.Scope, number)
 	if err != nil {
 		return Loaded{}, err
 	}
@@ -42,7 +49,11 @@ func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, er
 
 // loadWithoutDeadlines is Load without the deadlines, on which the actions on a task do not depend.
 func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Loaded, error) {
-	m, err := s.loadForReading(ctx, number)
+	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
+}
+
+func (s *Service) loadForActing(ctx context.Context, number string, read deskReader) (Loaded, error) {
+	m, err := s.loadDesk(ctx, number, read)
 	if err != nil {
 		return m, err
 	}
@@ -55,23 +66,41 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 
 // Loaded is a case with the data from which its actions are computed. It is pure data, with no reader and no clock.
 type Loaded struct {
-	who       *access.Principal
-	now       time.Time           // case time
-	proc      procedure.Procedure // under the rules of filed
-	filed     procedure.Filing    // its rules only; zero for a procedure that is defined as data
-	Case      record.Case
-	Tasks     []record.Task
-	stages    []record.Stage
-	deadlines []record.Deadline
-	Notices   []record.Notice
-	blockers  map[string]map[procedure.Answer]Blocker // by task id
-	windows   windows
-	parties   []procedure.Party // whom its form names
+	who        *access.Principal
+	now        time.Time           // case time
+	proc       procedure.Procedure // under the rules of filed
+	filed      procedure.Filing    // its rules only; zero for a procedure that is defined as data
+	Case       record.Case
+	Tasks      []record.Task
+	stages     []record.Stage
+	deadlines  []record.Deadline
+	Notices    []record.Notice
+	blockers   map[string]map[procedure.Answer]Blocker // by task id
+	windows    windows
+	parties    []procedure.Party // whom its form names
+	superseded []int             // see record.Desk
 	// uncomputed are the computed fields that have no value yet.
 	uncomputed []string
 	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
 	superiors map[string]procedure.Holder
 	snapshot  *procedure.Snapshot // the same for the rules of who may do what; nil until somebody asks them
+}
+
+// withoutSuperseded returns m with the tasks from which actions are computed.
+func (m Loaded) withoutSuperseded() Loaded {
+	if len(m.superseded) == 0 {
+		return m
+	}
+	all := m.Tasks
+	m.Tasks = nil
+	for i, t := range all {
+		if _, superseded := slices.BinarySearch(m.superseded, i); !superseded {
+			m.Tasks = append(m.Tasks, t)
+		}
+	}
+	m.superseded = nil
+	m.snapshot = nil
+	return m
 }
 
 // withSnapshot returns m with its snapshot built, so that all actions of a page share one.
@@ -87,7 +116,7 @@ func (m Loaded) withSnapshot() Loaded {
 
 // loadFrom is a case with its parties, as nobody in particular sees it.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
-	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages}
+	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
 	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
 		return m, err
 	}
@@ -116,14 +145,16 @@ func (s *Service) taskOnly(who *access.Principal, t record.Task) Loaded {
 // loadTask reads a task and its case, without its deadlines, within the scope of the session. The id of a task names its
 // case: «number.seq».
 func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
-	m, err := s.loadWithoutDeadlines(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
-	var refusal *procedure.Error
-	if err != nil && !(errors.As(err, &refusal) && refusal.Kind == procedure.NotFound) {
-		return Loaded{}, record.Task{}, err
+	number := id[:max(0, strings.LastIndexByte(id, '.'))]
+	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {
+		m, err := s.loadForActing(ctx, number, read)
+		var refusal *procedure.Error
+		if err != nil && !(errors.As(err, &refusal) && refusal.Kind == procedure.NotFound) {
+			return Loaded{}, record.Task{}, err
+		}
+		if i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
+			return m, m.Tasks[i], nil
+		}
 	}
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id })
-	if i < 0 {
-		return Loaded{}, record.Task{}, procedure.NoTask()
-	}
-	return m, m.Tasks[i], nil
+	return Loaded{}, record.Task{}, procedure.NoTask()
 }

@@ -96,6 +96,9 @@ func answeredBy(t record.Task) (parties []procedure.Party) {
 
 // postOf is the post whose task it is; that of an added signer belongs to the post that added him.
 func postOf(tasks []record.Task, t record.Task) procedure.Holder {
+	if t.Parent == "" {
+		return t.Post()
+	}
 	if i := slices.IndexFunc(tasks, func(o record.Task) bool { return o.ID == t.Parent }); i >= 0 {
 		return tasks[i].Post()
 	}

@@ -14,7 +14,7 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 	staffing := &cachedStaffing{Staffing: s.Reader, people: map[procedure.Holder][]procedure.Person{}}
 	recused := map[string][]string{}
 	for _, number := range numbers {
-		desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+		desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 		if err != nil {
 			return nil, err
 		}

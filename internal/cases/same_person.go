@@ -12,20 +12,25 @@ import (
 // posts in a street and a community may give both opinions of a consultation, and readers must not take them for two people's.
 func (m Loaded) alsoFor() map[string][]string {
 	type key struct{ user, segment string }
-	answered := map[key][]record.Task{}
+	keyOf := func(t record.Task) (_ key, answered bool) {
+		stage, _ := m.proc.Stage(t.Stage)
+		return key{t.ActorUser, stage.Segment}, t.State == record.TaskDone && t.ActorUser != ""
+	}
+	holders := map[key][]procedure.Holder{}
 	for _, t := range m.Tasks {
-		if stage, _ := m.proc.Stage(t.Stage); t.State == record.TaskDone && t.ActorUser != "" {
-			k := key{t.ActorUser, stage.Segment}
-			answered[k] = append(answered[k], t)
+		if k, answered := keyOf(t); answered && !slices.Contains(holders[k], t.Holder) {
+			holders[k] = append(holders[k], t.Holder)
 		}
 	}
 	units := map[string][]string{}
-	for _, tasks := range answered {
-		for _, t := range tasks {
-			for _, other := range tasks {
-				if h := other.Holder; h.Unit != t.Holder.Unit && !slices.Contains(units[t.ID], h.UnitName) {
-					units[t.ID] = append(units[t.ID], h.UnitName)
-				}
+	for _, t := range m.Tasks {
+		k, answered := keyOf(t)
+		if !answered {
+			continue
+		}
+		for _, h := range holders[k] {
+			if h.Unit != t.Holder.Unit && !slices.Contains(units[t.ID], h.UnitName) {
+				units[t.ID] = append(units[t.ID], h.UnitName)
 			}
 		}
 	}

@@ -102,7 +102,7 @@ func (c *cachedStaffing) Incumbents(ctx context.Context, h procedure.Holder, day
 }
 
 func (s *Service) reseatCase(ctx context.Context, number string, staffing procedure.Staffing) error {
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -42,10 +43,10 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
-	clocks := map[string][]record.Deadline{} // of cases with a paused task only
 	for _, t := range page.Items {
-		if t.Paused && clocks[t.Case] == nil {
-			if clocks[t.Case], err = s.Deadlines(ctx, t.Case); err != nil {
+		var clocks []record.Deadline
+		if t.Paused {
+			if clocks, err = s.taskDeadlines(ctx, t); err != nil {
 				return nil, err
 			}
 		}
@@ -68,7 +69,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		if err != nil {
 			return nil, err
 		}
-		row := TaskRow{Sentence: s.sayTask(t, disabled, clocks[t.Case], cal)}
+		row := TaskRow{Sentence: s.sayTask(t, disabled, clocks, cal)}
 		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
 			return nil, err
 		}
@@ -148,7 +149,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.deadlines, err = s.Deadlines(ctx, t.Case); err != nil {
+	if m.deadlines, err = s.taskDeadlines(ctx, t); err != nil {
 		return nil, err
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
@@ -202,7 +203,8 @@ func standingOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *proce
 func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, error) {
 	var last *time.Time
 	const page = 500
-	for after := int64(0); ; {
+	opened, _ := strconv.ParseInt(t.ID[strings.LastIndexByte(t.ID, '.')+1:], 10, 64) // without it the whole record is read
+	for after := opened; ; {
 		events, err := s.Reader.Events(ctx, t.Case, after, page)
 		if err != nil {
 			return nil, err
@@ -217,7 +219,7 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 				last = &e.At
 			}
 		}
-		if len(events) < page {
+		if len(events) < page || after >= t.Seq {
 			return last, nil
 		}
 	}

@@ -16,7 +16,7 @@ import (
 type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
-	Tasks     []record.Task // in the order in which they were opened
+	Tasks     []record.Task // in the order in which they were opened; of a long case that goes on, those that no later task repeats
 	// Earlier reads the case's earlier events of a type.
 	Earlier func(procedure.EventType) ([]procedure.Event, error)
 }

@@ -97,6 +97,9 @@ type Desk struct {
 	Tasks  []Task
 	Stages []Stage
 	Waits  []Wait // read only for a procedure with amendments
+	// Superseded are the indexes of the tasks that a later round repeats with the same people and the same end, in order. Only a long
+	// case has any. No action is possible on them, and no permission depends on them.
+	Superseded []int
 }
 
 // CodeGap is the error code for appending events when earlier ones are missing.

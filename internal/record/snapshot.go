@@ -81,6 +81,12 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		}
 		again[r] = again[r] || t.WhyClosed == procedure.WhyTakenBack
 	}
+	running := map[string]*procedure.ClockSnapshot{}
+	for i, k := range clockSnapshots {
+		if !k.Stopped {
+			running[k.Name] = &clockSnapshots[i]
+		}
+	}
 	turns := make([]procedure.TaskSnapshot, 0, len(d.Tasks))
 	for _, t := range d.Tasks {
 		r := round{t.Stage, t.Lane, t.Round}
@@ -91,9 +97,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		if turn.Back = t.Returns; t.Returns == nil {
 			turn.Back = d.before(t.Stage)
 		}
-		if i := slices.IndexFunc(clockSnapshots, func(k procedure.ClockSnapshot) bool { return k.Name == t.Clock && !k.Stopped }); t.Clock != "" && i >= 0 {
-			turn.Clock = &clockSnapshots[i]
-		}
+		turn.Clock = running[t.Clock]
 		turns = append(turns, turn)
 	}
 	return turns

@@ -24,6 +24,14 @@ func (r *reader) CaseDesk(ctx context.Context, scope record.Scope, number string
 	return r.Reader.CaseDesk(ctx, scope, number)
 }
 
+// CurrentDesk fails as CaseDesk does.
+func (r *reader) CurrentDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error) {
+	if r.w.Broken != nil {
+		return record.Desk{}, r.w.Broken
+	}
+	return r.Reader.CurrentDesk(ctx, scope, number)
+}
+
 // NextDue implements server.Reader.
 func (r *reader) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.w.App.Clock.Now())

@@ -1,0 +1,251 @@
+package store
+
+import (
+	"database/sql"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/store/db"
+)
+
+// longRecord is the number of events above which a case is long. An append reads all rows of a short case in one statement. Of a long
+// one it reads the current rows, and others when an event names them, so that its cost does not grow with the case's past.
+const longRecord = 2000
+
+// storedRow is a row of any projection, as a fold needs it.
+type storedRow struct {
+	key  string
+	seq  int64
+	body string
+}
+
+// projections is what the folds of one transaction start from. The zero value has no rows.
+type projections struct {
+	rows map[[2]string][]storedRow // by table and case
+	long []string                  // the cases of which only the current rows are there
+	tx   *gorm.DB
+}
+
+const (
+	selectAllRows = `SELECT 'cases', number, number, 1, body FROM cases WHERE number IN ?
+		UNION ALL SELECT 'tasks', case_number, id, opened_seq, body FROM tasks WHERE case_number IN ?
+		UNION ALL SELECT 'copies', case_number, id, seq, body FROM copies WHERE case_number IN ?
+		UNION ALL SELECT 'waits', case_number, id, seq, body FROM waits WHERE case_number IN ?
+		UNION ALL SELECT 'stages', case_number, id, seq, body FROM stages WHERE case_number IN ?
+		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ?
+		UNION ALL SELECT 'notices', case_number, id, seq, body FROM notices WHERE case_number IN ?`
+	// selectCurrentRows has the conditions of the functions that newFold gives to its shelves.
+	selectCurrentRows = `SELECT 'cases', number, number, 1, body FROM cases WHERE number IN ?
+		UNION ALL SELECT 'tasks', case_number, id, opened_seq, body FROM tasks WHERE case_number IN ? AND superseded = FALSE
+		UNION ALL SELECT 'waits', case_number, id, seq, body FROM waits WHERE case_number IN ? AND ` + stillOpen + `
+		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
+)
+
+// readProjections reads the rows of the cases of some chains, as these stand before the new events.
+func readProjections(tx *gorm.DB, parts []part) (projections, error) {
+	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
+	var short []string
+	for _, p := range parts {
+		if p.chain.Head > longRecord {
+			from.long = append(from.long, p.chain.CaseNumber)
+		} else {
+			short = append(short, p.chain.CaseNumber)
+		}
+	}
+	if err := from.read(selectAllRows, short); err != nil {
+		return from, err
+	}
+	return from, from.read(selectCurrentRows, from.long)
+}
+
+// read runs a query of which each parameter is the list of cases.
+func (p projections) read(query string, numbers []string) error {
+	if len(numbers) == 0 {
+		return nil
+	}
+	scan := func(rows *sql.Rows) error {
+		var table, number string
+		var row storedRow
+		err := rows.Scan(&table, &number, &row.key, &row.seq, &row.body)
+		of := [2]string{table, number}
+		p.rows[of] = append(p.rows[of], row)
+		return err
+	}
+	args := slices.Repeat([]any{db.Padded(numbers)}, strings.Count(query, "?"))
+	if err := db.Each(p.tx, scan, query, args); err != nil {
+		return fmt.Errorf("read what the cases show: %w", err)
+	}
+	return nil
+}
+
+// readRows reads the row of a case that has a key, or all its rows in the table if the key is empty.
+func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
+	columns := "id, seq, body"
+	if table == tasksTable {
+		columns = "id, opened_seq AS seq, body"
+	}
+	q := fresh(tx).Table(table).Select(columns).Where("case_number = ?", number)
+	if key != "" {
+		q = q.Where("id = ?", key)
+	}
+	var rows []bodyRow
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read %s of %s: %w", table, number, err)
+	}
+	return db.Convert(rows, func(row bodyRow) (storedRow, error) { return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil })
+}
+
+// shelf holds the rows of one table of one case while events are folded.
+type shelf[V any] struct {
+	items     map[string]*item[V]
+	undecoded []storedRow
+	// readMore reads one stored row, or all if the key is empty. It is nil once the shelf has all rows.
+	readMore func(key string) ([]storedRow, error)
+
+	isCurrent  func(V) bool
+	candidates map[string]*item[V] // the current items, and some that were
+}
+
+type item[V any] struct {
+	seq   int64 // event that made it
+	value V
+	dirty bool
+	// stored is a shallow copy of the value before its first put or change; the zero value if the row is new.
+	stored *V
+}
+
+// newShelf returns the shelf of a table. isCurrent may be nil if current is never called.
+func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
+	s := &shelf[V]{
+		items: map[string]*item[V]{}, undecoded: from.rows[[2]string{table, number}],
+		isCurrent: isCurrent, candidates: map[string]*item[V]{},
+	}
+	if slices.Contains(from.long, number) {
+		s.readMore = func(key string) ([]storedRow, error) { return readRows(from.tx, table, number, key) }
+	}
+	return s
+}
+
+// loaded returns the items that have been read or put so far. The current ones are among them.
+func (s *shelf[V]) loaded() (map[string]*item[V], error) {
+	for _, row := range s.undecoded {
+		if s.items[row.key] != nil {
+			continue
+		}
+		value, err := db.Decode[V](row.body)
+		if err != nil {
+			return nil, err
+		}
+		it := &item[V]{seq: row.seq, value: value}
+		s.items[row.key] = it
+		s.candidates[row.key] = it
+	}
+	s.undecoded = nil
+	return s.items, nil
+}
+
+// current returns the items for which isCurrent holds.
+func (s *shelf[V]) current() (map[string]*item[V], error) {
+	if _, err := s.loaded(); err != nil {
+		return nil, err
+	}
+	maps.DeleteFunc(s.candidates, func(_ string, it *item[V]) bool { return !s.isCurrent(it.value) })
+	return s.candidates, nil
+}
+
+// all returns every item. For a long case that is slow.
+func (s *shelf[V]) all() (map[string]*item[V], error) {
+	if s.readMore != nil {
+		rows, err := s.readMore("")
+		if err != nil {
+			return nil, err
+		}
+		s.undecoded = rows
+		s.readMore = nil
+	}
+	return s.loaded()
+}
+
+// get returns the item of a key, or nil.
+func (s *shelf[V]) get(key string) (*item[V], error) {
+	items, err := s.loaded()
+	if err != nil || items[key] != nil || s.readMore == nil || key == "" {
+		return items[key], err
+	}
+	if s.undecoded, err = s.readMore(key); err != nil {
+		return nil, err
+	}
+	items, err = s.loaded()
+	return items[key], err
+}
+
+func (s *shelf[V]) put(key string, seq int64, value V) error {
+	items, err := s.loaded()
+	if err != nil {
+		return err
+	}
+	if items[key] == nil {
+		items[key] = &item[V]{}
+	}
+	it := items[key]
+	*it.touch() = value
+	it.seq = seq
+	s.candidates[key] = it
+	return nil
+}
+
+// change hands out a value to be changed; nil when there is none.
+func (s *shelf[V]) change(key string) (*V, error) {
+	it, err := s.get(key)
+	if err != nil || it == nil {
+		return nil, err
+	}
+	s.candidates[key] = it
+	return it.touch(), nil
+}
+
+func (it *item[V]) touch() *V {
+	if it.dirty = true; it.stored == nil {
+		it.stored = new(it.value)
+	}
+	return &it.value
+}
+
+// changes yields each value that was put or changed, as it was stored and as it is now.
+func (s *shelf[V]) changes(yield func(before, after V) bool) {
+	for _, it := range s.items {
+		if it.stored != nil && !yield(*it.stored, it.value) {
+			return
+		}
+	}
+}
+
+func (s *shelf[V]) dirty() bool {
+	for _, it := range s.items {
+		if it.dirty {
+			return true
+		}
+	}
+	return false
+}
+
+// changed turns what was changed into rows, in the order of their keys.
+func changed[V, R any](s *shelf[V], number string, row func(number, key string, seq int64, v V) (R, error)) ([]R, error) {
+	var rows []R
+	for _, key := range slices.Sorted(maps.Keys(s.items)) {
+		it := s.items[key]
+		if !it.dirty {
+			continue
+		}
+		r, err := row(number, key, it.seq, it.value)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, r)
+	}
+	return rows, nil
+}

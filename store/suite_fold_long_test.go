@@ -1,0 +1,109 @@
+package store_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/storetest"
+)
+
+// periodicScript is the record of a case in which several lanes report to one office, period after period.
+type periodicScript struct{ *storetest.Script }
+
+// open waits for the end of a period and opens its task.
+func (s periodicScript) open(lane string, round int) string {
+	clock := procedure.Clocked{Clock: fmt.Sprintf("%s#%d", lane, round)}
+	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: clock.Clock, Outside: true})
+	s.Add(procedure.WaitClosed, procedure.SystemEngine, "", procedure.Waiting{Wait: clock.Clock})
+	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Round: round})
+	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
+	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
+		procedure.Opened{Task: id, Stage: "review", Round: round, Lane: lane, Holder: storetest.Office, Clock: clock.Clock})
+	return id
+}
+
+// report is open with the task's answer.
+func (s periodicScript) report(lane string, round int, by procedure.Actor) string {
+	id := s.open(lane, round)
+	s.Add(procedure.TaskAnswered, by, "", procedure.Answered{Task: id, Stage: "review", Round: round, Answer: procedure.Agree})
+	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: fmt.Sprintf("%s#%d", lane, round)})
+	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: "review", Round: round, Answer: procedure.Agree})
+	return id
+}
+
+// testFoldLong follows a case past the length at which appends read only its current rows.
+func testFoldLong(t *testing.T, b storetest.Bundle) {
+	const rounds = 140
+	s := periodicScript{storetest.NewScript("XW-ZR-2026-001")}
+	stored := 0
+	appendNew := func(atOnce int) {
+		for events := range slices.Chunk(s.Events[stored:], atOnce) {
+			_, err := b.Append(t.Context(), s.Number, events)
+			require.NoError(t, err)
+		}
+		stored = len(s.Events)
+	}
+	currentTasks := func() (ids []string) {
+		desk, err := b.CurrentDesk(t.Context(), storetest.Everything, s.Number)
+		require.NoError(t, err)
+		for _, task := range desk.Tasks {
+			ids = append(ids, task.ID)
+		}
+		return ids
+	}
+	colleague := storetest.Officer
+	colleague.User = "colleague"
+	byColleague := s.report("1.1", 1, colleague)
+	slowAnswered := s.report("1.2", 1, storetest.Officer)
+	slowOpen := s.open("1.2", 2)
+	first := s.report("1.1", 2, storetest.Officer)
+	s.report("1.1", 3, storetest.Officer)
+	appendNew(100)
+	require.Len(t, currentTasks(), 5, "nothing is superseded in a short case")
+
+	var sameLane string
+	var newLanes []string
+	for round := 4; round <= rounds; round++ {
+		sameLane = s.report("1.1", round, storetest.Officer)
+		newLanes = append(newLanes, s.report(fmt.Sprintf("2.%d", round), round, storetest.Officer))
+		if round == rounds-2 {
+			appendNew(100)
+		}
+	}
+	appendNew(1)
+	last := len(newLanes) - 1
+	require.Equal(t, []string{byColleague, slowAnswered, slowOpen, newLanes[last-1], sameLane, newLanes[last]}, currentTasks())
+	whole, err := b.CaseDesk(t.Context(), storetest.Everything, s.Number)
+	require.NoError(t, err)
+	require.Len(t, whole.Tasks, 5+2*(rounds-3))
+	require.Len(t, whole.Superseded, len(whole.Tasks)-6)
+	require.Equal(t, first, whole.Tasks[whole.Superseded[0]].ID)
+
+	// Events may name rows that are not current.
+	s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: first})
+	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: "1.2#2"})
+	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: slowOpen})
+	appendNew(1)
+	kase, err := b.Case(t.Context(), storetest.Everything, s.Number)
+	require.NoError(t, err)
+	require.Equal(t, 2, kase.OpenTasks)
+	require.True(t, kase.Paused)
+	clocks, err := b.ClockDeadlines(t.Context(), s.Number, "1.2#2")
+	require.NoError(t, err)
+	require.Len(t, clocks, 1)
+	require.Equal(t, "paused", clocks[0].State)
+
+	s.Add(procedure.TaskAnswered, storetest.Officer, "",
+		procedure.Answered{Task: slowOpen, Stage: "review", Round: 2, Answer: procedure.Agree, Amends: &procedure.Amends{Title: "改了名称"}})
+	appendNew(1)
+	tasks, err := b.CaseTasks(t.Context(), s.Number)
+	require.NoError(t, err)
+	require.False(t, slices.ContainsFunc(tasks, func(task record.Task) bool { return task.CaseTitle != "改了名称" }))
+	requireRebuildKeeps(t, b, everyTable...)
+}

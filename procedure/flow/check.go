@@ -37,7 +37,7 @@ func Check(d *Definition) Proof {
 	return c.explore()
 }
 
-// How large a definition may be. maxTasks keeps a case far from the 2,000 commands that the engine takes in one run.
+// How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form, with a row for each.
 const (
 	maxLines   = 120
 	maxFields  = 60

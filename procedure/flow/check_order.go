@@ -211,8 +211,8 @@ func (c *checker) stage(list []Line, i int, in place) {
 	case s.Due != "" && !c.dated(s.Due):
 		c.flaw("wait.undated", "期限须是一个日期栏目")
 	}
-	if in.tasks > maxTasks {
-		c.flaw("order.long", "一件办件最多办它 %d 次：请减少单位的上限或定期的次数", maxTasks)
+	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
+		c.flaw("order.long", "要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件", maxTasks)
 	}
 	for _, back := range s.Back {
 		if at := index(list, back); at < 0 || at >= i || list[at].Ask == nil {

@@ -105,7 +105,8 @@ func TestPlantedMistakes(t *testing.T) {
 			d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{{Name: "stops", Clock: &Act{Do: Stop, Clock: "total"}}}}}})
 		}},
 		{"order.long monthly", func(d *Definition) {
-			d.Form = append(d.Form, Field{Name: "places", Title: "各社区", Type: procedure.FieldUnits, Level: procedure.Community, Most: 100})
+			d.Form = append(d.Form, Field{Name: "places", Title: "各社区", Type: procedure.FieldUnits, Level: procedure.Community, Most: 100},
+				Field{Name: "visits", Title: "走访户数", Type: procedure.FieldNumber, At: "monthly"})
 			every := Line{Name: "every", Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 12, Basis: own, Do: []Line{ask("monthly")}}}
 			d.insert("done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
 		}},
@@ -166,4 +167,13 @@ func TestAQuorumIsTriedOnBothSides(t *testing.T) {
 		told = append(told, d.Told(way))
 	}
 	require.Contains(t, strings.Join(told, "\n"), "到会：30", "half of 60 is not more than half")
+}
+
+func TestAStageWithoutFieldsMayBeDoneByAllUnitsInAllPeriods(t *testing.T) {
+	t.Parallel()
+	d := Template("report")
+	d.Form = append(d.Form, Field{Name: "places", Title: "各社区", Type: procedure.FieldUnits, Level: procedure.Community, Most: 200})
+	every := Line{Name: "every", Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 60, Basis: own, Do: []Line{ask("monthly")}}}
+	d.insert("done", Line{Name: "each", Each: &Each{"places", []Line{every}}})
+	require.NotContains(t, codes(Check(d).Flaws), "order.long monthly")
 }

@@ -15,10 +15,10 @@ import (
 )
 
 // EraseExpired announces the erasure of roll parts whose retention period is over, and erases those whose grace period is over too, each in
-// one transaction with its audit entry. now is case time. Several processes may run it at once.
+// one transaction with its audit entry. It also erases old drafts. now is case time. Several processes may run it at once.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
-	var errs []error
+	errs := []error{s.eraseUnsent(ctx, periods, now)}
 	for _, part := range rollParts {
 		var ended int64 // the period of a case that ended before is over
 		if days := periods.Days(part); days > 0 {

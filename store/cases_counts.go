@@ -93,7 +93,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 		count(rowsOfEach("id", tasksTable, []condition{overdue(s)})),
 		count(rowsOfEach("number", casesTable, eachOf(peopleIn(s, "initiator"), casesTable, where("open = TRUE"), seen(s, casesTable, "number")))),
 		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
-		storedCount(holdersOf(s), copiesTable, where("unread = TRUE")),
+		storedCount(holdersOf(s, anyRole), copiesTable, where("unread = TRUE")),
 	})
 	err := r.db.Read(ctx).Raw("SELECT "+columns.sql+" FROM "+todo.sql, append(columns.args, todo.args...)...).Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
@@ -104,13 +104,13 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 }
 
 // storedCount is the number of a table's rows that belong to one of some owners and meet a condition, read from desk_counts. That
-// table does not know which cases are kept from a deputy's unit; these are few, and are subtracted.
+// table does not know which cases are kept from a grant; these are few, and are subtracted.
 func storedCount(owners []owner, table string, counted condition) condition {
 	var all []owner
 	var kept []string
 	for _, o := range owners {
-		for _, unit := range o.grant.DeputyIn {
-			kept = append(kept, keptFrom(unit))
+		for _, x := range o.grant.KeptFrom {
+			kept = append(kept, keptFrom(x.Unit))
 		}
 		all = append(all, owner{o.is, record.Grant{Kinds: o.grant.Kinds}})
 	}
@@ -123,6 +123,6 @@ func storedCount(owners []owner, table string, counted condition) condition {
 	return joined(" - ", []condition{sum, {
 		"(SELECT count(CASE WHEN " + with.sql + " AND NOT " + without.sql + " THEN 1 END) FROM " + table +
 			" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
-		slices.Concat(with.args, without.args, []any{kept}),
+		slices.Concat(with.args, without.args, []any{slices.Compact(slices.Sorted(slices.Values(kept)))}),
 	}})
 }

@@ -3,12 +3,13 @@ package store
 import (
 	"context"
 	"fmt"
+	"path"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -96,16 +97,63 @@ func sees(g record.Grant, table, column string) condition {
 	return either(list)
 }
 
-// holdersIn are the conditions for a grant's rows in case_holders, without the posts of units whose subtrees it sees anyway.
-func holdersIn(g record.Grant) (held []condition) {
-	for _, h := range g.Holders {
-		within := func(path string) bool { return strings.HasSuffix(path, "/"+h.Unit+"/") }
-		if h.Unit != "" && !slices.ContainsFunc(g.Paths, within) {
-			held = append(held, where("unit = ? AND role = ? AND user_id = ?", h.Unit, string(h.Role), ""))
+// holderGroup is the holders of a grant that differ only in their units. One condition serves a group, however many posts it has.
+type holderGroup struct {
+	role, user string
+	units      []string // none: any post of the user
+}
+
+// groupHolders groups the holders of a grant. A person in a post also has what was given to him by name in its unit without a role,
+// if withoutRole accepts the post's role.
+func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) bool) (groups []holderGroup) {
+	add := func(unit string, role procedure.Role, user string) {
+		i := slices.IndexFunc(groups, func(g holderGroup) bool { return g.role == string(role) && g.user == user && g.units != nil })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, holderGroup{role: string(role), user: user})
+		}
+		groups[i].units = append(groups[i].units, unit)
+	}
+	for _, h := range holders {
+		if h.Unit == "" {
+			if h.User != "" {
+				groups = append(groups, holderGroup{user: h.User})
+			}
+			continue
+		}
+		add(h.Unit, h.Role, h.User)
+		if h.User != "" && h.Role != "" && withoutRole(h.Role) {
+			add(h.Unit, "", h.User)
 		}
 	}
-	if users := named(g); len(users) > 0 {
-		held = append(held, where("user_id IN ?", users))
+	return groups
+}
+
+func anyRole(procedure.Role) bool { return true }
+
+func actingRole(r procedure.Role) bool { return !r.ReadOnly() }
+
+// enteredIn holds for the row of the person who entered a complaint in one of some units. That row names the district, so that his unit
+// does not see the case.
+const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
+	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
+
+// holdersIn are the conditions for a grant's rows in case_holders, without the holders in units whose subtrees it sees anyway.
+func holdersIn(g record.Grant) (held []condition) {
+	covered := map[string]bool{}
+	for _, prefix := range g.Paths {
+		covered[path.Base(prefix)] = true
+	}
+	uncovered := func(unit string) bool { return !covered[unit] }
+	for _, h := range groupHolders(g.Holders, anyRole) {
+		switch {
+		case h.units == nil:
+			held = append(held, where("user_id = ?", h.user))
+		case h.user != "" && h.role != "":
+			held = append(held, where("user_id = ? AND role = ? AND (unit IN ? OR "+enteredIn+")", h.user, h.role, h.units, h.units))
+		case slices.ContainsFunc(h.units, uncovered):
+			held = append(held, where("unit IN ? AND role = ? AND user_id = ?", h.units, h.role, h.user))
+		}
 	}
 	return held
 }
@@ -125,15 +173,10 @@ func seenCases(s record.Scope) (set condition, limited bool) {
 		condition{"SELECT case_number FROM " + holdersTable + " WHERE " + c.sql, c.args}), true
 }
 
-// keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
-// to nobody.
-func keptFrom(unit string) string { return "kept_from:" + unit }
-
-// ofKinds limits a condition to the cases that a delegation covers: those of some procedures, and no complaint about the deputy's unit.
+// ofKinds applies the limits of a grant to a condition: its procedures, and the complaints that are kept from it.
 func ofKinds(c condition, g record.Grant, table, column string) condition {
-	for _, unit := range g.DeputyIn {
-		c = c.and(where("NOT EXISTS (SELECT 1 FROM "+holdersTable+" AS kept WHERE kept.case_number = "+table+"."+column+" AND kept.role = ?)",
-			keptFrom(unit)))
+	if len(g.KeptFrom) > 0 {
+		c = c.and(notKept(g.KeptFrom, table+"."+column))
 	}
 	switch {
 	case len(g.Kinds) == 0:
@@ -143,18 +186,6 @@ func ofKinds(c condition, g record.Grant, table, column string) condition {
 	}
 	return c.and(where("EXISTS (SELECT 1 FROM "+casesTable+" WHERE "+casesTable+".number = "+table+"."+column+" AND "+
 		casesTable+".kind IN ?)", g.Kinds))
-}
-
-// named lists the people of a grant, without empty names: an empty user means «nobody by name».
-func named(g record.Grant) []string {
-	users := people(g)
-	for _, h := range g.Holders {
-		if h.User != "" {
-			users = append(users, h.User)
-		}
-	}
-	slices.Sort(users)
-	return slices.Compact(users)
 }
 
 // people are the person, or those represented.
@@ -191,16 +222,15 @@ func actorsOf(s record.Scope) []owner {
 	return append(peopleIn(s, "actor_user"), peopleIn(s, "actor_for")...)
 }
 
-// holdersOf returns the holders of a scope's tasks and copies: its posts, and its people by name.
-func holdersOf(s record.Scope) (owners []owner) {
+// holdersOf returns the holders of a scope's tasks or copies: its posts, and its people by name. For withoutRole see groupHolders.
+func holdersOf(s record.Scope, withoutRole func(procedure.Role) bool) (owners []owner) {
 	for _, g := range s {
-		for _, h := range g.Holders {
-			if h.User == "" && h.Unit != "" {
-				owners = append(owners, owner{where("holder_unit = ? AND holder_role = ? AND holder_user = ''", h.Unit, string(h.Role)), g})
+		for _, h := range groupHolders(g.Holders, withoutRole) {
+			is := where("holder_unit IN ? AND holder_role = ? AND holder_user = ?", h.units, h.role, h.user)
+			if h.units == nil {
+				is = where("holder_user = ?", h.user)
 			}
-		}
-		for _, user := range named(g) {
-			owners = append(owners, owner{where("holder_user = ?", user), g})
+			owners = append(owners, owner{is, g})
 		}
 	}
 	return owners

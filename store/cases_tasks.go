@@ -146,7 +146,9 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 }
 
 // toDo returns the condition for the open tasks of each holder of a scope.
-func toDo(s record.Scope) []condition { return eachOf(holdersOf(s), tasksTable, where("open = TRUE")) }
+func toDo(s record.Scope) []condition {
+	return eachOf(holdersOf(s, actingRole), tasksTable, where("open = TRUE"))
+}
 
 func overdue(s record.Scope) condition {
 	return where("open = TRUE AND card = 'red'").and(seen(s, tasksTable, "case_number"))
@@ -207,9 +209,9 @@ func (r *Reader) Copies(
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	mine := eachOf(holdersOf(s), copiesTable, where("unread = TRUE"))
+	mine := eachOf(holdersOf(s, anyRole), copiesTable, where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, eachOf(holdersOf(s), copiesTable, where("unread = FALSE"))...)
+		mine = append(mine, eachOf(holdersOf(s, anyRole), copiesTable, where("unread = FALSE"))...)
 	}
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {

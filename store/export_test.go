@@ -42,6 +42,20 @@ func CountStatements(ctx context.Context, s *Store) *atomic.Int64 {
 	return &n
 }
 
+// CountArguments counts the arguments of the queries that a store's reader sends from now on.
+func CountArguments(ctx context.Context, s *Store) *atomic.Int64 {
+	var n atomic.Int64
+	count := func(tx *gorm.DB) {
+		if !tx.DryRun { // a subquery
+			n.Add(int64(len(tx.Statement.Vars)))
+		}
+	}
+	c := s.db.Read(ctx).Callback()
+	_ = c.Query().Register("arguments", count)
+	_ = c.Row().Register("arguments", count)
+	return &n
+}
+
 // QueryPlans returns the steps of SQLite's plans for the queries that read sends through the store's reader.
 func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 	t.Helper()

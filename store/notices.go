@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// noticeRow is a notice: of a case, or that a list was imported, which has no case. Notices are public: every official may
-// read them, whoever sees the case.
+// noticeRow is a notice: of a case, or that a list was imported, which has no case. Every official may read it while it is
+// public, whoever sees the case: see readableNotices.
 type noticeRow struct {
 	CaseNumber    string `gorm:"primaryKey"`
 	ID            string `gorm:"primaryKey"`
@@ -51,12 +51,35 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 	WHERE NOT EXISTS (SELECT 1 FROM list_versions AS later
 		WHERE later.district = own.district AND (later.year, later.n) > (own.year, own.n))))`
 
+// readableNotices is the condition for the notices that a scope may read on a day. A notice of a defined procedure that takes objections,
+// or whose case has private fields, names people and what they get: after its display only the readers of its case have it.
+func readableNotices(s record.Scope, today string) condition {
+	return either([]condition{
+		where("until_day = '' AND objections_day = ''"),
+		where(`NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
+			AND (objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
+			AND (until_day < ? AND objections_day < ? OR objections_day <> '' AND NOT cases.open))`, today, today),
+		seen(s, noticesTable, "case_number"),
+	})
+}
+
+// MayReadNotice reports whether a notice exists, and a scope may read it on a civil day.
+func (r *Reader) MayReadNotice(ctx context.Context, s record.Scope, id, today string) (bool, error) {
+	var n int64
+	c := readableNotices(s, today)
+	if err := r.db.Read(ctx).Table(noticesTable).Where("id = ?", id).Where(c.sql, c.args...).Count(&n).Error; err != nil {
+		return false, fmt.Errorf("read who may read the notice: %w", err)
+	}
+	return n > 0, nil
+}
+
 var noticeOrder = db.Descending("notices", "published", "id")
 
 // Notices lists what was published and the filter chooses, newest first, a page at a time.
 func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Page[record.Notice], error) {
 	var page record.Page[record.Notice]
-	q := r.db.Read(ctx)
+	readable := readableNotices(f.Scope, f.Today)
+	q := r.db.Read(ctx).Where(readable.sql, readable.args...)
 	switch f.Kind {
 	case "":
 	case record.NoticeList:

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"database/sql"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
@@ -16,9 +18,27 @@ import (
 type audience struct {
 	day    string
 	posts  map[[2]string][]notify.Person // who holds a post, by unit and role
-	named  map[string]notify.Person      // accounts in use that hold any post
+	named  map[string]namedPerson        // accounts in use that hold any post
 	deputy map[string][]deputy           // by delegator
 	kept   keptStaff
+}
+
+// namedPerson is the person whom a message names, with the units and roles of his posts.
+type namedPerson struct {
+	notify.Person
+	posts []record.Post
+}
+
+// concerns reports whether he still holds the post through which a message comes to him. One that is about no case comes through none,
+// and the news of a vote also go to helpers from other units.
+func (p namedPerson) concerns(m notify.Message) bool {
+	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
+		return true
+	}
+	role := cmp.Or(m.To.Role, m.FiledAs)
+	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
+		return post.Unit == m.To.Unit && (post.Role == role || role == "" && (m.Task == "" || !post.Role.ReadOnly()))
+	})
 }
 
 // deputy is one who looks after the posts of another (代理).
@@ -61,15 +81,17 @@ func (a *audience) users() (users []string) {
 }
 
 func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
-	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]notify.Person{}
+	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]namedPerson{}
 	posts, users := db.Tuples{}, []string{}
 	seen := map[[2]string]bool{}
 	for _, m := range messages {
 		if m.To.User != "" {
 			users = append(users, m.To.User)
+		}
+		if m.To.User != "" && m.FiledAs == "" {
 			continue
 		}
-		key := [2]string{m.To.Unit, string(m.To.Role)}
+		key := [2]string{m.To.Unit, string(cmp.Or(m.To.Role, m.FiledAs))}
 		if !seen[key] {
 			seen[key] = true
 			posts = append(posts, []any{key[0], key[1]})
@@ -97,11 +119,12 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 	users = slices.Compact(users)
 	return db.Each(tx, func(rows *sql.Rows) error {
 		var p notify.Person
-		err := rows.Scan(&p.User, &p.Name)
-		a.named[p.User] = p
+		var post record.Post
+		err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role)
+		a.named[p.User] = namedPerson{p, append(a.named[p.User].posts, post)}
 		return err
-	}, `SELECT id, name FROM users WHERE NOT disabled AND id IN ? AND EXISTS (SELECT 1 FROM posts WHERE posts.user_id = users.id
-		AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?))`, []any{users, a.day, a.day})
+	}, `SELECT users.id, users.name, posts.unit, posts.role FROM users JOIN posts ON posts.user_id = users.id
+		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, []any{users, a.day, a.day})
 }
 
 func (a *audience) readDeputies(tx *gorm.DB) error {
@@ -145,13 +168,7 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
 	}
-	holders := a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
-	if m.To.User != "" {
-		holders = nil
-		if p, ok := a.named[m.To.User]; ok {
-			holders = []notify.Person{p}
-		}
-	}
+	holders := a.holdersOf(m)
 	var list []notify.Person
 	seen := map[string]bool{}
 	for _, user := range recused {
@@ -174,6 +191,21 @@ func (a *audience) of(m notify.Message, recused []string) []notify.Person {
 		}
 	}
 	return list
+}
+
+// holdersOf returns those to whom a message is addressed. The successors of an applicant are not told of a complaint that he entered:
+// it is kept from his unit.
+func (a *audience) holdersOf(m notify.Message) []notify.Person {
+	if m.To.User == "" {
+		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
+	}
+	if p, ok := a.named[m.To.User]; ok && p.concerns(m) {
+		return []notify.Person{p.Person}
+	}
+	if _, complaint := a.kept[m.Case]; complaint || m.FiledAs == "" {
+		return nil
+	}
+	return a.posts[[2]string{m.To.Unit, string(m.FiledAs)}]
 }
 
 // covers tells whether a delegation is for a procedure: an empty list is for every one.

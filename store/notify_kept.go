@@ -7,36 +7,50 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
 
-// keptStaff maps a case and a user to the user's community from which the case is kept (procedure.Filing.KeptFrom).
-type keptStaff map[[2]string]string
+// keptStaff has, by number, the cases that are kept from a community (procedure.Filing.KeptFrom).
+type keptStaff map[string]keptCase
 
-// hides reports whether a message would reach a user of such a community through a post elsewhere or as a deputy.
-func (k keptStaff) hides(m notify.Message, user string) bool {
-	community, kept := k[[2]string{m.Case, user}]
-	return kept && m.To.Unit != community && m.To.User != user
+type keptCase struct {
+	community, successor string
+	filed                int64
+	staff                []record.User // all who have worked there since the filing
 }
 
-// readKeptStaff finds the staff, on a day, of the communities from which the cases of some messages are kept.
+// hides reports whether a message would reach one of the staff of such a community through a post elsewhere or as a deputy.
+func (k keptStaff) hides(m notify.Message, user string) bool {
+	c := k[m.Case]
+	assigned := m.To.User == user || m.To.Unit == c.community || m.To.Unit == c.successor
+	return !assigned && slices.ContainsFunc(c.staff, func(u record.User) bool { return u.ID == user })
+}
+
+// readKeptStaff finds from whom the cases of some messages are kept on a day.
 func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaff, error) {
 	kept := keptStaff{}
 	scan := func(rows *sql.Rows) error {
-		var key [2]string
-		var community string
-		err := rows.Scan(&key[0], &key[1], &community)
-		kept[key] = community
+		var number string
+		var c keptCase
+		err := rows.Scan(&number, &c.filed, &c.community, &c.successor)
+		kept[number] = c
 		return err
 	}
 	for numbers := range slices.Chunk(casesOf(messages), fanBatch) {
-		err := db.Each(tx, scan, `SELECT kept.case_number, posts.user_id, posts.unit FROM `+holdersTable+` AS kept
-			JOIN posts ON kept.role = CAST(? AS TEXT) || posts.unit
-			WHERE kept.case_number IN ? AND kept.unit = '' AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`,
-			[]any{keptFrom(""), numbers, day, day})
+		err := db.Each(tx, scan, `SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
+			FROM `+holdersTable+` AS kept JOIN cases ON cases.number = kept.case_number
+			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{keptFrom(""), numbers})
 		if err != nil {
 			return nil, err
 		}
+	}
+	for number, c := range kept {
+		var err error
+		if c.staff, err = staffSince(tx, c.community, db.Moment(c.filed), day); err != nil {
+			return nil, err
+		}
+		kept[number] = c
 	}
 	return kept, nil
 }

@@ -138,23 +138,9 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]uni
 	return r.afterJoining(ctx, q, district, rows)
 }
 
-// Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, or the named person is active and
-// holds any post.
+// Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, and is the named one if the
+// holder names a person.
 func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
-	if _, system := procedure.ServiceCode(h.User); system {
-		able, err := r.serviceIncumbents(ctx, h.User)
-		return len(able) > 0, err
-	}
-	q := valid(r.db.Read(ctx).Table("posts"), day).
-		Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ?", false)
-	if h.User != "" {
-		q = q.Where("posts.user_id = ?", h.User)
-	} else {
-		q = q.Where("posts.unit = ? AND posts.role = ?", h.Unit, string(h.Role))
-	}
-	var n int64
-	if err := q.Count(&n).Error; err != nil {
-		return false, fmt.Errorf("look for the holder: %w", err)
-	}
-	return n > 0, nil
+	people, err := r.Incumbents(ctx, h, day)
+	return len(people) > 0, err
 }

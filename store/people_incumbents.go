@@ -19,16 +19,12 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 		err = rows.Scan(&v.user, &v.name, &v.unit, &v.role, &v.from)
 		return v, err
 	}
-	unit := h.Unit
-	if h.User != "" {
-		unit = ""
-	}
 	rows, err := gatherRows(ctx, r, "incumbents", scan, `SELECT users.id, users.name, posts.unit, posts.role, posts.from_day
 		FROM users JOIN posts ON posts.user_id = users.id
 		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?) AND users.id IN (
-			SELECT id FROM users WHERE id = ?
-			UNION SELECT user_id FROM posts WHERE unit = ? AND role = ? AND from_day <= ? AND (to_day = '' OR to_day >= ?))
-		ORDER BY users.id, posts.unit`, day, day, h.User, unit, string(h.Role), day, day)
+			SELECT user_id FROM `+givenHolder+` JOIN posts ON `+confers("held.u", "held.r", "held.p")+`
+			WHERE from_day <= ? AND (to_day = '' OR to_day >= ?))
+		ORDER BY users.id, posts.unit`, day, day, h.Unit, string(h.Role), h.User, day, day)
 	var people []procedure.Person
 	for _, v := range rows {
 		if len(people) == 0 || people[len(people)-1].User != v.user {
@@ -36,7 +32,7 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 		}
 		last := &people[len(people)-1]
 		last.Units = append(last.Units, v.unit)
-		if v.unit == unit && v.role == string(h.Role) && (last.Since == "" || v.from < last.Since) {
+		if h.User == "" && v.unit == h.Unit && v.role == string(h.Role) && (last.Since == "" || v.from < last.Since) {
 			last.Since = v.from
 		}
 	}

@@ -19,7 +19,8 @@ func TestPlansOfTheDesk(t *testing.T) {
 	ctx, s := t.Context(), storetest.Open(t)
 	r := s.Reader()
 	deputy := record.Scope{{Users: []string{"a", "b"}, Paths: []string{"/YT/XW/"},
-		Holders: []procedure.Holder{{Unit: "XW", Role: procedure.AdmissionOffice}, {Unit: "XW", Role: procedure.Supervision}}}}
+		Holders: []procedure.Holder{{Unit: "XW", Role: procedure.AdmissionOffice}, {Unit: "XW", Role: procedure.Supervision},
+			{Unit: "XW", Role: procedure.AdmissionOffice, User: "a"}}}}
 	tasks := func(box record.TaskBox) func() error {
 		return func() error { _, err := r.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
 	}

@@ -288,7 +288,7 @@ func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, name
 
 // Registered implements procedure.Registers. The values are as the forms had them, which may be those of other procedures.
 func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
-	reader := record.RegisterReader{Scope: record.Scope{{Users: []string{by.User}}}}
+	reader := record.RegisterReader{Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}}}
 	tx := r.db.Read(ctx)
 	e, err := newestEntry(tx, reader, district, by.Unit, registerKey(register, record.Typed(name)))
 	if err != nil || e.RowID == "" {

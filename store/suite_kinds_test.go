@@ -101,7 +101,7 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 		"subtree":    {record.Grant{Paths: []string{"/T/XW/"}}, append([]string{"tasks", "overdue"}, open...)},
 		"post":       {record.Grant{Holders: []procedure.Holder{storetest.Office}}, append([]string{"tasks", "overdue", "todo"}, open...)},
 		"copied":     {record.Grant{Holders: []procedure.Holder{storetest.Bureau}}, append([]string{"tasks", "overdue", "copies", "unread"}, open...)},
-		"initiator":  {record.Grant{Users: []string{"sun"}}, append([]string{"tasks", "overdue", "mine"}, open...)},
+		"initiator":  {record.Grant{Users: []string{"sun"}, Holders: []procedure.Holder{{User: "sun"}}}, append([]string{"tasks", "overdue", "mine"}, open...)},
 		"decided":    {record.Grant{Users: []string{"li"}}, []string{"done"}},
 	} {
 		all := see(record.Scope{c.grant})

@@ -62,14 +62,14 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 
 func randomScopes() []record.Scope {
 	own := record.Grant{Users: []string{"wang"}, Holders: []procedure.Holder{storetest.StreetA}, Paths: []string{"/T/XW/XW-01/"}}
-	deputy := record.Grant{Users: []string{"li", "zhao"}, Holders: []procedure.Holder{storetest.Office}}
+	deputy := record.Grant{Users: []string{"li", "zhao"}, Holders: []procedure.Holder{storetest.Office, storetest.Helper}}
 	limited, kept := deputy, deputy
-	limited.Kinds, kept.DeputyIn = []procedure.Kind{"other"}, []string{"0101"}
+	limited.Kinds, kept.KeptFrom = []procedure.Kind{"other"}, []record.Exclusion{{Unit: "0101"}}
 	many := record.Grant{Holders: []procedure.Holder{storetest.StreetA}}
 	for i := range 300 {
 		many.Holders = append(many.Holders, procedure.Holder{Unit: fmt.Sprint("C", i), Role: procedure.GridWorker})
 	}
-	return []record.Scope{storetest.Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Users: []string{"tao"}}}, {many}}
+	return []record.Scope{storetest.Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Holders: []procedure.Holder{{Unit: "0101", Role: procedure.CommunityDirector, User: "tao"}}}}, {many}}
 }
 
 // part returns a random piece of a text.

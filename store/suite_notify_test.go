@@ -124,7 +124,7 @@ func testFanOut(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungEscalate, To: &storetest.Bureau})
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: storetest.Helper})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: procedure.Holder{Unit: "XW-BG", User: "zhao"}})
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActAnswer, Holder: procedure.Holder{Unit: "XW-BG", Role: "admission.office", User: "off"}})
 	storetest.AppendAll(t, b, s)
 	f := fanOut(t, b, tick())

@@ -142,13 +142,16 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 1).Add(time.Minute), detector)
 	require.Equal(t, storetest.Now.Add(time.Hour).UTC(), one(t, b).Since, "the record knows it from the opening")
 
-	// Handed to somebody by name who has no post: another line, until that person has one.
+	// Handed to somebody by name who does not hold the post: another line, until he does.
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "2", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-09-01"}))
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: first, How: procedure.ActTransfer, Holder: storetest.Helper})
 	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2), detector)
-	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已没有岗位。", one(t, b).Sentence.Text)
+	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已不在原岗位。", one(t, b).Sentence.Text)
 	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-GV", Role: "supervision", RoleName: "督查", From: "2026-09-01"}))
+	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Second), detector)
+	require.Len(t, storetest.Live(t, b), 1, "a post elsewhere does not help")
+	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-09-01"}))
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b))
 

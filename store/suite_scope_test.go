@@ -70,8 +70,8 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 	}
 	todo := record.TaskFilter{Box: record.BoxTodo}
 	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(office, todo), "not the task handed to a colleague by name")
-	require.Equal(t, []string{storetest.CaseOwn + "/4"}, ids(record.Scope{{Users: []string{"zhao"}}}, todo))
-	both := record.Scope{{Holders: []procedure.Holder{storetest.Office, storetest.StreetA}, Users: []string{"li", "zhao"}}}
+	require.Equal(t, []string{storetest.CaseOwn + "/4"}, ids(record.Scope{{Holders: []procedure.Holder{storetest.Helper}}}, todo))
+	both := record.Scope{{Holders: []procedure.Holder{storetest.Office, storetest.StreetA, storetest.Helper}, Users: []string{"li", "zhao"}}}
 	require.Equal(t, []string{storetest.CaseOwn + "/3", storetest.CaseOwn + "/2", storetest.CaseOwn + "/4"}, ids(both, todo), "nearest deadline first")
 	require.Empty(t, ids(record.Scope{{Paths: []string{"/T/"}}}, todo), "to see is not to have to do")
 	require.Empty(t, ids(storetest.Everything, todo))
@@ -102,7 +102,7 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, ids(storetest.Everything, record.TaskFilter{Box: record.BoxDone}))
 	require.Empty(t, ids(record.Scope{{Users: []string{""}}}, record.TaskFilter{Box: record.BoxDone}))
 
-	both[0].Holders = append(both[0].Holders, storetest.Bureau)
+	both[0].Holders = append(both[0].Holders, storetest.Bureau, procedure.Holder{User: "sun"})
 	both[0].Users = append(both[0].Users, "sun")
 	counts, err := b.Counts(ctx, both, day)
 	require.NoError(t, err)

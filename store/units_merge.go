@@ -15,7 +15,7 @@ import (
 // unit, with the same holder and term. Tasks, rolls, recusal and messages then need no rule for merges.
 
 // inheritedInUse hides inherited posts while the merged unit has no running case. Those of a street stay, for its contracts.
-const inheritedInUse = `(units.merged_into = '' OR units.level = 'street' OR EXISTS (SELECT 1 FROM case_holders
+const inheritedInUse = `(NOT ` + inheritedPost + ` OR units.level = 'street' OR EXISTS (SELECT 1 FROM case_holders
 	JOIN cases ON cases.number = case_holders.case_number WHERE case_holders.unit = units.code AND cases.open))`
 
 // inheritedPost selects the inherited posts by the prefix of their ids.

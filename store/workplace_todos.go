@@ -35,23 +35,22 @@ func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	return workplaceError("ask for a to-do", s.db.Write(ctx).Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error)
 }
 
-// dueTodos selects the to-dos that need a call. One is wanted while its task is open and held by its user, by a post of his, or by somebody
+// dueTodos selects the to-dos that need a call. One is wanted while its task is open and held by a post of its user, or of somebody
 // whom he represents, and while he has the same workplace account.
-const dueTodos = `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
+func dueTodos() string {
+	return `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open
 		AND EXISTS (SELECT 1 FROM users JOIN contacts ON contacts.user_id = users.id
 			WHERE users.id = w.user_id AND NOT users.disabled AND lower(contacts.workplace) = lower(w.account))
-		AND (tasks.holder_user = w.user_id
-			OR tasks.holder_user = '' AND EXISTS (SELECT 1 FROM posts WHERE posts.user_id = w.user_id
-				AND posts.unit = tasks.holder_unit AND posts.role = tasks.holder_role AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?))
-			OR EXISTS (SELECT 1 FROM delegations d WHERE d.to_user = w.user_id AND d.revoked = 9223372036854775807 AND d.begin_day <= ? AND d.end_day >= ?
-				AND (tasks.holder_user = d.from_user
-					OR tasks.holder_user = '' AND EXISTS (SELECT 1 FROM posts WHERE posts.user_id = d.from_user
-						AND posts.unit = tasks.holder_unit AND posts.role = tasks.holder_role AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)))))
+		AND EXISTS (SELECT 1 FROM posts WHERE ` + confers("tasks.holder_unit", "tasks.holder_role", "tasks.holder_user") + `
+			AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+			AND (posts.user_id = w.user_id OR EXISTS (SELECT 1 FROM delegations d WHERE d.from_user = posts.user_id AND d.to_user = w.user_id
+				AND d.revoked = 9223372036854775807 AND d.begin_day <= ? AND d.end_day >= ?)))
 		THEN 1 ELSE 0 END AS wanted
 		FROM workplace_todos w LEFT JOIN tasks ON tasks.id = w.task WHERE w.next_at <= ?) todos
 	WHERE wanted = 0 OR NOT created OR remote <> '' AND due <> deadline AND due <> 9223372036854775807
 	ORDER BY wanted, next_at, source LIMIT ?`
+}
 
 // ClaimTodos implements workplace.Store. Those to be closed come first.
 func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) (list []workplace.Todo, err error) {
@@ -69,7 +68,7 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 		}
 		due = append(due, t)
 		return err
-	}, dueTodos, []any{day, day, day, day, day, day, db.Micros(now), limit})
+	}, dueTodos(), []any{day, day, day, day, db.Micros(now), limit})
 	if err != nil || len(due) == 0 {
 		return nil, workplaceError("read the to-dos", err)
 	}

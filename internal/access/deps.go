@@ -26,6 +26,7 @@ type Directory struct {
 
 // Reader is the part of the store that this package reads.
 type Reader interface {
+	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
 	// ControlMarks returns the marks of a case; those of one control are adjacent.
 	ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error)

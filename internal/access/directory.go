@@ -112,7 +112,11 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		if err != nil {
 			return Account{}, err
 		}
-		a.represents = append(a.represents, Delegated{Delegation: d, Posts: posts})
+		delegator, _, err := dir.Reader.UserByLogin(ctx, d.From)
+		if err != nil {
+			return Account{}, err
+		}
+		a.represents = append(a.represents, Delegated{Delegation: d, Posts: posts, ever: delegator.Posts})
 	}
 	return a, nil
 }

@@ -84,7 +84,7 @@ func (p *Principal) only(match func(assignment) bool) *Principal {
 	q := p.using(usable)
 	q.Scope = nil
 	for _, a := range usable {
-		q.Scope = append(q.Scope, a.scope...)
+		q.Scope = addGrants(q.Scope, a.scope...)
 	}
 	return q
 }
@@ -95,16 +95,9 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
 	}
-	var usable []assignment
-	var kase record.Case
-	for _, a := range p.usable {
-		seen, err := dir.Reader.Case(ctx, a.scope, number)
-		switch {
-		case err == nil:
-			usable, kase = append(usable, a), seen
-		case procedure.AsError(err) == nil:
-			return nil, err
-		}
+	usable, kase, err := dir.findSeeing(ctx, p.usable, number)
+	if err != nil {
+		return nil, err
 	}
 	if len(usable) == 0 {
 		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int { return rank(a.post.Role) - rank(b.post.Role) }))
@@ -112,6 +105,36 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	q := p.using(usable)
 	q.kase = kase
 	return q, nil
+}
+
+// findSeeing returns the posts that see a case, and the case if there are any. It asks the store once for each distinct set of limits.
+func (dir *Directory) findSeeing(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
+	audience, err := dir.Reader.Audience(ctx, []string{number})
+	if err != nil {
+		return nil, kase, err
+	}
+	var passed, failed []record.Grant
+	for _, a := range posts {
+		for _, g := range a.scope {
+			if !audience.MayInclude(record.Scope{g}) || slices.ContainsFunc(failed, g.SameLimits) {
+				continue
+			}
+			if !slices.ContainsFunc(passed, g.SameLimits) {
+				seen, err := dir.Reader.Case(ctx, record.Scope{g}, number)
+				if procedure.AsError(err) != nil {
+					failed = append(failed, g)
+					continue
+				}
+				if err != nil {
+					return nil, kase, err
+				}
+				passed, kase = append(passed, g), seen
+			}
+			seeing = append(seeing, a)
+			break
+		}
+	}
+	return seeing, kase, nil
 }
 
 // rank orders roles by how much they may do in other people's cases.

@@ -27,12 +27,15 @@ type Principal struct {
 	issuer string       // of a service account's token, unless he is still its responsible person
 	usable []assignment // see Usable
 	kase   record.Case  // to which ForCase has narrowed them
+	units  record.Tree
+	today  string
 }
 
 // Delegated is a delegation in force, with the delegator's posts.
 type Delegated struct {
 	record.Delegation
 	Posts []record.Post
+	ever  []record.Post // with those that have ended
 }
 
 // covers reports whether the delegation is for a kind of procedure.
@@ -46,8 +49,19 @@ func holder(p record.Post) procedure.Holder {
 }
 
 // Actor returns the user as an actor in the active post.
-func (p *Principal) Actor() procedure.Actor {
-	a := procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: p.Active.Unit, Role: p.Active.Role, Post: p.Active.CustomTitle()}
+func (p *Principal) Actor() procedure.Actor { return p.actorIn(p.Active) }
+
+// Actors returns the user as an actor in each usable post, the active one first.
+func (p *Principal) Actors() []procedure.Actor {
+	var actors []procedure.Actor
+	for _, post := range p.Usable() {
+		actors = append(actors, p.actorIn(post))
+	}
+	return actors
+}
+
+func (p *Principal) actorIn(post record.Post) procedure.Actor {
+	a := procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, Post: post.CustomTitle()}
 	if p.Service != nil {
 		a.Responsible, a.Issuer = p.Service.Responsible, p.issuer
 	}
@@ -59,110 +73,45 @@ func (p *Principal) as(r Delegated, post record.Post) procedure.Actor {
 	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.Delegator()}
 }
 
-// ActorFor returns the actor (post and delegator) as which the principal may act on a holder's task. Own posts take
-// precedence over delegations. A task that is held by name is done in the post through which it came.
-func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
-	if p.Service != nil && h.User != p.User.ID { // it does not act for another system of its unit
-		return procedure.Actor{}, false
-	}
-	inUnit := p.Prefer(func(post record.Post) bool { return post.Unit == h.Unit })
-	if a := inUnit.Prefer(func(post record.Post) bool { return post.Unit == h.Unit && post.Role == h.Role }).Actor(); h.Competent(a) {
-		return a, true
-	}
-	for _, r := range p.Represents {
-		if !r.covers(kind) {
-			continue
-		}
-		for _, post := range r.Posts {
-			if a := p.as(r, post); h.Competent(a) {
-				return a, true
-			}
-		}
-	}
-	return procedure.Actor{}, false
-}
-
-// newPrincipal returns the principal of an account with one of its posts as the active one. A delegation of all
-// procedures widens the scope as the user's own posts do; a delegation of some procedures, or to a user who works in a
-// community, becomes a separate grant.
+// newPrincipal returns the principal of an account with one of its posts as the active one.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
-	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.represents}
-	communities := communitiesOf(a.Posts, units)
-	own := record.Grant{Users: []string{a.User.ID}}
-	var limited record.Scope
+	b := dir.newScopeBuilder(units)
+	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.represents, units: units, today: b.today}
+	p.Scope = record.Scope{{Users: []string{a.User.ID}, Holders: b.namedHolders(a.User.ID, a.Posts...)}}
+	kept := b.findExclusions(a.User.Posts)
 	var usable []assignment
 	for _, post := range a.Posts {
-		// What is kept from a community is kept from its staff in their other posts too.
-		keptFrom := slices.DeleteFunc(slices.Clone(communities), func(unit string) bool { return unit == post.Unit })
-		one := dir.assign(post, keptFrom, units)
+		one := dir.assign(post, b.exclusionsOf(post, kept), units)
 		usable = append(usable, one)
-		if len(keptFrom) == 0 {
-			own = Widen(own, post, a.User.ID, a.User.Name, units)
-			limited = append(limited, one.scope[1:]...)
-		} else {
-			limited = append(limited, one.scope...)
-		}
+		p.Scope = addGrants(p.Scope, one.scope...)
 	}
 	for _, r := range a.represents {
-		g := &own
-		// What is given to his own community stays open to him as a colleague's deputy.
-		deputyIn := slices.DeleteFunc(slices.Clone(communities), func(unit string) bool {
-			return len(r.Posts) > 0 && !slices.ContainsFunc(r.Posts, func(post record.Post) bool { return post.Unit != unit })
-		})
-		if len(r.Kinds) > 0 || len(deputyIn) > 0 {
-			limited = append(limited, record.Grant{Kinds: r.Kinds, DeputyIn: deputyIn})
-			g = &limited[len(limited)-1]
-		}
-		g.Users = append(g.Users, r.From)
+		kept := b.findExclusions(slices.Concat(a.User.Posts, r.ever)) // from either of them
+		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
 		for _, post := range r.Posts {
-			*g = Widen(*g, post, r.From, r.FromName, units)
+			g := record.Grant{Kinds: r.Kinds, KeptFrom: b.exclusionsOf(post, kept), Holders: b.namedHolders(r.From, post)}
+			p.Scope = addGrants(p.Scope, Widen(g, post, units))
 		}
 	}
-	p.Scope = append(record.Scope{own}, limited...)
 	return p.using(usable).Prefer(PostID(active.ID))
 }
 
-func communitiesOf(posts []record.Post, units map[string]record.Unit) (communities []string) {
-	for _, post := range posts {
-		if units[post.Unit].Level == procedure.Community && !slices.Contains(communities, post.Unit) {
-			communities = append(communities, post.Unit)
+// assign returns a post with what it sees: its tasks and its subtree. A hotline also sees all cases that residents file in its district,
+// including those settled at lower levels.
+func (dir *Directory) assign(post record.Post, keptFrom []record.Exclusion, units map[string]record.Unit) assignment {
+	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
+		scope: record.Scope{Widen(record.Grant{KeptFrom: keptFrom}, post, units)}}
+	if post.Role != procedure.Hotline {
+		return a
+	}
+	var kinds []procedure.Kind
+	for _, kind := range dir.Catalog() {
+		if kind.Public && kind.District == a.district {
+			kinds = append(kinds, kind.Kind)
 		}
 	}
-	return communities
-}
-
-// assign returns a post with what it sees, without the cases that are kept from some communities. The first grant has its tasks and
-// its subtree. A hotline also sees all cases that residents file in its district, including those settled at lower levels.
-func (dir *Directory) assign(post record.Post, keptFrom []string, units map[string]record.Unit) assignment {
-	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
-		scope: record.Scope{Widen(record.Grant{DeputyIn: keptFrom}, post, "", "", units)}}
-	if post.Role == procedure.Hotline {
-		for _, kind := range dir.Catalog() {
-			if kind.Public && kind.District == a.district {
-				a.scope = append(a.scope, record.Grant{Paths: []string{a.area}, Kinds: []procedure.Kind{kind.Kind}, DeputyIn: keptFrom})
-			}
-		}
+	if len(kinds) > 0 {
+		a.scope = append(a.scope, record.Grant{Paths: []string{a.area}, Kinds: kinds, KeptFrom: keptFrom})
 	}
 	return a
-}
-
-// Widen returns g extended by what a post may read: its tasks and the cases of its subtree.
-func Widen(g record.Grant, post record.Post, user, name string, units map[string]record.Unit) record.Grant {
-	g.Holders = append(g.Holders, holder(post))
-	if user != "" {
-		g.Holders = append(g.Holders, procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, User: user, UserName: name})
-	}
-	if post.Role.ByNameOnly() {
-		return g
-	}
-	code := post.Unit
-	if slices.Contains(DistrictRoles, post.Role) {
-		if d := DistrictOf(post.Unit, units); d != "" {
-			code = d
-		}
-	}
-	if u, ok := units[code]; ok && u.Path != "" && !slices.Contains(g.Paths, u.Path) {
-		g.Paths = append(g.Paths, u.Path)
-	}
-	return g
 }

@@ -28,7 +28,7 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 	if issuer == a.Responsible {
 		issuer = ""
 	}
-	var communities []string
+	var posts []record.Post
 	var holders []Account
 	for _, login := range []string{a.Responsible, issuer} {
 		if login == "" {
@@ -39,14 +39,17 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 			return nil, err
 		}
 		person.User.ID = login // also of an account that cannot be read any more
-		holders, communities = append(holders, person), append(communities, communitiesOf(person.Posts, units)...)
+		holders = append(holders, person)
+		posts = append(posts, person.User.Posts...)
 	}
-	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}, DeputyIn: communities}}
+	b := dir.newScopeBuilder(units)
+	scope := record.Scope{{Users: []string{a.User()}, Holders: []procedure.Holder{{User: a.User()}}, KeptFrom: b.findExclusions(posts).outside}}
 	if a.Has(record.ScopeRead) {
-		scope = append(scope, record.Grant{Paths: []string{a.Path}, DeputyIn: append([]string{a.Unit}, communities...)})
+		kept := b.findExclusions(append(posts, record.Post{Unit: a.Unit}))
+		scope = append(scope, record.Grant{Paths: []string{a.Path}, KeptFrom: kept.outside})
 	}
 	post := record.Post{ID: a.User(), User: a.User(), Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title()}
-	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, TokenHolders: holders, issuer: issuer}
+	p := &Principal{User: record.User{ID: a.User(), Name: a.Name}, Scope: scope, Service: &a, TokenHolders: holders, issuer: issuer, units: units}
 	return p.using([]assignment{{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope}}), nil
 }
 

@@ -264,7 +264,7 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 	if err != nil {
 		return nil, err
 	}
-	actor, ok := who.ActorFor(copies[n].To, kase.Kind)
+	actor, ok := who.ReaderFor(copies[n].To, kase.Kind)
 	if !ok {
 		return nil, rest.ErrNotFound
 	}

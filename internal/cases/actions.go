@@ -35,7 +35,7 @@ func (m Loaded) authorize(o Action, by procedure.Actor) Action {
 	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && m.who.ReadsOnly() { // all other actions need a task or a role
 		o = o.refuse(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
 	}
-	return o.refuse(m.closedToSystem(c)).refuse(m.snapshot.May(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
+	return o.refuse(m.closedToSystem(c)).refuse(m.snapshot.May(c)).refuse(m.requirePost(c)).refuse(m.barred(c)).refuse(m.snapshot.Idle(c))
 }
 
 func views(actions []Action) []ActionView {

@@ -46,8 +46,8 @@ func (m Loaded) republish() Action {
 	return o
 }
 
-// initiator is as whom the person withdraws the case: in the post that filed it, or as whoever did. Of old cases the post is not known:
-// then it is any that may file one. Of anybody else it tells who he is.
+// initiator returns the actor as which the session has the applicant's rights: those of the post that filed the case. Of old cases the
+// post is not known: then it is any that may file one. For anybody else it returns the active post, and false.
 func (m Loaded) initiator() (who procedure.Actor, known bool) {
 	if m.who.Active.Role == procedure.Resident { // he has the lookup code
 		return m.who.Actor(), true
@@ -57,15 +57,12 @@ func (m Loaded) initiator() (who procedure.Actor, known bool) {
 		roles = append([]procedure.Role{m.proc.Initiator}, m.proc.Also...)
 	}
 	for _, r := range roles {
-		if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: r}, m.Case.Kind); ok {
-			return a, true
+		// A complaint is kept from the post in which it was entered, but not from the person who entered it there.
+		for _, user := range []string{"", m.Case.Initiator} {
+			if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: r, User: user}, m.Case.Kind); ok {
+				return a, true
+			}
 		}
-	}
-	if m.Case.Initiator == "" {
-		return m.who.Actor(), false
-	}
-	if a, ok := m.who.ActorFor(procedure.Holder{User: m.Case.Initiator}, m.Case.Kind); ok {
-		return a, true
 	}
 	return m.who.Actor(), false
 }

@@ -69,7 +69,7 @@ func TestActions(t *testing.T) {
 		{"an operator does not decide", operator, "", open, nil, nil, procedure.ActAnswer, procedure.Agree, "task.not_holder"},
 		{"the deputy does", deputy, "", open, nil, nil, procedure.ActAnswer, procedure.Agree, ""},
 		{"a helper advises", member, "", with(func(t *record.Task) { t.Owner = &other }), nil, nil, procedure.ActAnswer, procedure.Known, ""},
-		{"a person by name", deputy, "", with(func(t *record.Task) { t.Holder.User = "wu" }), nil, nil, procedure.ActAnswer, procedure.Agree, ""},
+		{"a person by name", deputy, "", with(func(t *record.Task) { t.Holder = procedure.Holder{Unit: "XW-02", User: "wu"} }), nil, nil, procedure.ActAnswer, procedure.Agree, ""},
 		{"a task by name is not its post's", member, "", with(func(t *record.Task) { t.Holder.User = "wang" }), nil, nil, procedure.ActAnswer, procedure.Agree, "task.not_holder"},
 		{"decided already", member, "", done, nil, nil, procedure.ActAnswer, procedure.Agree, "task.closed"},
 		{"blocked", member, "", with(func(t *record.Task) { t.State = record.TaskBlocked }), nil, nil, procedure.ActAnswer, procedure.Agree, "task.blocked"},

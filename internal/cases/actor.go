@@ -14,21 +14,20 @@ import (
 // actor returns who performs a command: its own actor, or the person in another usable post if the command is forbidden to that one only.
 func (m Loaded) actor(c procedure.Command) procedure.Actor {
 	first := c.Actor
-	posts := m.who.InEachPost()
-	if len(posts) == 1 && first.For == "" {
-		return first
-	}
 	permitted := func(by procedure.Actor) bool {
 		c.Actor = by
 		no := m.snapshot.May(c)
+		if no == nil {
+			no = m.requirePost(c)
+		}
 		return no == nil || no.Kind != procedure.Forbidden
 	}
-	if permitted(first) {
+	if len(m.who.Posts) < 2 && first.For == "" || permitted(first) {
 		return first
 	}
-	for _, who := range posts {
-		if permitted(who.Actor()) {
-			return who.Actor()
+	for _, by := range m.who.Actors() {
+		if permitted(by) {
+			return by
 		}
 	}
 	return first

@@ -26,7 +26,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 		}
 		m.who = signer
 	}
-	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
+	if no := m.requireHolder(t); no != nil {
 		return nil, no
 	}
 	if prefillOf(t) != nil {

@@ -104,6 +104,8 @@ type Reader interface {
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
+	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the one that filed it.
+	StaffSinceFiling(ctx context.Context, number, unit, today string) ([]record.User, error)
 	// Visible reports which of the cases are within the scope.
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 }

@@ -164,7 +164,11 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		return nil, err
 	}
 	lines, alsoFor := []EventView{}, m.alsoFor()
+	hidesSupplier := slices.ContainsFunc(events, m.hidesSupplier)
 	for _, e := range events {
+		if hidesSupplier {
+			e = eventWithoutSupplier(e)
+		}
 		if e, err = eventWithout(e, hidden); err != nil {
 			return nil, err
 		}

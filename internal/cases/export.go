@@ -18,6 +18,8 @@ type Export struct {
 	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
 	Omitted []string
 	hidden  []string
+	// hidesSupplier is set if the archive does not say which supplier has sent an inquiry or a challenge.
+	hidesSupplier bool
 }
 
 // Exportable returns what the session may export of a case. It must be allowed to read every private field that somebody entered; computed
@@ -40,6 +42,14 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
+	events, err := s.Reader.Events(ctx, number, 0, 0)
+	if err != nil {
+		return Export{}, err
+	}
+	x.hidesSupplier = slices.ContainsFunc(events, m.hidesSupplier)
+	if x.hidesSupplier {
+		x.Omitted = append(x.Omitted, "来函的供应商")
+	}
 	private, err := m.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	return x, err
@@ -59,7 +69,12 @@ func (x Export) Filing(f record.Filing) (_ record.Filing, err error) {
 }
 
 // Event returns an event as the archive has it.
-func (x Export) Event(e procedure.Event) (procedure.Event, error) { return eventWithout(e, x.hidden) }
+func (x Export) Event(e procedure.Event) (procedure.Event, error) {
+	if x.hidesSupplier {
+		e = eventWithoutSupplier(e)
+	}
+	return eventWithout(e, x.hidden)
+}
 
 // exporters names those who read every private field of the case.
 func (m Loaded) exporters() (names []string) {

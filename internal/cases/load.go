@@ -127,7 +127,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err
 	if m.uncomputed, err = uncomputed(m.proc, form); err != nil {
 		return m, err
 	}
-	m.parties, err = s.parties(ctx, m.proc, form)
+	m.parties, err = s.parties(ctx, m.proc, desk.Case.Number, form)
 	return m, err
 }
 

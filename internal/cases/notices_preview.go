@@ -37,7 +37,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
-	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
+	if no := m.requireHolder(t); no != nil {
 		return nil, no
 	}
 	previews := []NoticePreview{}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -87,6 +88,8 @@ func (m Loaded) replying() (record.Task, bool) {
 // interested reports whether the case is the session's own matter. Who files a public procedure does so for a resident.
 func (m Loaded) interested() bool {
 	_, filed := m.initiator()
+	represents := func(d access.Delegated) bool { return d.From == m.Case.Initiator }
+	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in whatever post he is now
 	return m.party() || filed && !m.proc.Public
 }
 
@@ -115,7 +118,9 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		return out, err
 	}
 	for _, o := range all {
-		entered := o.Raised.Actor.User == m.who.User.ID
+		clerk := o.Raised.Actor
+		by, inPost := m.who.ActorFor(procedure.Holder{Unit: clerk.Unit, Role: clerk.Role, User: clerk.User}, m.Case.Kind)
+		entered := inPost && by.For == ""
 		v, err := s.objectionView(ctx, o, texts || entered, names || entered)
 		if err != nil {
 			return out, err

@@ -63,12 +63,13 @@ func signs(who *access.Principal, p record.Preparation) bool {
 	return ok && (p.Task != "" || by.For == "")
 }
 
-// readablePreparations returns the preparations that the session has written, and those that wait for it.
+// readablePreparations returns the preparations that the session has written in a post that it still holds, and those that wait for it.
 func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparation, error) {
 	who := access.From(ctx)
 	all, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(all, func(p record.Preparation) bool {
-		return p.By != who.User.ID && (p.State != record.PreparationWaiting || !signs(who, p))
+		author := p.By == who.User.ID && who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role })
+		return !author && (p.State != record.PreparationWaiting || !signs(who, p))
 	}), err
 }
 

@@ -81,6 +81,11 @@ func (m Loaded) inPostOf(t record.Task) bool {
 	if post.Missing() {
 		post = t.Holder
 	}
+	if post.User != "" && post.Role != "" && m.mine(t) { // he has it from a person who was asked for his post, and may hold that too
+		if _, successor := m.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, m.Case.Kind); successor {
+			post.User = ""
+		}
+	}
 	by, acts := m.who.ActorFor(post, m.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
 	named := !known || by.Role == m.post(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||

@@ -21,13 +21,14 @@ type HandedTask struct {
 	Named   bool   `json:"named,omitempty" doc:"he holds it by name; otherwise it goes with its post"`
 	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
 	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
+	Unit    string `json:"-"` // of its holder, or the successor of that
 }
 
 // This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
 // seating.go reassigns the tasks.
 
 // parties are those whom the form of a case names. It reads nothing unless a stage of the procedure excludes somebody.
-func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
+func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -44,7 +45,7 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, read fu
 	if err != nil {
 		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
 	}
-	return parties, nil
+	return s.withFormerStaff(ctx, number, parties)
 }
 
 // recusal is who must stay out of a stage of the case.

@@ -28,7 +28,7 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 	if err != nil {
 		return nil, err
 	}
-	return s.parties(ctx, p, s.lazyForm(ctx, number))
+	return s.parties(ctx, p, number, s.lazyForm(ctx, number))
 }
 
 // StaffChanged invalidates the account cache and reconciles open tasks. Call it after every request that changes

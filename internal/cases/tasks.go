@@ -58,7 +58,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			if m, err = s.pinned(ctx, m); err != nil {
 				return nil, err
 			}
-			if m.parties, err = s.parties(ctx, m.proc, s.lazyForm(ctx, t.Case)); err != nil {
+			if m.parties, err = s.parties(ctx, m.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 				return nil, err
 			}
 			if m.blockers, err = s.blockers(ctx, m.proc, m.Tasks); err != nil {

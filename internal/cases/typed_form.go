@@ -29,7 +29,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 		return TypedForm{}, rest.Conflict("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。", named.Title)
 	}
 	t := m.Tasks[at]
-	if no := m.withSnapshot().snapshot.Holds(t.ID, m.as(t)); no != nil {
+	if no := m.requireHolder(t); no != nil {
 		return TypedForm{}, no
 	}
 	if !m.corrects(t) {

@@ -7,19 +7,22 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// holdersOn returns the accounts that hold a post on a civil day, disabled ones included. A named holder counts with any post.
+// holdersOn returns the accounts that hold a post on a civil day, disabled ones included.
 func (s *Service) holdersOn(ctx context.Context, h procedure.Holder, day string) ([]record.User, error) {
 	filter := record.UserFilter{Unit: h.Unit}
 	if h.User != "" {
 		filter = record.UserFilter{ID: h.User}
 	}
-	holds := func(p record.Post) bool {
-		return (h.User != "" || p.Unit == h.Unit && p.Role == h.Role) && p.From <= day && (p.To == "" || p.To >= day)
+	units, err := s.Access.Units(ctx)
+	if err != nil {
+		return nil, err
 	}
+	holds := func(p record.Post) bool { return access.Confers(p, h, units) && p.From <= day && !p.Ended(day) }
 	users, err := s.Reader.Users(ctx, filter)
 	return slices.DeleteFunc(users, func(u record.User) bool { return !slices.ContainsFunc(u.Posts, holds) }), err
 }

@@ -45,7 +45,8 @@ func toSuperior(i awaited.Item) Message {
 }
 
 func (m DigestInput) toFiler(i awaited.Item) Message {
-	return Message{To: applicantOf(m.Cases[i.Case]), Case: i.Case, Procedure: i.Kind}
+	c := m.Cases[i.Case]
+	return Message{To: applicantOf(c), FiledAs: c.InitiatorRole, Case: i.Case, Procedure: i.Kind}
 }
 
 // Audience returns the addresses for which People is called.

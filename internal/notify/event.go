@@ -40,7 +40,8 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 		m.Kind, m.To, m.From, m.Remark = Copied, p.To, from, copyRemark(e, p)
 		return m, err
 	case procedure.CaseClosed:
-		m.Kind, m.State, m.To = Closed, c.State, applicantOf(c)
+		m.Kind, m.State = Closed, c.State
+		m.To, m.FiledAs = applicantOf(c), c.InitiatorRole
 		if c.Result != c.State.Ending() {
 			m.Remark = strings.TrimSuffix(c.Result, "。")
 		}

@@ -63,7 +63,7 @@ func toApplicant(m Message, c record.Case) []Message {
 	if c.Initiator != "" && slices.Contains(m.Except, c.Initiator) {
 		return nil
 	}
-	m.To = applicantOf(c)
+	m.To, m.FiledAs = applicantOf(c), c.InitiatorRole
 	return []Message{m}
 }
 

@@ -162,6 +162,7 @@ type Message struct {
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
 	Page      string              `json:"page,omitempty"`     // path in the console to which it leads instead of the case
 	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
+	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: once he has left it, its holders are told
 	Lines     []Line              `json:"lines,omitempty"`
 	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
 }

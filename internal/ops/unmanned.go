@@ -24,7 +24,7 @@ type UnmannedTask struct {
 // UnmannedTasks reads what UnmannedDetector needs.
 type UnmannedTasks interface {
 	// UnmannedTasks returns the open tasks that nobody can act on, on a civil day: no enabled account holds the post,
-	// the named holder has no post or a disabled account, or all holders are recused.
+	// the named holder has left it or is disabled, or all holders are recused.
 	UnmannedTasks(ctx context.Context, day string) ([]UnmannedTask, error)
 }
 
@@ -103,7 +103,7 @@ func vacant(cause string, tasks []UnmannedTask) Finding {
 	case first.Holder.User != "" && first.Holder.Role == procedure.Service:
 		who, why = first.Holder.Title(), "已停用或者没有答复的权限"
 	case first.Holder.User != "":
-		who, why = first.Holder.Title(), "已没有岗位"
+		who, why = first.Holder.Title(), "已不在原岗位"
 	case len(units) > 1:
 		paths := sorted(units)
 		names := make([]string, len(paths))

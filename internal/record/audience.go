@@ -16,10 +16,12 @@ type Audience struct {
 // MayInclude reports whether a scope may see one of the cases. A nil audience includes all scopes.
 func (a *Audience) MayInclude(s Scope) bool {
 	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
-		named := func(user string) bool { return user != "" && a.Holders[procedure.Holder{User: user}] }
-		return g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return a.Paths[path] }) || slices.ContainsFunc(g.Users, named) ||
+		return g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return a.Paths[path] }) ||
 			slices.ContainsFunc(g.Holders, func(h procedure.Holder) bool {
-				return named(h.User) || a.Holders[procedure.Holder{Unit: h.Unit, Role: h.Role}]
+				if h.User != "" {
+					return a.Holders[procedure.Holder{User: h.User}]
+				}
+				return a.Holders[procedure.Holder{Unit: h.Unit, Role: h.Role}]
 			})
 	})
 }

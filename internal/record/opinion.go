@@ -40,5 +40,16 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 // OpinionDraftID returns the id of a user's draft for a task or a case.
 func OpinionDraftID(user, about string) string {
 	sum := sha256.Sum256([]byte(user + "\x00" + about))
-	return "opinion-" + hex.EncodeToString(sum[:12])
+	return opinionDraftPrefix + hex.EncodeToString(sum[:12])
+}
+
+const opinionDraftPrefix = "opinion-"
+
+// AnsweredTask returns the task of a draft that OpinionDraft made. It is empty for an action on the case; ok is false for a filing.
+func (d Draft) AnsweredTask() (task string, ok bool) {
+	var about struct{ Task string }
+	if !strings.HasPrefix(d.ID, opinionDraftPrefix) || json.Unmarshal(d.Form, &about) != nil {
+		return "", false
+	}
+	return about.Task, true
 }

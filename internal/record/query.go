@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"time"
 
 	"gongzhi/procedure"
@@ -18,12 +19,26 @@ type Scope []Grant
 // Grant is the visibility that one user's posts give: the reader's own, or a delegator's (委托授权), limited to
 // the delegated procedures.
 type Grant struct {
-	Kinds      []procedure.Kind   // cases of these procedures only; empty: of all
-	Everything bool               // every case
-	Paths      []string           // unit path prefixes whose cases are visible
-	Holders    []procedure.Holder // tasks of these holders, and the cases they belong to, are visible
-	Users      []string           // the person, or those represented
-	DeputyIn   []string           // of a delegation: the deputy's own communities; cases that are kept from them are left out
+	Kinds      []procedure.Kind // cases of these procedures only; empty: of all
+	Everything bool             // every case
+	Paths      []string         // unit path prefixes whose cases are visible
+	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that post: it has what was
+	// given to him by name there. With a User alone it has what was given to him in any post, as a service account does.
+	Holders  []procedure.Holder
+	Users    []string    // whose answers and filings are listed as the reader's own; that shows no case
+	KeptFrom []Exclusion // these cases are left out
+}
+
+// SameLimits reports whether two grants leave out the same cases.
+func (g Grant) SameLimits(o Grant) bool {
+	return slices.Equal(g.Kinds, o.Kinds) && slices.Equal(g.KeptFrom, o.KeptFrom)
+}
+
+// Exclusion covers the complaints about a community: see procedure.Filing.KeptFrom.
+type Exclusion struct {
+	Unit           string
+	FiledBefore    time.Time // when the reader left the community; zero: he is still there
+	UnlessAssigned bool      // it ends when the case is assigned to the community
 }
 
 // CaseFilter selects cases. Zero values do not filter.

@@ -1,7 +1,6 @@
 package record
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -23,7 +22,7 @@ func TreeOf(units []Unit) Tree {
 // Successors returns the codes with that of its successor in the place of each merged unit, each once.
 func (t Tree) Successors(codes []string) (present []string) {
 	for _, code := range codes {
-		if code = cmp.Or(t[code].MergedInto, code); !slices.Contains(present, code) {
+		if code = t.Successor(code); !slices.Contains(present, code) {
 			present = append(present, code)
 		}
 	}

@@ -47,7 +47,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	if err != nil {
 		return w, err
 	}
-	court := record.Grant{Users: []string{u.ID}}
+	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also what he has from posts that have ended
 	for _, p := range u.Posts {
 		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
 		if guarded {
@@ -69,7 +69,8 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 		page, err := s.Reader.Tasks(ctx, record.Scope{court}, f)
 		for _, t := range page.Items {
 			if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
-				w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != ""})
+				w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
+					Unit: record.Tree(units).Successor(t.Holder.Unit)})
 			}
 		}
 		if f.After = page.Next; f.After == "" {
@@ -111,7 +112,7 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	}
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
-	call, target := rest.CallOf(ctx), procedure.Holder{Unit: seats[0].Unit, UnitName: seats[0].UnitName, User: to.ID, UserName: to.TitleInUnit()}
+	call := rest.CallOf(ctx)
 	if err := s.tellSuccessor(ctx, w.Tasks, to.ID); err != nil {
 		return nil, err
 	}
@@ -119,6 +120,12 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 		if !t.Named {
 			continue
 		}
+		seat, acts := chooseSeat(seats, t.Unit)
+		if !acts {
+			w.Tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
+			continue
+		}
+		target := procedure.Holder{Unit: seat.Unit, UnitName: seat.UnitName, User: to.ID, UserName: to.TitleInUnit()}
 		if err := s.Cases.FitSuccessor(ctx, t, target); rest.Refusal(err) != "" {
 			w.Tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
 			continue
@@ -143,6 +150,16 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	}
 	return rest.Answer(w), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: in.ID,
 		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
+}
+
+// chooseSeat returns the post in which a successor gets a task by name: one in the task's unit if he has any, and none that only reads.
+func chooseSeat(seats []record.Post, unit string) (seat record.Post, found bool) {
+	for _, p := range seats {
+		if !p.Role.ReadOnly() && (!found || p.Unit == unit) {
+			seat, found = p, true
+		}
+	}
+	return seat, found
 }
 
 // tellSuccessor announces the tasks that have come with the posts. No event does: they stay with their post.

@@ -2,6 +2,7 @@ package admin_test
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -65,7 +66,8 @@ func TestHandover(t *testing.T) {
 	require.Len(t, done.Tasks, 3, "not the one in another district")
 	require.Equal(t, told+1, w.Rows("outbox"), "the successor is told of the task that comes with the post")
 	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
-	require.Len(t, w.Sent, 2)
+	require.Equal(t, procedure.ActReseat, w.Sent[len(w.Sent)-1].Action, "a task that stays with him is unmanned")
+	require.Len(t, slices.DeleteFunc(w.Sent, func(c record.Command) bool { return c.Action == procedure.ActReseat }), 2)
 	require.Equal(t, []string{"admin", "director", "witness"}, []string{w.Sent[1].Actor.User, w.Sent[1].Leaver, w.Sent[1].Target.User})
 	for login, want := range map[string][]procedure.Role{"director": {procedure.Auditor}, "witness": {procedure.Witness, procedure.CommunityDirector}} {
 		posts, err := w.PostsOf(t.Context(), login, "2026-09-21")

@@ -34,8 +34,8 @@ type downloadInput struct {
 	Inline bool `query:"inline" doc:"a PDF is shown in the browser; any other file is downloaded all the same"`
 }
 
-// readableFile returns an attachment to its uploader and to readers of its case. A ballot's attachment goes only to those
-// who may see the case's ballots.
+// readableFile returns an attachment to those who may read it in its case, whoever has uploaded it. Until it is in a case it goes to
+// its uploader while he works in the unit, and to the signer of its preparation.
 func (s *Service) readableFile(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, id)
@@ -45,17 +45,18 @@ func (s *Service) readableFile(ctx context.Context, id string) (record.Attachmen
 	if err != nil {
 		return a, err
 	}
-	if who := access.From(ctx); a.By != who.User.ID {
-		if a.Case == "" {
-			if handed, err := s.Cases.HandedFile(ctx, a.ID); !handed {
-				return a, cmp.Or[error](err, missing)
-			}
-		} else if err := s.Cases.SeesFile(ctx, a); err != nil {
-			if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
-				return a, missing
-			}
-			return a, err
+	if a.Case != "" {
+		err := s.Cases.SeesFile(ctx, a)
+		if procedure.AsError(err) != nil {
+			return a, missing
 		}
+		return a, err
+	}
+	if who := access.From(ctx); a.By == who.User.ID && who.Tenure().WorksIn(a.Unit) {
+		return a, nil
+	}
+	if handed, err := s.Cases.HandedFile(ctx, a.ID); !handed {
+		return a, cmp.Or[error](err, missing)
 	}
 	return a, nil
 }

@@ -74,6 +74,7 @@ type Reader interface {
 	List(ctx context.Context, district, version string) (record.ListVersion, error)
 	// Lists returns the versions without their items, newest first; the empty district means all.
 	Lists(ctx context.Context, district string) ([]record.ListVersion, error)
+	MayReadNotice(ctx context.Context, scope record.Scope, id, today string) (bool, error)
 	Notice(ctx context.Context, id string) (record.Notice, error)
 	Notices(ctx context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error)
 	Standings(ctx context.Context, scope record.Scope, kind procedure.Kind) ([]record.Standing, error)

@@ -16,12 +16,35 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 	if err != nil {
 		return nil, err
 	}
-	views, err := s.draftViews(ctx, drafts)
+	var readable []record.Draft
+	for _, d := range drafts {
+		may, err := s.Cases.MayReadDraft(ctx, d)
+		if err != nil {
+			return nil, err
+		}
+		if may {
+			readable = append(readable, d)
+		}
+	}
+	views, err := s.draftViews(ctx, readable)
 	return rest.Answer(views), err
 }
 
+// readableDraft returns a draft of the session's user, unless he has left the post in which he wrote it.
+func (s *Service) readableDraft(ctx context.Context, id string) (record.Draft, error) {
+	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, id)
+	if err != nil {
+		return d, err
+	}
+	may, err := s.Cases.MayReadDraft(ctx, d)
+	if err == nil && !may {
+		err = procedure.Errorf(procedure.NotFound, "draft.not_found", "这份草稿是您在原来的岗位上写的，离开岗位以后不能再打开。")
+	}
+	return d, err
+}
+
 func (s *Service) getDraft(ctx context.Context, in *rest.IDPath) (*rest.Reply[DraftView], error) {
-	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, in.ID)
+	d, err := s.readableDraft(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -61,9 +84,11 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 
 func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*rest.Reply[DraftView], error) {
 	who := access.From(ctx)
-	if _, ok := s.Cases.Procedure(in.Body.Kind); !ok {
+	p, ok := s.Cases.Procedure(in.Body.Kind)
+	if !ok {
 		return nil, cases.ErrNoProcedure
 	}
+	who = who.Prefer(func(post record.Post) bool { return p.Starts(post.Role) || post.Role == procedure.Assistant })
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err
 	}
@@ -78,7 +103,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 }
 
 func (s *Service) saveDraft(ctx context.Context, in *draftSaveInput) (*rest.Reply[DraftView], error) {
-	d, err := s.Reader.Draft(ctx, access.From(ctx).User.ID, in.ID)
+	d, err := s.readableDraft(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -3,17 +3,19 @@ package caseapi
 import (
 	"context"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/document"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
-// listNotices lists the published notices. A notice is public, so every official may read every one, even without
-// access to its case.
+// listNotices lists the notices that are public, and those of the cases that the session sees.
 func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Reply[record.Page[cases.NoticeView]], error) {
 	page, err := s.Reader.Notices(ctx, record.NoticeFilter{
 		Kind: in.Kind, District: in.District, Text: in.Text, Open: in.Open, Today: s.Clock.Today(), After: in.After, Limit: in.Limit,
+		Scope: access.From(ctx).Scope,
 	})
 	if err != nil {
 		return nil, err
@@ -26,6 +28,13 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	n, err := s.Reader.Notice(ctx, in.ID)
 	if err != nil {
 		return nil, err
+	}
+	readable, err := s.Reader.MayReadNotice(ctx, access.From(ctx).Scope, in.ID, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	if !readable {
+		return nil, procedure.Errorf(procedure.NotFound, "notice.not_found", "这份公示已经结束，只有能看这件办件的人可以再看。")
 	}
 	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
 		return nil, err

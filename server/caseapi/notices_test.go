@@ -14,7 +14,7 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestNotices: everybody may read every notice; only its case is closed to those who do not see it.
+// TestNotices: everybody may read the notices of lists and built-in procedures; only its case is closed to those who do not see it.
 func TestNotices(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

@@ -129,7 +129,7 @@ func PackWith(figures map[string]int64) string {
 }
 
 func draft(id, user string) record.Draft {
-	return record.Draft{ID: id, User: user, Kind: "admission", Form: []byte(`{}`)}
+	return record.Draft{ID: id, User: user, Unit: Actor(user).Unit, Kind: "admission", Form: []byte(`{}`)}
 }
 
 // Attachment returns a sample attachment uploaded by a user.

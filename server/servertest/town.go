@@ -106,6 +106,9 @@ func (w *World) Delegates(d record.Delegation) {
 // Uploaded stores an attachment, and links it to its case if it names one.
 func (w *World) Uploaded(a record.Attachment) {
 	w.T.Helper()
+	if i := slices.IndexFunc(people, func(p person) bool { return p.login == a.By }); i >= 0 && a.Unit == "" {
+		a.Unit = people[i].unit
+	}
 	require.NoError(w.T, w.SaveAttachment(w.T.Context(), a))
 	if a.Case != "" {
 		w.Exec("UPDATE attachments SET case_number = ? WHERE id = ?", a.Case, a.ID)

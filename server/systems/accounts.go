@@ -44,11 +44,26 @@ func (s *Service) inOffice(ctx context.Context, login string, a record.ServiceAc
 	return !person.User.Disabled && slices.ContainsFunc(person.Posts, near), err
 }
 
+// stillResponsible reports whether the responsible person holds the post for which he was chosen: one in the account's unit, or else
+// those that he had when an administrator last saved the account.
+func (s *Service) stillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
+	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
+		return false, err
+	}
+	person, err := s.Access.Account(ctx, a.Responsible)
+	if err != nil {
+		return false, err
+	}
+	tenure, err := s.Access.TenureOf(ctx, person)
+	left := func(p record.Post) bool { return !tenure.WorksIn(p.Unit) }
+	return tenure.WorksIn(a.Unit) || !slices.ContainsFunc(tenure.LostSince(a.Granted.At), left), err
+}
+
 // rights returns what the session may do with an account, and whether it sees it.
 func (s *Service) rights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
 	who := access.From(ctx)
 	if who.User.ID == a.Responsible {
-		if may.Issue, err = s.inOffice(ctx, a.Responsible, a); err != nil {
+		if may.Issue, err = s.stillResponsible(ctx, a); err != nil {
 			return may, false, err
 		}
 	}

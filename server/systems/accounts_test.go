@@ -2,6 +2,7 @@ package systems_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -149,14 +150,29 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 func TestWhatIsKeptFromTheResponsiblePersonIsKeptFromTheAccount(t *testing.T) {
 	t.Parallel()
 	w := withHotline(t, "")
-	keptFrom := func() (units []string) {
+	keptFrom := func() []record.Exclusion {
 		who, err := w.App.Access.ServicePrincipal(t.Context(), "hotline")
 		require.NoError(t, err)
-		return who.Scope[0].DeputyIn
+		return who.Scope[0].KeptFrom
 	}
 	require.Empty(t, keptFrom())
 	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "responsible", "director"))
 	require.Len(t, keptFrom(), 1)
+}
+
+func TestWhoHasLeftTheUnitIssuesNoToken(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		account, movesTo string
+		issues           bool
+	}{{"XW-TJ", "XW-CZ", false}, {"XW-TJ", "XW-TJ", true}, {"XW-SG", "XW-CZ", false}, {"XW-SG", "XW-TJ", true}} {
+		w := servertest.New(t, servertest.WithSystems(""))
+		succeeds(w.As("admin"), post, "/service-accounts", settings("code", "hotline", "unit", c.account))
+		w.Leaves("clerk")
+		w.AlsoHolds("clerk", c.movesTo, "department.head")
+		require.Equal(t, c.issues, w.As("clerk").Do(post, hotline+"/tokens", `{}`).Code < 300, c)
+		require.Equal(t, !c.issues, strings.Contains(incidents(w), "已离任"), c)
+	}
 }
 
 func TestRequestsAreLimited(t *testing.T) {

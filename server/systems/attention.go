@@ -41,8 +41,8 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	tokens, err1 := s.Store.ServiceTokens(ctx, a.Code)
 	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
 	troubles, err3 := s.Store.PushTroubles(ctx)
-	serves, err4 := s.inOffice(ctx, a.Responsible, a)
-	own := record.Scope{{Users: []string{a.User()}}}
+	serves, err4 := s.stillResponsible(ctx, a)
+	own := record.Scope{{Holders: []procedure.Holder{{User: a.User()}}}}
 	tasks, err5 := s.Store.Counts(ctx, own, s.Clock.Today())
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return v, nil, err

@@ -61,7 +61,7 @@ func (s *Service) enters(ctx context.Context) ([]string, error) {
 	var g record.Grant
 	for _, post := range access.From(ctx).Usable() {
 		if slices.Contains(keepTerms.Roles, post.Role) {
-			g = access.Widen(g, post, "", "", units)
+			g = access.Widen(g, post, units)
 		}
 	}
 	return g.Paths, err

@@ -1,0 +1,133 @@
+package access
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file turns posts into a scope. Posts with the same limits share one grant, so the size of a scope is linear in the posts.
+
+// scopeBuilder holds what the scopes of one principal are built from.
+type scopeBuilder struct {
+	units  record.Tree
+	merged map[string][]string // the units that were merged into each
+	today  string
+}
+
+func (dir *Directory) newScopeBuilder(units record.Tree) scopeBuilder {
+	b := scopeBuilder{units: units, merged: map[string][]string{}, today: dir.Clock.Today()}
+	for code, u := range units {
+		if u.MergedInto != "" {
+			b.merged[u.MergedInto] = append(b.merged[u.MergedInto], code)
+		}
+	}
+	return b
+}
+
+// withMerged returns a unit and those that were merged into it.
+func (b scopeBuilder) withMerged(unit string) []string {
+	return append([]string{unit}, slices.Sorted(slices.Values(b.merged[unit]))...)
+}
+
+// namedHolders returns a person in each of some posts, as tasks, copies and filings name him.
+func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedure.Holder {
+	var holders []procedure.Holder
+	for _, post := range posts {
+		for _, unit := range b.withMerged(post.Unit) {
+			holders = append(holders, procedure.Holder{Unit: unit, Role: post.Role, User: user})
+		}
+	}
+	return holders
+}
+
+// exclusions are the complaints that are kept from a person: those about a community in which he works, or has worked since they
+// were filed. A change of post or a merge lifts none.
+type exclusions struct {
+	communities []string // in which he works today
+	// One list for each kind of post: outside communities, in one of several communities, in the only one.
+	outside, amongSeveral, inOnly []record.Exclusion
+}
+
+// findExclusions takes all posts that a person has ever held.
+func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
+	var x exclusions
+	left := map[string]time.Time{}
+	for _, post := range posts {
+		unit := b.units.Successor(post.Unit)
+		switch {
+		case b.units[unit].Level != procedure.Community || post.From > b.today:
+		case !post.Ended(b.today):
+			x.communities = append(x.communities, unit)
+		case post.HeldUntil().After(left[unit]):
+			left[unit] = post.HeldUntil()
+		}
+	}
+	x.communities = slices.Compact(slices.Sorted(slices.Values(x.communities)))
+	for _, community := range x.communities {
+		delete(left, community)
+		for _, unit := range b.withMerged(community) {
+			x.outside = append(x.outside, record.Exclusion{Unit: unit})
+			x.amongSeveral = append(x.amongSeveral, record.Exclusion{Unit: unit, UnlessAssigned: true})
+		}
+	}
+	for _, community := range slices.Sorted(maps.Keys(left)) {
+		for _, unit := range b.withMerged(community) {
+			x.inOnly = append(x.inOnly, record.Exclusion{Unit: unit, FiledBefore: left[community]})
+		}
+	}
+	x.outside = append(x.outside, x.inOnly...)
+	x.amongSeveral = append(x.amongSeveral, x.inOnly...)
+	return x
+}
+
+// exclusionsOf returns what is kept from one post. A community sees a complaint about itself once it is assigned to it.
+func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
+	switch {
+	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):
+		return x.outside
+	case len(x.communities) == 1: // it sees only what is assigned to it anyway
+		return x.inOnly
+	}
+	return x.amongSeveral
+}
+
+// addGrants adds grants to a scope, each to the one with the same limits if there is one.
+func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
+	for _, g := range grants {
+		i := slices.IndexFunc(s, g.SameLimits)
+		if i < 0 {
+			i = len(s)
+			s = append(s, record.Grant{Kinds: g.Kinds, KeptFrom: g.KeptFrom})
+		}
+		s[i].Holders = append(s[i].Holders, g.Holders...)
+		s[i].Users = append(s[i].Users, g.Users...)
+		for _, path := range g.Paths {
+			if !slices.Contains(s[i].Paths, path) {
+				s[i].Paths = append(s[i].Paths, path)
+			}
+		}
+	}
+	return s
+}
+
+// Widen returns g extended by what a post may read: its tasks and the cases of its subtree.
+func Widen(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
+	g.Holders = append(g.Holders, holder(post))
+	if post.Role.ByNameOnly() {
+		return g
+	}
+	code := post.Unit
+	if slices.Contains(DistrictRoles, post.Role) {
+		if d := DistrictOf(post.Unit, units); d != "" {
+			code = d
+		}
+	}
+	if u, ok := units[code]; ok && u.Path != "" && !slices.Contains(g.Paths, u.Path) {
+		g.Paths = append(g.Paths, u.Path)
+	}
+	return g
+}

@@ -1,0 +1,143 @@
+package access
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// A right lasts as long as the post through which it came. That includes what a person has by name: a task, a copy, the case that he
+// filed. His login alone gives him nothing. A post in a merged unit continues in its successor.
+
+// Tenure is the posts that a person holds and has held.
+type Tenure struct {
+	held  []record.Post // today
+	ever  []record.Post
+	units record.Tree
+	today string
+}
+
+// TenureOf returns the tenure of an account.
+func (dir *Directory) TenureOf(ctx context.Context, a Account) (Tenure, error) {
+	units, err := dir.Units(ctx)
+	return Tenure{held: a.Posts, ever: a.User.Posts, units: units, today: dir.Clock.Today()}, err
+}
+
+// Tenure returns the tenure of the principal. A service account and a resident hold their active post only.
+func (p *Principal) Tenure() Tenure {
+	t := Tenure{held: p.Posts, ever: p.User.Posts, units: p.units, today: p.today}
+	if len(t.held) == 0 {
+		t.held = []record.Post{p.Active}
+	}
+	return t
+}
+
+// WorksIn reports whether the person holds any post in a unit.
+func (t Tenure) WorksIn(unit string) bool {
+	return t.Holds(unit, func(procedure.Role) bool { return true })
+}
+
+// Holds reports whether the person holds a post with a matching role in a unit.
+func (t Tenure) Holds(unit string, match func(procedure.Role) bool) bool {
+	return slices.ContainsFunc(t.held, func(p record.Post) bool { return servesUnit(p, unit, t.units) && match(p.Role) })
+}
+
+// LostSince returns the posts that the person has lost since a moment, and has not got again.
+func (t Tenure) LostSince(since time.Time) []record.Post {
+	var lost []record.Post
+	for _, p := range t.ever {
+		sameRole := func(r procedure.Role) bool { return r == p.Role }
+		if p.Ended(t.today) && p.HeldSince(since, t.today) && !t.Holds(p.Unit, sameRole) {
+			lost = append(lost, p)
+		}
+	}
+	return lost
+}
+
+// Unchanged reports whether the person works in a unit, and has lost no post there since a moment.
+func (t Tenure) Unchanged(unit string, since time.Time) bool {
+	inUnit := func(p record.Post) bool { return servesUnit(p, unit, t.units) }
+	return t.WorksIn(unit) && !slices.ContainsFunc(t.LostSince(since), inUnit)
+}
+
+// servesUnit reports whether a post is in a unit, or in the one into which that was merged.
+func servesUnit(post record.Post, unit string, units record.Tree) bool {
+	return post.Unit == unit || post.Unit == units.Successor(unit)
+}
+
+// Confers reports whether a post gives the rights of a holder. If the holder names a person, the caller must compare that too. A person
+// who was named without a role acts in any of his posts in the unit, except one that only reads.
+func Confers(post record.Post, h procedure.Holder, units record.Tree) bool {
+	fits := post.Role == h.Role || h.User != "" && h.Role == "" && !post.Role.ReadOnly()
+	return fits && servesUnit(post, h.Unit, units)
+}
+
+// ActorFor returns the actor (post and delegator) as which the principal may act for a holder. Own posts take precedence over
+// delegations, and the active post over the others.
+func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
+	if p.Service != nil {
+		if h.User != p.User.ID { // it does not act for another system of its unit
+			return procedure.Actor{}, false
+		}
+		return p.Actor(), true
+	}
+	for post := range p.postsFor(h) {
+		if p.actsFor(h, p.User.ID, post) {
+			post.Unit = h.Unit // the case knows a merged unit by its own code
+			return p.actorIn(post), true
+		}
+	}
+	for _, r := range p.Represents {
+		for _, post := range r.Posts {
+			if r.covers(kind) && p.actsFor(h, r.From, post) {
+				post.Unit = h.Unit
+				return p.as(r, post), true
+			}
+		}
+	}
+	return procedure.Actor{}, false
+}
+
+// ReaderFor is ActorFor for the recipient of a copy, who may be named in a post that only reads.
+func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
+	roles := []procedure.Role{h.Role}
+	if h.User != "" && h.Role == "" {
+		roles = append(roles, procedure.UnitReader, procedure.DistrictReader)
+	}
+	for _, h.Role = range roles {
+		if a, ok := p.ActorFor(h, kind); ok {
+			return a, true
+		}
+	}
+	return procedure.Actor{}, false
+}
+
+// actsFor reports whether a user's post lets him act for a holder. A buyer may do itself what it has entrusted to an agent.
+func (p *Principal) actsFor(h procedure.Holder, user string, post record.Post) bool {
+	if h.User != "" && h.Role == procedure.PurchaseAgent && post.Role == procedure.StreetOffice {
+		return servesUnit(post, h.Unit, p.units)
+	}
+	return (h.User == "" || h.User == user) && Confers(post, h, p.units)
+}
+
+// postsFor yields the usable posts, the active one first. For a holder that names the person it also yields his other posts, which
+// need not see the case by themselves.
+func (p *Principal) postsFor(h procedure.Holder) iter.Seq[record.Post] {
+	return func(yield func(record.Post) bool) {
+		if !yield(p.Active) {
+			return
+		}
+		for _, a := range p.usable {
+			if !yield(a.post) {
+				return
+			}
+		}
+		if h.User == p.User.ID {
+			slices.Values(p.Posts)(yield)
+		}
+	}
+}

@@ -1,0 +1,23 @@
+package cases
+
+import "gongzhi/procedure"
+
+// A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is interested in it.
+
+// hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
+func (m Loaded) hidesSupplier(e procedure.Event) bool {
+	return openedBySupplier(e) && !m.who.Has(examiners...) && !m.who.Tenure().WorksIn(m.Case.Unit)
+}
+
+func openedBySupplier(e procedure.Event) bool {
+	return e.Type == procedure.ChildOpened && e.Actor.Role == procedure.Supplier
+}
+
+// eventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could confirm a guess of them.
+func eventWithoutSupplier(e procedure.Event) procedure.Event {
+	e.Hash, e.Prev = "", ""
+	if openedBySupplier(e) {
+		e.Actor = procedure.Actor{User: "@supplier", Name: procedure.Supplier.Title(), Unit: e.Actor.Unit, Role: procedure.Supplier}
+	}
+	return e
+}

@@ -1,0 +1,97 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file applies the rule that a right ends with its post (access.Tenure), and that an exclusion does not. A workflow knows no posts and
+// compares logins, so the server makes these checks.
+
+// holderActions are the actions on a task that belong to its holder.
+var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, procedure.ActTransfer, procedure.ActDelegate,
+	procedure.ActAddBefore, procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActRead}
+
+// requirePost refuses a command whose actor no longer holds the post of the filer or of the task's holder.
+func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
+	if c.Action == procedure.ActWithdraw {
+		if _, filer := m.initiator(); !filer {
+			return procedure.NotInitiator(m.Case.UnitName)
+		}
+		return nil
+	}
+	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
+	if i < 0 || !slices.Contains(holderActions, c.Action) || c.Actor.Role == procedure.Resident {
+		return nil
+	}
+	t := m.Tasks[i]
+	if m.mine(t) || c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator {
+		return nil
+	}
+	if c.Action == procedure.ActRead && t.Owner != nil {
+		if _, lent := m.who.ActorFor(*t.Owner, m.Case.Kind); lent {
+			return nil
+		}
+	}
+	no := procedure.NotHolder(t.Holder)
+	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，不能再办理这件待办。请系统管理员交接，或者请运行监控改派。"
+	return no
+}
+
+// requireHolder returns why the session may not work on a task, or nil.
+func (m Loaded) requireHolder(t record.Task) *procedure.Error {
+	by := m.as(t)
+	if no := m.withSnapshot().snapshot.Holds(t.ID, by); no != nil {
+		return no
+	}
+	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
+}
+
+// withFormerStaff adds, for each party that is known by its unit, the accounts of those whom it has covered since the case was filed.
+// They stay parties when they leave the unit, or when it is merged.
+func (s *Service) withFormerStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
+	all := slices.Clone(parties)
+	staff := map[string][]record.User{}
+	for _, party := range parties {
+		if party.User != "" {
+			continue
+		}
+		if _, read := staff[party.Unit]; !read {
+			users, err := s.Reader.StaffSinceFiling(ctx, number, party.Unit, s.Clock.Today())
+			if err != nil {
+				return nil, err
+			}
+			staff[party.Unit] = users
+		}
+		for _, u := range staff[party.Unit] {
+			if party.Name == "" || identity.SameName(party.Name, u.Name) {
+				all = append(all, procedure.Party{Kind: party.Kind, User: u.ID, Why: party.Why})
+			}
+		}
+	}
+	return all, nil
+}
+
+// MayReadDraft reports whether the session may still read a draft of its own. After a change of post in the draft's unit, that takes
+// a post that could send it.
+func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error) {
+	tenure := access.From(ctx).Tenure()
+	if tenure.Unchanged(d.Unit, d.Saved) {
+		return true, nil
+	}
+	task, answer := d.AnsweredTask()
+	if !answer {
+		p, _ := s.Procedure(d.Kind)
+		return tenure.Holds(d.Unit, func(r procedure.Role) bool { return p.Starts(r) || r == procedure.Assistant }), nil
+	}
+	m, t, err := s.loadTask(ctx, task)
+	if procedure.AsError(err) != nil {
+		return false, nil
+	}
+	return err == nil && m.mine(t), err
+}

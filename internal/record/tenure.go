@@ -1,0 +1,26 @@
+package record
+
+import (
+	"cmp"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Successor returns the code of the unit into which a unit was merged, or its own.
+func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
+
+// Ended reports whether the post's last day is before a civil day.
+func (p Post) Ended(today string) bool { return p.To != "" && p.To < today }
+
+// HeldUntil returns the moment by which the holder of an ended post had certainly left it. A dismissal takes effect at once by making
+// the day before the last one, so he may have worked on the day after To.
+func (p Post) HeldUntil() time.Time {
+	last, _ := calendar.ParseDate(p.To) // the store has checked it
+	return last.AddDays(2).Start()
+}
+
+// HeldSince reports whether the post was held at some time between a moment and today.
+func (p Post) HeldSince(since time.Time, today string) bool {
+	return p.From <= today && (!p.Ended(today) || since.Before(p.HeldUntil()))
+}

@@ -1,0 +1,51 @@
+package store
+
+import (
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
+// to nobody.
+func keptFrom(unit string) string { return "kept_from:" + unit }
+
+// assignedToKept holds if the community of the row «kept», or its successor, has held the case.
+const assignedToKept = `EXISTS (SELECT 1 FROM units AS about
+	JOIN units AS successor ON successor.code = coalesce(nullif(about.merged_into, ''), about.code)
+	JOIN case_areas AS assigned ON assigned.path = successor.path
+	WHERE about.code = substr(kept.role, length('kept_from:') + 1) AND assigned.case_number = kept.case_number)`
+
+// notKept is the condition that no exclusion covers the case whose number is in a column.
+func notKept(exclusions []record.Exclusion, column string) condition {
+	var terms []record.Exclusion // without units
+	var roles [][]string
+	for _, x := range exclusions {
+		role := keptFrom(x.Unit)
+		x.Unit = ""
+		i := slices.Index(terms, x)
+		if i < 0 {
+			i = len(terms)
+			terms, roles = append(terms, x), append(roles, nil)
+		}
+		roles[i] = append(roles[i], role)
+	}
+	list := make([]condition, len(terms))
+	for i, x := range terms {
+		list[i] = where("kept.role IN ?", roles[i])
+		if x.UnlessAssigned {
+			list[i] = list[i].and(where("NOT " + assignedToKept))
+		}
+		if !x.FiledBefore.IsZero() {
+			list[i] = list[i].and(filedBefore(x.FiledBefore))
+		}
+	}
+	c := where("NOT EXISTS (SELECT 1 FROM " + holdersTable + " AS kept WHERE kept.case_number = " + column + " AND kept.unit = ''").and(either(list))
+	return condition{c.sql + ")", c.args}
+}
+
+func filedBefore(moment time.Time) condition {
+	return where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
+}

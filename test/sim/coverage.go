@@ -16,6 +16,7 @@ const (
 	refusedUnitChange   = "unit/refused"
 	customPostHeld      = "post/custom"
 	secondPostHeld      = "post/second"
+	postChanged         = "post/changed"
 	leaderWrites        = "post/read-only"
 	filingSigned        = "preparation/filing"
 	answerSigned        = "preparation/answer"
@@ -23,7 +24,7 @@ const (
 	urgedMany           = "urge/many"
 )
 
-var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, leaderWrites, filingSigned,
+var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged, leaderWrites, filingSigned,
 	answerSigned, preparationReturned, urgedMany, aloneOfficers, aloneCount, aloneResult, aloneSupplier}
 
 // What is counted of purchases beside their stages and answers.

@@ -32,6 +32,7 @@ type District struct {
 	merged    []record.Unit // in the order of the merges; they have left the lists above
 	// Those who only prepare or read are not among the Actors, so that no task or second post comes to them.
 	assistants, leaders []*Actor
+	formerHolders       []formerHolder
 }
 
 // Actor is a person in one post, with a session of its own.

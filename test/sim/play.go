@@ -69,6 +69,8 @@ func (w *World) step(open []*Case) {
 	switch {
 	case w.Upset(2):
 		w.changeStaff(Pick(w, open))
+	case w.Upset(2):
+		Pick(w, open).changePost()
 	case w.Upset(3):
 		Pick(w, open).changeUnit()
 	case w.Upset(2):

@@ -137,7 +137,7 @@ type DoorInput struct {
 // AsideInput is a paper ballot that does not count, with the reason.
 type AsideInput struct {
 	Voter  string `json:"voter" minLength:"1" maxLength:"20"`
-	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"200" doc:"the witness reads it"`
+	Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"the witness reads it"`
 }
 
 type asideInput struct {
@@ -190,7 +190,7 @@ type reminderInput struct {
 
 // ResumeInput is the reason for resuming a vote despite a gap in its ledger.
 type ResumeInput struct {
-	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"500" doc:"everybody reads it on the public page"`
+	Reason string `json:"reason" minLength:"1" maxLength:"500" doc:"everybody reads it on the public page"`
 }
 
 type resumeInput struct {

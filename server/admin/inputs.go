@@ -52,7 +52,7 @@ type NewPost struct {
 	Role   procedure.Role `json:"role,omitempty" maxLength:"64" doc:"a built-in post; either this or custom"`
 	Custom string         `json:"custom,omitempty" maxLength:"64" doc:"the id of a custom post; the response is the row of its first duty"`
 	From   string         `json:"from" format:"date"`
-	To     string         `json:"to,omitempty" format:"date"`
+	To     string         `json:"to,omitempty" format:"date" forever:"9999-12-31" doc:"empty or 9999-12-31: the term has no end"`
 }
 
 // NewUnit is the body that adds a unit to the tree.

@@ -188,6 +188,9 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.Custom == "" && !slices.Contains(procedure.Duties(), in.Body.Role) {
 		return nil, rest.Invalid("post.role", "没有「%s」这种岗位。", in.Body.Role)
 	}
+	if in.Body.To == "9999-12-31" {
+		in.Body.To = ""
+	}
 	if in.Body.To != "" && in.Body.To < in.Body.From {
 		return nil, rest.Invalid("post.term", "任期的结束日期早于开始日期。")
 	}

@@ -284,7 +284,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 	}
 	switch v := tree.(type) {
 	case string:
-		if t == civilDay || tag.Get("format") == "date" {
+		if t == civilDay || tag.Get("format") == "date" && v != tag.Get("forever") { // forever names a day that means no end
 			if err := calendar.CheckTyped(v); err != nil {
 				return &strictError{"input.date_range", path, err.Error()}
 			}

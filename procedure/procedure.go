@@ -299,6 +299,8 @@ type Stage struct {
 	Excludes []PartyKind `json:"-"`
 	// Confirms names the stages whose work this one confirms. Whoever answered one of them last recuses himself.
 	Confirms []string `json:"-"`
+	// Approves: the stage approves what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
+	Approves bool `json:"-"`
 	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
 	OptionalDuring string `json:"-"`
 	// NoReminders: the due day only says until when the holder may act. It brings no reminder and no card.
@@ -309,6 +311,8 @@ type Stage struct {
 	System string `json:"system,omitempty"`
 	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
 	Screens bool `json:"-"`
+	// Advises: the Party secretary records his organisation's advice on a matter that residents decide.
+	Advises bool `json:"-"`
 }
 
 // MayBeOptional reports whether the stage is optional, always or during a wait.

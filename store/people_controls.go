@@ -48,7 +48,7 @@ func (r controlRow) control() (record.Control, error) {
 
 type controlMarkRow struct {
 	CaseNumber, Step, Control string
-	Shared                    bool
+	Shared                    bool // earlier releases also marked accounts without a common controller
 }
 
 func (controlMarkRow) TableName() string { return "control_marks" }
@@ -124,13 +124,19 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 func readControls(tx *gorm.DB, which condition) (controls []record.Control, err error) {
 	err = db.Each(tx, func(rows *sql.Rows) error {
 		var r controlRow
-		if err := rows.Scan(&r.ID, &r.UserID, &r.ByUser, &r.Kind, &r.At, &r.Claimed, &r.Cleared, &r.Verifier, &r.Anchor, &r.Name, &r.ByName, &r.VerifierName); err != nil {
+		var withAccount bool
+		err := rows.Scan(&r.ID, &r.UserID, &r.ByUser, &r.Kind, &r.At, &r.Claimed, &r.Cleared, &r.Verifier, &r.Anchor, &r.Name, &r.ByName,
+			&r.VerifierName, &withAccount)
+		if err != nil {
 			return err
 		}
 		c, err := r.control()
+		// A staff table brings new accounts together with their workplace accounts.
+		c.Initial = c.Kind == record.ControlCreated || c.Kind == record.ControlWorkplace && withAccount
 		controls = append(controls, c)
 		return err
-	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, '')
+	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
+		EXISTS (SELECT 1 FROM account_controls AS made WHERE made.user_id = c.user_id AND made.kind = 'created' AND made.at = c.at)
 		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
 		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+which.sql+` ORDER BY at, c.id`, which.args)
 	if err != nil {
@@ -199,7 +205,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
 	rows := make([]controlMarkRow, len(marks))
 	for i, m := range marks {
-		rows[i] = controlMarkRow{number, m.Step, m.Control.ID, m.Shared}
+		rows[i] = controlMarkRow{number, m.Step, m.Control.ID, true}
 	}
 	if err := db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows).Error; err != nil {
 		return fmt.Errorf("mark the case: %w", err)
@@ -210,7 +216,7 @@ func (s *Store) MarkControls(ctx context.Context, number string, marks []record.
 // ControlMarks returns the marks of a case, in the order of their controls.
 func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error) {
 	var rows []controlMarkRow
-	if err := r.db.Read(ctx).Where("case_number = ?", number).Order("step, shared").Find(&rows).Error; err != nil {
+	if err := r.db.Read(ctx).Where("case_number = ? AND shared", number).Order("step").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the marks of the case: %w", err)
 	}
 	if len(rows) == 0 {
@@ -222,7 +228,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	for _, c := range controls {
 		for _, row := range rows {
 			if row.Control == c.ID {
-				marks = append(marks, record.ControlMark{Step: row.Step, Control: c, Shared: row.Shared})
+				marks = append(marks, record.ControlMark{Step: row.Step, Control: c})
 			}
 		}
 	}

@@ -51,7 +51,8 @@ func (dir *Directory) controllersOf(ctx context.Context, read controlReader, are
 			}
 			seen[c.ID] = true
 			chain := append(slices.Clone(through), c)
-			if _, known := found[c.By]; !known {
+			earlier, known := found[c.By]
+			if !known || c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier) { // a reset weighs more than a creation
 				found[c.By] = chain
 			}
 			if err := follow(c.By, c.At, chain); err != nil {

@@ -51,4 +51,5 @@ type Controls interface {
 	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error
 	MarkControls(ctx context.Context, number string, marks []record.ControlMark) error
 	NoteTokenUse(ctx context.Context, id, from string, at time.Time) error
+	WriteDailyAudit(ctx context.Context, d record.AuditEntry) error
 }

@@ -14,28 +14,41 @@ import (
 // CodeSamePerson is the code of the refusal of a two-person step whose accounts one person controls.
 const CodeSamePerson = "account.same_person"
 
+// Strictness says when a step is refused because one person controls both of its accounts.
+type Strictness int
+
+// The levels of strictness.
+const (
+	RefuseAlways Strictness = iota // counts, ballots, reviews
+	RefuseResets                   // joint signing, approval of a colleague's work: new accounts pass
+	RefuseNever                    // approval of an application
+)
+
 // Step is something that two people must do.
 type Step struct {
-	Title string
-	Case  string // on which recent changes to the accounts are marked; may be empty
-	Unit  string // where it happens; empty: in the session's area
-	// MarkOnly marks the case and never refuses.
-	MarkOnly bool
+	Title      string
+	Case       string // may be empty
+	Unit       string // where it happens; empty: in the session's area
+	Strictness Strictness
+}
+
+func (s Step) refuses(shared []record.Control) bool {
+	return s.Strictness == RefuseAlways || s.Strictness == RefuseResets && record.AnyReset(shared)
 }
 
 // RequireTwoPeople refuses the session's user as the second person of a step if somebody controls both his account and that of an
-// earlier act, and asks the officers to verify the accounts. Where the three officers have not been appointed nobody could, so the step
-// passes and the case is marked. It writes, and must not be called inside a transaction.
+// earlier act, and asks the officers to verify the accounts. The step passes with a mark if its strictness allows that, or if the three
+// officers have not been appointed, because then nobody could verify. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
-	marks, err := dir.checkStep(ctx, step, earlier...)
-	if err != nil || len(marks) == 0 {
+	shared, err := dir.checkStep(ctx, step, earlier...)
+	if err != nil {
 		return err
 	}
-	return dir.Controls.MarkControls(ctx, step.Case, marks)
+	return dir.markStep(ctx, step, shared)
 }
 
-// checkStep returns the refusal of a step, or else the marks for its case.
-func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.ControlMark, error) {
+// checkStep returns the refusal of a step, or else the controls through which one person could have used two of its accounts.
+func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
 	if len(earlier) == 0 {
 		return nil, nil
 	}
@@ -61,30 +74,52 @@ func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...recor
 		through, _ := second.Shared(first)
 		shared = append(shared, through...)
 	}
-	if shared = DistinctControls(shared); step.MarkOnly {
-		shared = nil
+	shared = DistinctControls(shared)
+	if len(shared) == 0 || !step.refuses(shared) {
+		return shared, nil
 	}
-	if len(shared) > 0 {
-		separated, err := dir.DutiesSeparated(ctx, area)
-		if err != nil {
-			return nil, err
-		}
-		if separated {
-			return nil, dir.refuseStep(ctx, step, area, shared)
+	separated, err := dir.DutiesSeparated(ctx, area)
+	if err != nil || !separated {
+		return shared, err
+	}
+	return nil, dir.refuseStep(ctx, step, area, shared)
+}
+
+// markStep notes in the audit log that a step passed with accounts under common control. Resets among them are also marked on its case.
+func (dir *Directory) markStep(ctx context.Context, step Step, shared []record.Control) error {
+	if len(shared) == 0 {
+		return nil
+	}
+	area, err := dir.AreaOfUnit(ctx, step.Unit)
+	if err != nil {
+		return err
+	}
+	entry := record.AuditEntry{Kind: record.AuditAccount, What: "用同一人经手的账号办理「" + step.Title + "」", Thing: step.Case, Name: step.Case, Area: area,
+		Changes: []record.AuditChange{{Name: "还没有核实本人的账号", After: DescribeControls(shared)}}}
+	if err := dir.Controls.WriteDailyAudit(ctx, entry); err != nil {
+		return err
+	}
+	var marks []record.ControlMark
+	for _, c := range shared {
+		if !c.Initial {
+			marks = append(marks, record.ControlMark{Step: step.Title, Control: c})
 		}
 	}
-	return dir.marksOf(ctx, read, step, area, append(slices.Clone(earlier), own), shared)
+	if step.Case == "" || len(marks) == 0 {
+		return nil
+	}
+	return dir.Controls.MarkControls(ctx, step.Case, marks)
 }
 
 // WithTwoPeople runs a write of which only the store knows the first person: see record.CheckSecond. The write is rolled back, the pair is
-// checked, and the write runs again, so that a first entry made at the same moment is checked too. The case is marked only if the write succeeds.
+// checked, and the write runs again, so that a first entry made at the same moment is checked too. The step is marked only if the write succeeds.
 func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
 	var checked []record.Act
-	var marks []record.ControlMark
+	var shared []record.Control
 	for {
 		err := write(record.WithChecked(ctx, checked))
-		if err == nil && len(marks) > 0 { // also if the client has gone
-			return dir.Controls.MarkControls(context.WithoutCancel(ctx), step.Case, marks)
+		if err == nil { // also if the client has gone
+			return dir.markStep(context.WithoutCancel(ctx), step, DistinctControls(shared))
 		}
 		var unchecked *record.UncheckedError
 		if !errors.As(err, &unchecked) {
@@ -94,7 +129,7 @@ func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(c
 		if err != nil {
 			return err
 		}
-		checked, marks = append(checked, unchecked.First), append(marks, more...)
+		checked, shared = append(checked, unchecked.First), append(shared, more...)
 	}
 }
 
@@ -131,27 +166,4 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
 	return cmp.Or(err, error(procedure.Errorf(procedure.Conflict, CodeSamePerson, "「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s",
 		step.Title, DescribeControls(shared), way)))
-}
-
-// marksOf returns for the step's case the recent changes to the accounts that took part, verified or not.
-func (dir *Directory) marksOf(ctx context.Context, read controlReader, step Step, area string, acts []record.Act, shared []record.Control) ([]record.ControlMark, error) {
-	if step.Case == "" {
-		return nil, nil
-	}
-	var marks []record.ControlMark
-	for _, c := range shared {
-		marks = append(marks, record.ControlMark{Step: step.Title, Control: c, Shared: true})
-	}
-	for _, act := range acts {
-		controls, err := read(ctx, act.User)
-		if err != nil {
-			return nil, err
-		}
-		for _, c := range controls {
-			if c.Recent(dir.timeOf(act)) && !Trusted(c, area) && !slices.ContainsFunc(marks, func(m record.ControlMark) bool { return m.Control.ID == c.ID }) {
-				marks = append(marks, record.ControlMark{Step: step.Title, Control: c})
-			}
-		}
-	}
-	return marks, nil
 }

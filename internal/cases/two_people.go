@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// AccountNote tells the readers of a case that an account of one of its two-person steps was recently created or reset.
+// AccountNote warns the readers of a case that one person could have used two accounts of a step, or could now.
 type AccountNote struct {
 	Text    string `json:"text"`
 	Warning bool   `json:"warning,omitempty" doc:"one person could have used both accounts, or could now"`
@@ -22,8 +22,7 @@ type pairing struct {
 	earlier []record.Act
 }
 
-// pairingOf returns whose work an answer confirms or countersigns. The applicant counts for a witness. For other stages that exclude him
-// the case is only marked: that is a rule against conflicts of interest, and would stop all work in a new district.
+// pairingOf returns whose work an answer confirms or countersigns, and how strict the step is.
 func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 	p := pairing{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || t.Owner != nil || t.Added != "" { // advice decides nothing
@@ -38,42 +37,56 @@ func (m Loaded) pairingOf(t record.Task, c procedure.Command) pairing {
 	for _, confirmed := range stage.Confirms {
 		add(m.lastAnswered(confirmed))
 	}
+	if len(p.earlier) == 0 || stage.Approves {
+		p.step.Strictness = access.RefuseResets
+	}
 	for _, o := range m.Tasks {
 		if t.Sign.Cosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
 			add(o)
 		}
 	}
 	if applicant := m.recusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
-		p.earlier, p.step.MarkOnly = []record.Act{{User: applicant.User, At: m.Case.StartedAt}}, stage.Seat.Role != procedure.Witness
+		p.earlier = []record.Act{{User: applicant.User, At: m.Case.StartedAt}}
+		p.step.Strictness = m.strictnessTowardsApplicant(t, stage)
 	}
 	return p
 }
 
-// accountNotes returns the marks of a case, one note for each change to an account, after a warning about steps still to come.
+// strictnessTowardsApplicant says how far the holder of a stage must be another person than the applicant. A witness of a vote must be in
+// full. Elsewhere recusal is a rule against conflicts of interest, and the step is only marked.
+func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
+	switch {
+	case stage.Seat.Role != procedure.Witness:
+		return access.RefuseNever
+	case t.Sign.Cosigned(), m.proc.Definition != "" && !stage.Corrects: // he signs, and enters no count
+		return access.RefuseResets
+	}
+	return access.RefuseAlways
+}
+
+// accountNotes returns the warning about ballots still to be entered, and one about steps that passed with reset accounts which nobody
+// has verified since. New accounts are noted in the audit log only.
 func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	notes, err := s.warnOfEnterers(ctx, m)
 	if err != nil {
 		return nil, err
 	}
 	marks, err := s.Access.Reader.ControlMarks(ctx, m.Case.Number)
-	for len(marks) > 0 {
-		c := marks[0].Control
-		var steps, shared []string
-		for ; len(marks) > 0 && marks[0].Control.ID == c.ID; marks = marks[1:] {
-			if steps = append(steps, marks[0].Step); marks[0].Shared {
-				shared = append(shared, marks[0].Step)
-			}
-		}
-		text := c.Sentence() + "，此后用于「" + strings.Join(slices.Compact(steps), "」「") + "」。"
-		if len(shared) > 0 {
-			text += "「" + strings.Join(shared, "」「") + "」的两个账号当时可能在同一个人手里；那时还没有分别任命系统管理、运行监控、审计，系统没有拦下。"
-		}
-		if c.VerifierName != "" {
-			text += c.VerifierName + "已核实本人。"
-		}
-		notes = append(notes, AccountNote{Text: text, Warning: len(shared) > 0})
+	if err != nil {
+		return nil, err
 	}
-	return notes, err
+	var steps, resets []string
+	for _, mark := range marks {
+		if c := mark.Control; !c.Initial && c.Cleared.IsZero() {
+			steps, resets = append(steps, mark.Step), append(resets, c.Sentence())
+		}
+	}
+	if len(steps) == 0 {
+		return notes, nil
+	}
+	slices.Sort(steps)
+	text := "办理「" + strings.Join(slices.Compact(steps), "」「") + "」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(resets), "；") + "。"
+	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
 // warnOfEnterers warns, while a vote or an election runs, that those who will enter its ballots do not count as two people yet.
@@ -123,6 +136,12 @@ func (s *Service) warnOfEnterers(ctx context.Context, m Loaded) ([]AccountNote, 
 	if err != nil || !separated {
 		return nil, err
 	}
-	return []AccountNote{{Warning: true, Text: "录入和监票须由两个人办理，这些账号还不能算作两个人：" + access.DescribeControls(access.DistinctControls(shared)) +
-		"。请在计票以前，请审计或者运行监控在「运行监控」的「核实本人」里确认。"}}, nil
+	var names []string
+	for _, c := range access.DistinctControls(shared) {
+		if !slices.Contains(names, c.Name) {
+			names = append(names, c.Name)
+		}
+	}
+	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") + "的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
+	return []AccountNote{{Text: text, Warning: true}}, nil
 }

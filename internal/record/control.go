@@ -38,6 +38,7 @@ type Control struct {
 	User, Name   string
 	By, ByName   string
 	Kind         ControlKind
+	Initial      bool // it came with the creation of the account; any other control is a reset
 	At           time.Time
 	Claimed      time.Time // when the holder next set a password; zero: not yet
 	Cleared      time.Time // from when on a second officer vouches for the account (核实本人); zero: nobody has
@@ -60,11 +61,15 @@ func (c Control) Sentence() string {
 	return c.Name + "的账号由" + c.ByName + "于 " + calendar.DateOf(c.At).Long() + c.Kind.Title()
 }
 
-// ControlMark notes on a case that an account was used in a two-person step soon after it was created or reset.
+// AnyReset reports whether one of the controls is a reset.
+func AnyReset(controls []Control) bool {
+	return slices.ContainsFunc(controls, func(c Control) bool { return !c.Initial })
+}
+
+// ControlMark notes on a case that a step passed although one person could have used both of its accounts.
 type ControlMark struct {
 	Step    string // its title
 	Control Control
-	Shared  bool // one person controlled both accounts of the step
 }
 
 // Act is one account's part in a two-person step.

@@ -65,7 +65,7 @@ var (
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward, Then: []string{"reply"}}}}
 	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门", Seat: street, EscalateTo: district,
 		Basis: basis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: within("reply", calendar.Workday), RemindDays: 3,
-		Corrects: true, Asks: []string{"departments"}, Excludes: interested, Confirms: []string{Request.Name},
+		Corrects: true, Asks: []string{"departments"}, Excludes: interested, Confirms: []string{Request.Name}, Approves: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward, Then: []string{"recommend"}},
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},

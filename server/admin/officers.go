@@ -21,7 +21,11 @@ type Officers struct {
 
 // singleOffice says what an area without its three officers gives up.
 const singleOffice = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
-	"系统不拦，只在办件上注明。"
+	"系统不拦，只记入管理记录。"
+
+// verifyFirst says which steps wait until accounts are verified.
+const verifyFirst = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；重置过的账号，会签以前也要核实。" +
+	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
 
 // savePost stores a post that needs no approval. The first officers of an area are trusted, one for each role, unless they would stand
 // above a district that has its own.
@@ -80,8 +84,7 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 		return nil, err
 	}
 	if v.Apart && len(unverified) > 0 {
-		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。同一个人经手的账号不算两个人，不能一起计票、会签、复核。"+
-			"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。", len(unverified)))
+		v.Notes = append(v.Notes, fmt.Sprintf("有 %d 个账号是新建或者重置的，还没有核实本人。%s", len(unverified), verifyFirst))
 	}
 	var urgent []string
 	for _, a := range unverified {

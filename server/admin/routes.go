@@ -59,7 +59,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.officers)).
 			Described("notes 是要补正的：三个岗位没有分开或者空缺，有账号等着核实本人，一个人兼任两个，最后一位系统管理员快到期。"),
 		rest.Get("/account-checks", "accountChecks", officers, "待核实本人的账号", rest.Bind(s.accountChecks)).
-			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。"),
+			Described("一个人新建或者重置的账号，核实以前同他本人、同他新建或者重置的其他账号不算两个人，409 account.same_person。审批不受限制；会签只拦重置过的账号。"),
 		rest.Post("/account-checks", "verifyAccounts", officers, "核实本人", rest.Once(s.verifyAccounts)).
 			Described("changes 是所选账号的全部变动的 id。有一个不能核实的，全部不保存。"),
 		rest.Get("/deeds", "deeds", access.Audits, "管理记录", rest.Bind(s.listAuditEntries)).

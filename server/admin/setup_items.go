@@ -145,8 +145,12 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	}
 	if item.State == setupDone {
 		item.Link.Label = "查看账号"
-		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。新建和导入的账号，本人修改密码以后，请审计或者运行监控核实本人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
+		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
 	}
+	if !separated {
+		item.Text += "三个岗位任命齐以后："
+	}
+	item.Text += verifyFirst
 	return item
 }
 

@@ -137,7 +137,5 @@ func TestARefusedEntryLeavesNoMark(t *testing.T) {
 	servertest.Expect(t, 200, w.As("witness").Do(http.MethodPost, path, electionstest.CountSheet(74)))
 	third := strings.Replace(electionstest.CountSheet(75), "{", `{"third":true,`, 1)
 	servertest.RefusedWith(t, w.As("street3").Do(http.MethodPost, path, third), 409, access.CodeSamePerson)
-	for _, note := range electionAccountNotes(w) {
-		require.False(t, strings.HasPrefix(note.Text, "示例-周七"), note.Text)
-	}
+	require.Empty(t, markedSteps(w))
 }

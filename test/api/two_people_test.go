@@ -43,9 +43,7 @@ func TestOneAdministratorDoesNotCountAlone(t *testing.T) {
 	servertest.RefusedWith(t, w.Verifies("admin", "witness"), 409, "account.unverifiable")
 	servertest.Expect(t, 204, w.Verifies("auditor", "witness"))
 	servertest.Expect(t, 200, entersCount(w, "witness"))
-	notes := electionAccountNotes(w)
-	require.Len(t, notes, 2)
-	require.Contains(t, notes[0].Text+notes[1].Text, "此后用于「录入计票单」。示例-褚一已核实本人。")
+	require.Empty(t, electionAccountNotes(w))
 }
 
 // An entry made with a reset account stays the administrator's after the holder has got the account back.
@@ -88,7 +86,7 @@ func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
 	servertest.Expect(t, 200, entersCount(w, "street"))
 	servertest.Expect(t, 200, entersCount(w, "witness"))
 	notes := electionAccountNotes(w)
-	require.Len(t, notes, 2)
+	require.Len(t, notes, 1)
 	require.True(t, notes[0].Warning)
 	require.Contains(t, notes[0].Text, "可能在同一个人手里")
 }

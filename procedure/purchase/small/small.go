@@ -63,13 +63,13 @@ var (
 var (
 	Review = procedure.Stage{Name: "review", Title: "同事审核", Segment: "审批", Does: "审核用途、供应商和金额", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审核"), Within: workdays("tier_approval"), RemindDays: 1,
-		Judges: true, Confirms: []string{revision}, Options: approvalOptions}
+		Judges: true, Confirms: []string{revision}, Approves: true, Options: approvalOptions}
 	Approval = procedure.Stage{Name: "approval", Title: "负责人审批", Segment: "审批", Does: "审批这次购买", Seat: head, EscalateTo: district,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: workdays("tier_approval"), RemindDays: 1,
-		Confirms: []string{revision}, Options: approvalOptions}
+		Confirms: []string{revision}, Approves: true, Options: approvalOptions}
 	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
-		Within: workdays("tier_deliberation"), RemindDays: 2, Confirms: []string{revision}, Options: ofMeeting(approvalOptions)}
+		Within: workdays("tier_deliberation"), RemindDays: 2, Confirms: []string{revision}, Approves: true, Options: ofMeeting(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: workdays("tier_approval"), RemindDays: 1,
 		Corrects: true, Writes: []string{procedure.Application},

@@ -50,11 +50,9 @@ export function TaskPane({ detail, task, onDone, onClose, onward }: Props) {
       <h2 className="decide-title">
         <ActTitle of={first} detail={detail} />
       </h2>
-      {detail.account_notes
-        ?.filter((note) => note.warning)
-        .map((note) => (
-          <Alert key={note.text} type="warning" showIcon title={note.text} />
-        ))}
+      {detail.account_notes?.map((note) => (
+        <Alert key={note.text} type="warning" showIcon title={note.text} />
+      ))}
       {detail.halted && <Alert type="warning" showIcon title={detail.sentence.text} />}
       {blocked && (
         <Alert

@@ -131,7 +131,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
         <div className="stack">
           <Receipt number={c.number} />
           {detail.account_notes?.map((note) => (
-            <Alert key={note.text} type={note.warning ? "warning" : "info"} showIcon title={note.text} />
+            <Alert key={note.text} type="warning" showIcon title={note.text} />
           ))}
           <SimilarCases detail={detail} />
           <Waiting detail={detail} />

@@ -44,10 +44,15 @@ func (p Party) includes(who Person) bool {
 
 // ExcludesApplicant reports whether an applicant who filed in the given post is recused from a stage. That holds for every stage except
 // the applicant's own work: a stage held by a post that could have filed the case, at the level where it was filed, unless the stage
-// says Judges or Screens.
+// says Judges or Screens. A director who is also the Party secretary (一肩挑) files as part of his job, so he keeps the secretary's stages
+// that advise, and those that he would keep had he filed as the secretary.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || slices.Contains(p.ExOfficio, filedAs) {
 		return false
+	}
+	director := filedAs == CommunityDirector || filedAs == ""
+	if director && s.Seat.Role == PartySecretary && (s.Advises || p.Opens(PartySecretary)) {
+		return s.Judges
 	}
 	own := p.Opens(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
 	return s.Judges || !own || s.Screens && filedAs != "" && filedAs != s.Seat.Role

@@ -33,6 +33,8 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 				switch {
 				case slices.Contains(p.ExOfficio, filer):
 					require.False(t, excluded, "%s: %s filed as %s", name, s.Name, filer)
+				case s.Advises && filer == procedure.CommunityDirector:
+					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director", name, s.Name)
 				case !p.Opens(s.Seat.Role):
 					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant", name, s.Name)
 				case s.Judges:
@@ -60,7 +62,13 @@ func TestConformance_ApplicantRecusalByExample(t *testing.T) {
 		{"admission", "decision", procedure.DepartmentClerk, true},
 		{"admission", "correction", procedure.DepartmentClerk, false},
 		{"revision", "publication", procedure.AdmissionOffice, false},
-		{"consent", "advice", procedure.CommunityDirector, true},
+		{"consent", "advice", procedure.CommunityDirector, false},
+		{"consent", "advice", procedure.OwnersCommittee, true},
+		{"consent", "witness", procedure.CommunityDirector, true},
+		{"convention", "study", procedure.CommunityDirector, false},
+		{"template deliberation", "screen", procedure.CommunityDirector, false},
+		{"template deliberation", "study", procedure.CommunityDirector, false},
+		{"template deliberation", "screen", procedure.GridWorker, true},
 		{"consent", "roll", procedure.OwnersCommittee, false},
 		{"election", "count", procedure.StreetOffice, false},
 		{"departure", "verify", procedure.CommunityDirector, true},

@@ -179,7 +179,7 @@ func (s *subject) recusal() {
 	excludes := false
 	for _, stage := range s.Stages {
 		excludes = excludes || len(stage.Excludes) > 0
-		judges := stage.Amends == nil && slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
+		judges := stage.Amends == nil && !stage.Advises && slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
 			return o.Answer == procedure.Object || o.Answer == procedure.Refuse || o.Effect == procedure.Back
 		})
 		for _, role := range slices.Concat([]procedure.Role{s.Initiator}, s.Also, s.Within) {

@@ -12,7 +12,7 @@ import (
 // One exception is a first check that a post follows which cannot file or is of another level, by a post that files for others:
 // a community's committees, whoever enters
 // what residents bring, or one of several posts that may file. That check is still not for somebody who filed the case in
-// another post, as the director who is also the secretary.
+// another post.
 func (d *Definition) markJudging(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]

@@ -48,8 +48,9 @@ func TestAFirstCheckExcludesWhoFiledInAnotherPost(t *testing.T) {
 		filedAs         procedure.Role
 		excluded        bool
 	}{
-		{"deliberation", "screen", procedure.CommunityDirector, true},
-		{"deliberation", "study", procedure.CommunityDirector, true},
+		{"deliberation", "screen", procedure.GridWorker, true},
+		{"deliberation", "screen", procedure.CommunityDirector, false},
+		{"deliberation", "study", procedure.CommunityDirector, false},
 		{"deliberation", "screen", procedure.PartySecretary, false},
 		{"deliberation", "prepare", procedure.PartySecretary, false},
 		{"deliberation", "defeated", procedure.PartySecretary, false},

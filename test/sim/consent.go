@@ -88,7 +88,7 @@ func driveConsent(c *Case) Driver {
 	c.Decode(c.Filing.Form, &p.form)
 	c.W.Memory[votePollKey+c.Number] = p
 	return Driver{Judges: func(stage string) bool { return stage == "witness" }, Step: p.step, Answer: p.answer, Check: p.check,
-		Reviews: map[string]string{"advice": "", "conditions": ""}}
+		Reviews: map[string]string{"conditions": ""}}
 }
 
 func (p *consentPoll) rule() voteRule { return voteRules[p.form.Rule] }

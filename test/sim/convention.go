@@ -102,7 +102,7 @@ func (aim assemblyAim) drive(c *Case) Driver {
 	}
 	return Driver{
 		Judges:  func(stage string) bool { return stage == "filing" },
-		Reviews: map[string]string{"study": "", "filing": ""},
+		Reviews: map[string]string{"filing": ""},
 		Answer: func(t *Turn) {
 			switch t.Task.Stage {
 			case "study":

@@ -2,6 +2,7 @@ package procedure
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -25,6 +26,7 @@ type Finding struct {
 	Value    string       `json:"value,omitempty" doc:"of a computed field, as people read it"`
 	Stops    bool         `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
 	Neutral  bool         `json:"neutral,omitempty" doc:"with level ok: a search has found nothing, which confirms nothing"`
+	Doubt    bool         `json:"doubt,omitempty" doc:"with level warn: the record keeps it, and shows it to whoever acts next"`
 	Earliest string       `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
 	Instead  *Alternative `json:"instead,omitempty" doc:"another procedure that suits the matter better"`
 }
@@ -52,6 +54,27 @@ func (f *Findings) Block(code, field, format string, args ...any) {
 // Warn adds a finding that those who decide should see.
 func (f *Findings) Warn(code, field, format string, args ...any) {
 	f.Add(Warn, code, field, format, args...)
+}
+
+// Doubt adds a warning about something that may be lawful and cannot be verified here. The record keeps it, unencrypted, so its message
+// must quote no private field. Whoever acts next reads it too.
+func (f *Findings) Doubt(code, field, format string, args ...any) {
+	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
+	if !slices.Contains(*f, doubt) {
+		*f = append(*f, doubt)
+	}
+}
+
+// DescribeDoubts returns the text that follows an entry of the record with doubts; empty without any.
+func DescribeDoubts(doubts []Finding) string {
+	if len(doubts) == 0 {
+		return ""
+	}
+	text := "系统提示："
+	for _, d := range doubts {
+		text += FullStop(d.Message)
+	}
+	return text
 }
 
 // Fine adds a finding that only informs, such as what the form's figures lead to.

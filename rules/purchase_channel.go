@@ -115,9 +115,12 @@ func (c ChannelChoice) Check(wanted Channel) error {
 	return refuse(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
 }
 
+// NamesApproval reports whether a text can be the number of finance's approval. An empty one, or a word such as 无, claims none.
+func NamesApproval(number string) bool { return strings.ContainsFunc(number, unicode.IsDigit) }
+
 // CheckApproval refuses a text that cannot be the number of finance's approval, such as 无. An empty one claims no approval.
 func CheckApproval(number string) error {
-	if strings.TrimSpace(number) != "" && !strings.ContainsFunc(number, unicode.IsDigit) {
+	if strings.TrimSpace(number) != "" && !NamesApproval(number) {
 		return refuse(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
 	}
 	return nil

@@ -20,7 +20,7 @@ type input struct {
 	files    []string
 	papers   []procedure.Paper // new in the form
 	persons  []procedure.PersonSeen
-	warnings []procedure.Finding // of a corrected application
+	warnings []procedure.Finding // that the record keeps
 	fields   json.RawMessage
 	form     json.RawMessage // as it was typed; only a draft keeps it
 }
@@ -144,9 +144,9 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 	if err = cmp.Or(err, fitRevision(a.action, corrected)); err != nil {
 		return a, err
 	}
+	a.Input.warnings = corrected.warnings
 	if c.Amended = corrected.amended; c.Amended != nil {
 		a.Input.persons = corrected.check.Persons
-		a.Input.warnings = corrected.warnings
 		a.Input.fields = corrected.form // the record carries the application as it is from now on
 		if a.Input.papers, err = s.NewPapers(ctx, m.proc, t.Case, corrected.form); err != nil {
 			return a, err
@@ -158,6 +158,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, b TaskAction) (P
 		}
 	}
 	a.Command, a.pairing = c, m.pairingOf(t, c)
+	m.waiveReason(t, &a)
 	return a, s.validateInput(ctx, a.action, a.Input, t.Case)
 }
 

@@ -88,7 +88,7 @@ func (m Loaded) fills(t record.Task) bool { return t.Unfinished() && m.corrects(
 type correction struct {
 	form     json.RawMessage
 	check    procedure.Check
-	warnings []procedure.Finding // to keep, if the stage writes the whole application
+	warnings []procedure.Finding // to keep: all if the stage writes the whole application, otherwise the doubts
 	amended  *procedure.Amended  // what the case must know of it; nil: nothing was changed, or the check blocks
 }
 
@@ -138,6 +138,9 @@ func (s *Service) corrected(ctx context.Context, m Loaded, t record.Task, sent j
 	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
 		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.proc.Writable(stage.Name)[0],
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
+	}
+	if !rewritesApplication(stage) {
+		c.warnings = doubtsAmong(c.check.Findings)
 	}
 	if c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking); unchanged || !c.check.OK {
 		return c, nil
@@ -207,7 +210,8 @@ func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Actio
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
 			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
 		}
-		return correction{}, s.checkUnchanged(ctx, m, t, o)
+		doubts, err := s.checkUnchanged(ctx, m, t, o)
+		return correction{warnings: doubts}, err
 	}
 	if !o.Needs.Form {
 		return correction{}, errNoCorrection
@@ -235,22 +239,22 @@ func (m Loaded) unresolvedRefusal(t record.Task, check procedure.Check) error {
 }
 
 // checkUnchanged judges the form in force for an answer that brings none, at a stage that settles some fields: leaving the form out is no
-// way round its check.
-func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o Action) error {
+// way round its check. It returns the doubts about that form.
+func (s *Service) checkUnchanged(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
 	stage, _ := m.proc.Stage(t.Stage)
 	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {
-		return nil
+		return nil, nil
 	}
 	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	c, err := s.corrected(ctx, m, t, current)
 	if err != nil || c.check.OK {
-		return err
+		return c.warnings, err
 	}
 	if stage.Decides { // it accepts the application as it was filed
-		return m.unresolvedRefusal(t, c.check)
+		return nil, m.unresolvedRefusal(t, c.check)
 	}
-	return blockedFiling(c.check)
+	return nil, blockedFiling(c.check)
 }

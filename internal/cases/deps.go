@@ -69,6 +69,7 @@ type Reader interface {
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
+	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	// DistrictRules returns the rules in force in a district.
 	DistrictRules(ctx context.Context, district string) (rules.District, error)

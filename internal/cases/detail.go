@@ -108,6 +108,9 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	if len(hidden) > 0 {
 		d.Head.Hash = ""
 	}
+	if d.Warnings, err = s.standingDoubts(ctx, m, hidden); err != nil {
+		return nil, err
+	}
 	if slices.ContainsFunc(m.Tasks, m.mine) {
 		hidden = m.proc.Unshared(hidden, d.Filing.Form)
 	}
@@ -163,6 +166,10 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+	doubts, err := s.doubtsByTask(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
 	lines, alsoFor := []EventView{}, m.alsoFor()
 	hidesSupplier := slices.ContainsFunc(events, m.hidesSupplier)
 	for _, e := range events {
@@ -180,6 +187,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
 			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
 		}
+		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
 		line.About = cmp.Or(m.about(e), children[childOf(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())

@@ -88,7 +88,8 @@ type CaseDetail struct {
 	Family       *record.Family     `json:"family,omitempty" doc:"the cases linked with it, as far as the session sees them"`
 	Halted       bool               `json:"halted,omitempty" doc:"a technical failure has stopped the case: its holders are not the ones who are late"`
 	ReadsOnly    bool               `json:"reads_only,omitempty" doc:"the session sees the case only through posts that read and do not act"`
-	AccountNotes []AccountNote      `json:"account_notes,omitempty" doc:"recent changes to accounts that its two-person steps use"`
+	AccountNotes []AccountNote      `json:"account_notes,omitempty" doc:"warnings about the accounts that its two-person steps use"`
+	Warnings     []AnswerDoubt      `json:"warnings,omitempty" doc:"doubts about the last answer of each stage, for whoever acts next"`
 	Replies      []Reply            `json:"replies,omitempty" doc:"the answers that are meant for the resident, oldest first"`
 	Contract     *CaseContract      `json:"contract,omitempty" doc:"of a purchase that has led to one"`
 }

@@ -25,7 +25,7 @@ type Command struct {
 	Files   []string          `json:"files,omitempty"`
 	Papers  []procedure.Paper `json:"papers,omitempty"` // those of Files that fields of the form list
 	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
-	// Warnings are those that the applicant was shown for the application that it files or corrects; nil: they were not kept.
+	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// Persons are the identity numbers in its form. The store keeps only their digests.
 	Persons []procedure.PersonSeen `json:"-"`
@@ -42,6 +42,12 @@ type Command struct {
 	Kept     string            `json:"kept,omitempty"` // what was kept of the person's words
 	Stored   time.Time         `json:"stored"`         // engine time
 	Attempts int               `json:"attempts"`
+}
+
+// DoubtedAnswer is the part of a stored Command that names its task and the doubts about the answer.
+type DoubtedAnswer struct {
+	Task     string              `json:"task"`
+	Warnings []procedure.Finding `json:"warnings"`
 }
 
 // CommandEnd is the outcome of a pending command: done, or refused with the response that its sender

@@ -92,14 +92,14 @@ func (i intake) context(ctx context.Context, form Form, who procedure.Filer, now
 	return c, err
 }
 
-// withMissingFunds refuses a form that leaves the funds out. Form reads that as 0, which is a lawful entry.
-func withMissingFunds(found []procedure.Finding, raw []byte) []procedure.Finding {
+// withMissingFunds warns of a form that leaves the funds out. Form reads that as 0, which is a lawful entry.
+func withMissingFunds(found procedure.Findings, raw []byte) []procedure.Finding {
 	var given struct{ Fen *int64 }
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
 		return found
 	}
-	found = slices.DeleteFunc(found, func(f procedure.Finding) bool { return f.Field == "fen" })
-	return append(found, procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "fen", Message: "请填写每社区经费；没有经费的填 0"})
+	found.Doubt("admission.funds_missing", "fen", "没有填写每社区经费，按 0 元办理")
+	return found
 }
 
 func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {

@@ -28,12 +28,14 @@ const (
 )
 
 // repeats returns the number of the rejected application that a form clearly repeats without naming it; empty: there is none. That takes the same
-// department, the same title, a common community and the same season. Any looser match only brings a warning.
+// department, the same title, a common community, the same season, and the same content unless the form itself states new facts.
+// Any looser match only brings a warning.
 func (f Form) repeats(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form
 		near := f.meets(o) || f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason))
-		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near {
+		again := identity.SameReference(f.Content, o.Content) || strings.TrimSpace(f.NewFacts) != ""
+		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near && again {
 			return r.Number
 		}
 	}

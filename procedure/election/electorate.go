@@ -117,8 +117,11 @@ func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field s
 		case m.field != field:
 		case *m.no != "":
 			k.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, choices("：", roll.Find(m.name, "")))
-		case len(lines) > 1:
+		case len(lines) > 1 && field == "proxies": // the proxy would hold for all of them
 			k.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, choices("：", lines))
+		case len(lines) > 1:
+			k.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, choices("：", lines)) // with addresses, so it is not kept
+			k.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位", len(lines), m.name)
 		default:
 			strangers = append(strangers, m)
 		}

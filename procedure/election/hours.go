@@ -16,12 +16,12 @@ func (intake) Hours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// CheckHours requires polling hours from which the close can be read: no box is opened before it.
+// CheckHours requires polling hours, and warns if the close cannot be read from them: no box is opened before it.
 func CheckHours(hours string) (found procedure.Findings) {
 	if strings.TrimSpace(hours) == "" {
 		found.Block("form.required", "hours", "请填写投票时间")
 	} else if _, ok := electing.ClosingTime(hours, calendar.Date{Year: 2000, Month: 1, Day: 1}); !ok {
-		found.Block("election.hours", "hours", "从“%.60s”看不出投票几点开始、几点结束。投票结束以后才能开箱计票，请写成“8:00 至 17:00”", hours)
+		found.Doubt("election.hours", "hours", "从“%.60s”看不出投票几点开始、几点结束（如“8:00 至 17:00”），系统无法核对是不是投票结束以后才开箱计票", hours)
 	}
 	return found
 }

@@ -21,7 +21,7 @@ func (k *checker) rollSize(h history, imported int64) {
 	case f.Voters < 1 || f.Voters > 1_000_000:
 		k.roll()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
-		k.Block("election.voters", "voters", "公布的名单是 %d 人，这里填写的是 %d 人：选举是否有效按这个人数计算（%s第十七条、第十九条）。请填写 %[1]d；名单确有更正的，请写明「人数变动的原因」",
+		k.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, lawCommittee)
 	default:
 		k.Warn("election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)

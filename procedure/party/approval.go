@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Approving returns the stage Approval and what the street is told there. Implausible counts are approved only with a reason.
+// Approving returns the stage Approval and what the street is told there. It is asked for a reason to approve implausible counts.
 func (f Facts) Approving() (stage procedure.Stage, subject string) {
 	stage = Approval
 	if len(f.Doubts) == 0 {

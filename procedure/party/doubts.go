@@ -31,7 +31,7 @@ func (k *checker) questioned() {
 	switch {
 	case found == "":
 	case strings.TrimSpace(k.form.Explanation) == "":
-		k.Block("party.doubtful", "explanation", "%s。请对照计票结果报告单核对；确实如此的，在「计票说明」里写明原因", found)
+		k.Doubt("party.doubtful", "explanation", "%s，「计票说明」里没有写原因。请对照计票结果报告单核对", found)
 	default:
 		k.Warn("party.doubtful", "explanation", "%s。街道党工委批准时会看到这一点和您的说明", found)
 	}

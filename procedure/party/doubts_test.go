@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-func TestImplausibleCountsNeedAnExplanation(t *testing.T) {
+func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
@@ -22,18 +22,29 @@ func TestImplausibleCountsNeedAnExplanation(t *testing.T) {
 	} {
 		m.Held, m.Due, m.Present = today, 40, 40
 		f := Form{Term: 5, Seats: 3, People: six[:4], Meeting: m}
-		blocked := func() bool {
-			return slices.ContainsFunc(Check(f, Assembly.Name, pack.Values(), today, History{}), func(found procedure.Finding) bool {
-				return found.Level == procedure.Block
-			})
+		doubted := func() bool {
+			found := Check(f, Assembly.Name, pack.Values(), today, History{})
+			require.False(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Level == procedure.Block }), says)
+			return slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt })
 		}
-		require.Equal(t, says != "", blocked(), says)
+		require.Equal(t, says != "", doubted(), says)
 		f.Explanation = "已核对"
-		require.False(t, blocked(), says)
+		require.False(t, doubted(), says)
 		facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 		require.NoError(t, err)
 		stage, subject := facts.Approving()
 		require.Contains(t, subject, says)
 		require.Equal(t, says != "", stage.Options[0].Opinion, says)
 	}
+}
+
+func TestACandidateWithoutARowRaisesADoubt(t *testing.T) {
+	t.Parallel()
+	pack, err := rules.Load(PackID)
+	require.NoError(t, err)
+	f := met(35, 34, 33, 30, 25, 0)
+	f.Votes = f.Votes[:5]
+	require.Empty(t, blocked(t, f, Assembly.Name))
+	found := Check(f, Assembly.Name, pack.Values(), today, History{})
+	require.True(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt && f.Code == "party.candidate" }))
 }

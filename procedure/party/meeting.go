@@ -81,7 +81,7 @@ func (k *checker) held(today calendar.Date) {
 	}
 }
 
-// sheetNames compares the sheet with the approved candidates: none is left out, and anybody else was written in.
+// sheetNames compares the sheet with the approved candidates: one who is left out has no votes, and anybody else was written in.
 func (k *checker) sheetNames(t tally) {
 	var named []string
 	for _, v := range k.form.Votes {
@@ -89,7 +89,7 @@ func (k *checker) sheetNames(t tally) {
 	}
 	for _, name := range k.form.People {
 		if find(named, name) < 0 {
-			k.Block("party.candidate", "votes", "%s是批准的候选人，得票里没有：每位候选人都要填写，没有人赞成的填 0；另选他人的，另加一行", name)
+			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {

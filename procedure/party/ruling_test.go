@@ -152,7 +152,6 @@ func TestTheSheetIsComparedWithTheCandidates(t *testing.T) {
 	}{
 		"a name with a space":        {func(f *Form) { f.Votes[0].Name = " 甲" }, ""},
 		"a write-in":                 {func(f *Form) { f.Votes = append(f.Votes, vote("庚", 3)) }, ""},
-		"a candidate is overtyped":   {func(f *Form) { f.Votes[0].Name = "庚" }, "party.candidate"},
 		"a candidate has two rows":   {func(f *Form) { f.Votes = append(f.Votes, vote("己 ", 3)) }, rules.CodeSheetNames},
 		"a vote for no open seat":    {func(f *Form) { f.More = []Vote{vote("己", 30)} }, "party.votes"},
 		"a runoff without a tie":     {func(f *Form) { f.Again = []Vote{vote("戊", 10), vote("己", 20)} }, "party.votes"},

@@ -151,11 +151,13 @@ func (k *checker) choice() (rules.ChannelChoice, error) {
 		day = f.Start
 	}
 	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(k.WholeBudget, f.Budget), BudgetYear: f.From.Year,
-		Approved: strings.TrimSpace(f.Approval) != ""}, k.Earlier, k.Pack.Limits())
+		Approved: rules.NamesApproval(f.Approval)}, k.Earlier, k.Pack.Limits())
 }
 
 func (k *checker) method() {
-	k.ruled("approval", rules.CheckApproval(k.form.Approval))
+	if rules.CheckApproval(k.form.Approval) != nil {
+		k.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", k.form.Approval)
+	}
 	if k.form.Channel == "" {
 		k.Block("form.required", "channel", "请选择采购方式")
 		return

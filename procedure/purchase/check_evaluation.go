@@ -146,7 +146,7 @@ func (k *checker) offers() bool {
 }
 
 // leftOut judges a qualified bidder without an offer. A supplier may leave a negotiation. A bid in a tender, and the lowest quote below
-// the limit, must be ranked or struck out with a reason, unless it exceeds the ceiling or nobody wins anyway.
+// the limit, should be ranked or struck out with a reason, unless it exceeds the ceiling or nobody wins anyway.
 func (k *checker) leftOut(b Bidder) {
 	const code = "purchase.offer_left_out"
 	f, name := k.form, k.form.label(Offer{Name: b.Name, Code: b.Code})
@@ -161,7 +161,8 @@ func (k *checker) leftOut(b Bidder) {
 	case price > f.Limit(), f.failed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
 		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
-		k.Block(code, "offers", "%s通过了资格审查，须列出它的报价；响应无效的，勾选「响应无效」并写明理由（%s）", name, basis)
+		k.Warn(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
+		k.Doubt(code, "offers", "有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
 	}
 }
 
@@ -175,7 +176,8 @@ func (k *checker) offer(o Offer, b Bidder) {
 	}
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		k.Block(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		k.Warn(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		k.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
 	case !o.Void && o.Price > f.Limit():
 		k.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimit(o.Price), lawTender)
 	}

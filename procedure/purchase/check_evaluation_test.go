@@ -1,6 +1,7 @@
 package purchase
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -54,6 +55,18 @@ func (r *trial) finds(stage string, level procedure.Weight, code, words string) 
 	require.Contains(r.t, text, words)
 }
 
+// doubts requires a warning that the record keeps, and that it names no bidder: those are private.
+func (r *trial) doubts(stage, code string) {
+	r.t.Helper()
+	found := Check(r.Form, stage, r.c)
+	at := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == code && f.Doubt })
+	require.GreaterOrEqual(r.t, at, 0, "%v", found)
+	require.Equal(r.t, procedure.Warn, found[at].Level)
+	for _, b := range r.Bidders {
+		require.NotContains(r.t, found[at].Message, b.Name)
+	}
+}
+
 func (r *trial) ranking() any { return proposals(r.Form, Reported, r.c)["ranking"] }
 
 func (r *trial) candidates() int {
@@ -67,7 +80,7 @@ func TestInvalidOfferIsStruckOut(t *testing.T) {
 	r := reported(t, rules.Talks)
 	require.Contains(t, r.ranking(), "1. 甲 500,000.00 元，90.00 分")
 	r.Offers[0].Void = true
-	r.finds(Reported, procedure.Block, rules.CodeLowReview, "为什么无效")
+	r.doubts(Reported, rules.CodeLowReview)
 	r.Offers[0].Proof = "低于成本，不能说明"
 	r.passes(Reported)
 	require.Equal(t, "1. 乙 900,000.00 元，90.00 分\n2. 丙 950,000.00 元，84.95 分", r.ranking(), "it sets no price base either")
@@ -115,7 +128,9 @@ func TestQualifiedOfferLeftOut(t *testing.T) {
 			r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "自行退出")
 			continue
 		}
-		r.finds(Reported, procedure.Block, "purchase.offer_left_out", "丙（"+codeA+"）")
+		r.passes(Reported)
+		r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙（"+codeA+"）")
+		r.doubts(Reported, "purchase.offer_left_out")
 		r.Bidders[3].Price = r.Budget + 1
 		r.passes(Reported)
 		r.Bidders[3].Price = 490_000_00

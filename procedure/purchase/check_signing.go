@@ -48,8 +48,8 @@ func (k *checker) signature() {
 		sum, last = sum+p.Price, p.Day
 	}
 	if len(f.Parts) > 0 && last.Before(f.Until) {
-		k.Block("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清（%s第四十五条）。请把最后一期改到服务结束的那一天；"+
-			"合同约定先付款的，填在「预付款」里", last.Long(), f.Until.Long(), lawDetail)
+		k.Doubt("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
+			last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winner(k.rule, k.History)
 	switch {

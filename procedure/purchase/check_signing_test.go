@@ -80,7 +80,7 @@ func TestDoubtfulTermAtTheSigning(t *testing.T) {
 	codes, text := r.found(Signed, procedure.Warn)
 	require.Empty(t, codes, text)
 	r.Parts[0].Day = day(t, "2027-01-07")
-	r.finds(Signed, procedure.Block, "purchase.last_part", "2027年12月7日")
+	r.doubts(Signed, "purchase.last_part")
 	r.From, r.Until, r.Parts[0].Day = day(t, "2027-12-04"), day(t, "2028-12-03"), day(t, "2028-12-03")
 	r.finds(Signed, procedure.Block, "purchase.term_late", "第四十六条")
 	r.From, r.Until, r.Parts[0].Day = day(t, "2027-01-01"), day(t, "2027-12-31"), day(t, "2027-12-31")

@@ -267,7 +267,7 @@ func (k *checker) qualification(row int) {
 		}
 		k.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
 	case k.form.smallOnly() && b.Code == "":
-		k.Block("purchase.small_code", "bidders", "本次采购专门面向中小企业：请填写%s的统一社会信用代码，据此核对它是不是企业", b.Name)
+		k.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
 	}
 }
 

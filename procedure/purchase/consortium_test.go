@@ -201,7 +201,7 @@ func TestOnlyEnterprisesAreSmall(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
 	r.Offers[0].Small, r.Offers[0].Declared = true, "微型企业"
-	r.finds(Reported, procedure.Block, "purchase.small_code", "统一社会信用代码")
+	r.doubts(Reported, "purchase.small_code")
 	for code, kind := range map[string]string{codeB: "社会组织", codeOfInstitution: "事业单位"} {
 		r.Offers[0].Code = code
 		r.finds(Reported, procedure.Block, "purchase.not_small", kind)
@@ -220,7 +220,7 @@ func TestReservationExcludesOrganisations(t *testing.T) {
 	r := reported(t, rules.Talks)
 	r.Reserve, r.Bidders[1].Code, r.Bidders[2].Code = KeptWhole, codeC, codeD
 	r.finds("", procedure.Warn, "purchase.reserve_excludes", "社会组织")
-	r.finds(Open, procedure.Block, "purchase.small_code", "甲")
+	r.doubts(Open, "purchase.small_code")
 	r.Bidders[0].Code = codeB
 	r.finds(Open, procedure.Block, "purchase.excluded", "甲是社会组织")
 	r.finds(Reported, procedure.Block, "purchase.not_small", "响应无效") // an earlier release let it pass

@@ -28,7 +28,7 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 // bought returns a purchase as the rule against splitting counts it.
 func (f Form) bought(number string) rules.Bought {
 	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
-		Approved: f.Approval != ""}
+		Approved: rules.NamesApproval(f.Approval)}
 }
 
 // RecheckTotal adds the buyer's other purchases of the same item and year to one that is up for approval. It warns of the total if there

@@ -98,7 +98,8 @@ func (k *checker) smallClaim(o Offer, b Bidder) {
 		k.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
 	case len(b.Members) > 0 || !o.Small && !f.smallOnly():
 	case b.Code == "":
-		k.Block("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码，据此核对它是不是企业", name)
+		k.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
+		k.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
 	case kind != "":
 		k.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）", name, kind, lawSmall)
 	case !identity.Enterprise(b.Code):

@@ -11,7 +11,7 @@ import (
 // CodeSign is the code of findings on signs of collusion.
 const CodeSign = "purchase.sign"
 
-// CheckSigns requires the committee's decision, with its reason, on each sign of collusion. Where it has found collusion, the report must
+// CheckSigns asks for the committee's decision, with its reason, on each sign of collusion. Where it has found collusion, the report must
 // not rank those who colluded: at least two of the bidders named. strike says how the form takes a bidder out.
 func CheckSigns(signs []Sign, s Standings, strike string) (found procedure.Findings) {
 	for _, sign := range signs {
@@ -22,10 +22,11 @@ func CheckSigns(signs []Sign, s Standings, strike string) (found procedure.Findi
 			}
 		}
 		switch {
-		case sign.Decision.Title() == "" || strings.TrimSpace(sign.Reason) == "":
-			found.Block(CodeSign, "signs", "%s（迹象 %s）。请评审人员认定是否构成串通，并写明理由", sign.Text, sign.Key)
 		case sign.Decision == purchasing.Colluded && out < 2:
 			found.Block(CodeSign, "signs", "认定串通的不能参加排名：%s当中参与串通的各家，请%s并写明理由", strings.Join(sign.Bidders, "、"), strike)
+		case sign.Decision.Title() == "" || strings.TrimSpace(sign.Reason) == "":
+			found.Warn(CodeSign, "signs", "%s（迹象 %s）。请评审人员认定是否构成串通，并写明理由", sign.Text, sign.Key)
+			found.Doubt(CodeSign, "signs", "有串通的迹象，评审人员没有写明认定和理由：请先核实")
 		}
 	}
 	return found

@@ -135,7 +135,7 @@ func TestAdmissionThatWasRejectedIsRecognised(t *testing.T) {
 			require.True(t, third.Says("admission.reapplies_again"), "%s", third)
 		}
 		nextYear := Object{"start": w.Today().AddDays(520).String(), "end": w.Today().AddDays(540).String()}
-		for _, change := range []Object{{"title": "协助用电安全入户宣传"}, nextYear} {
+		for _, change := range []Object{{"title": "协助用电安全入户宣传"}, nextYear, {"content": "只在公告栏张贴一次宣传单"}} {
 			other, r := file(change)
 			r.Must()
 			require.Nil(t, other.Form()["reapplies"])

@@ -56,7 +56,7 @@ func probeAdmissionLimits(by *Actor, form Object) {
 		"need": strings.Repeat("需", 4000)})
 	probe(false, "a title of 81 characters", Object{"title": strings.Repeat("事", 81)})
 	probe(false, "a text of 4001 characters", Object{"need": strings.Repeat("需", 4001)})
-	probe(false, "no word on money", Object{"fen": nil})
+	probe(true, "no word on money", Object{"fen": nil})
 	probe(false, "negative money", Object{"fen": -1})
 	probe(false, "too much money", Object{"fen": 10_000_000_001})
 	probe(false, "no workload", Object{"person_days": 0})

@@ -103,7 +103,6 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		delete(sheets[0], "online")
 
 		// The committee decides on each sign.
-		s.refused(send(), "purchase.sign")
 		require.Len(t, typed.Signs, 1)
 		sign := Object{"key": typed.Signs[0].Key, "decision": "colluded", "reason": "同一个人办理"}
 		report["signs"] = []Object{sign}

@@ -123,7 +123,7 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 		}
 		meet("households", 3)
 		require.Contains(t, e.open("change").Subject, "无法核对应到 3 人")
-		require.False(t, e.withoutOpinion("change", "publish").OK())
+		require.False(t, e.withoutOpinion("change", "object").OK())
 		e.do(e.street, "change", "object", nil)
 		require.Equal(t, procedure.Rejected, e.Case.Case.State)
 

@@ -169,7 +169,6 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		nominate := func(people []Object) *Response {
 			return e.try(e.organiser, "nomination", "submit", Object{"people": people})
 		}
-		e.refused(nominate(wang("")), "election.namesake", "00001（1组 1-101）、00002")
 		e.refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
 		e.refused(nominate(wang("1", "00001")), "rules.invalid_names", "写了两次")
 		e.untilFinal(wang("1", "2"))

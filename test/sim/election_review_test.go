@@ -25,7 +25,7 @@ func (e *scriptedElection) electOnRoll() {
 	e.vote(8, map[string]int{"主甲": 8, "副甲": 8, "委甲": 8, "委乙": 8, "委戊": 8})
 }
 
-func TestElection_StruckCandidateIsCertifiedOnlyWithAReason(t *testing.T) {
+func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlaceOnRoll("李明", "王芳") // 主甲 is line 3
 		e.move("2026-12-27").Must()
@@ -40,13 +40,13 @@ func TestElection_StruckCandidateIsCertifiedOnlyWithAReason(t *testing.T) {
 
 		require.Contains(t, e.open("review").Subject, "有 1 人不在选民名单上")
 		require.Contains(t, e.board().Ballots[0].Result.Text, "主甲不在选民名单上")
-		require.False(t, e.withoutOpinion("review", "agree").OK())
-		e.do(e.street, "review", "agree", nil)
+		e.withoutOpinion("review", "agree").Must()
+		requireDoubt(t, e.Case, e.organiser, "opinion.missing", "没有写明")
 		require.True(t, e.At("handover"))
 	})
 }
 
-func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
+func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 	for name, voter := range map[string]bool{"李明": true, "赵外": false} {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
@@ -62,13 +62,14 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 				e.agreeOn(Object{"station": "一站", "count": Object{"issued": 8, "returned": 8, "offices": offices}})
 				e.confirm()
 				e.do(e.street, "write_in_vetting", "agree", nil)
-				require.Equal(t, voter, e.withoutOpinion("review", "agree").OK())
+				e.withoutOpinion("review", "agree").Must()
+				require.Equal(t, voter, len(doubtsOf(e.Case, e.organiser)) == 0)
 			})
 		})
 	}
 }
 
-func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
+func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlaceOnRoll("李明", "王芳")
 		e.place("一站")
@@ -84,8 +85,8 @@ func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
 
 		petition("委乙", "resident_reps", 3)
 		require.Contains(t, e.open("check").Subject, "全体人数 3 人")
-		require.False(t, e.withoutOpinion("check", "accept").OK())
-		e.do(e.street, "check", "accept", nil)
+		e.withoutOpinion("check", "accept").Must()
+		requireDoubt(t, e.Case, e.street, "opinion.missing", "没有写明")
 	})
 }
 

@@ -11,12 +11,11 @@ import (
 	"gongzhi/procedure"
 )
 
-func TestElection_SizeOfAPaperRollChangesOnlyWithAReasonAndANotice(t *testing.T) {
+func TestElection_SizeOfAPaperRollChangesWithANotice(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilRoll()
 		e.submit("roll", Object{"voters": 300, "representatives": []string{"代甲", "代乙"}})
 		e.untilFinal(scriptedPeople(scriptedNames...))
-		e.refused(e.try(e.organiser, "final", "submit", Object{"voters": 100}), "election.voters", "公布的名单是 300 人")
 		require.Empty(t, e.notices("更正公告"))
 
 		e.submit("final", Object{"voters": 298, "roll_note": "两人重复登记", "representatives": []string{"代甲", "代丙"}})

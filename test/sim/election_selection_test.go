@@ -248,7 +248,7 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 		e.leaves("late_leave", "withdrawn", "委甲").Must()
 		require.Contains(t, e.candidates(), "委甲")
 		e.closePolls()
-		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 8, 8)), "count.doubtful", "领票登记是 1 人")
+		e.refused(e.postSheet(e.organiser, 1, asking(balancedSheet("一站", 8, 8))), "count.doubtful", "领票登记是 1 人")
 		e.postSheet(e.organiser, 1, balancedSheet("一站", 1, 1)).Must()
 		e.vote(10, map[string]int{"主甲": 9, "副甲": 9, "委甲": 9, "委乙": 8, "委戊": 7, "委丙": 6})
 		require.Equal(t, []string{"主甲", "副甲", "委乙", "委戊", "委丙"}, e.seated())

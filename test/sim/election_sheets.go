@@ -46,12 +46,17 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 	w.Advance(b.Closes)
 }
 
-// post enters a sheet, and explains it when asked to. A sheet with more or fewer ballots than it accounts for must be questioned.
+// post enters a sheet, and explains it when asked to. A sheet with more or fewer ballots than it accounts for must be questioned if its
+// sender asks for that, and only then.
 func (p *paperPoll) post(by *Actor, n int, station string, sheet pollSheet, women []string) *Response {
-	body := Object{"station": station, "count": sheet, "women": women}
+	ask := sheet.Returned%2 == 0 // both kinds of client, without drawing from the seed
+	body := Object{"station": station, "count": sheet, "women": women, "ask": ask}
 	r := by.Post(p.sheetsPath(n), body)
-	if r.OK() && sheet.unbalanced() {
+	if ask && r.OK() && sheet.unbalanced() {
 		p.Failf("count.unquestioned", "the sheet of %s is accepted without an explanation: %+v", station, sheet)
+	}
+	if !ask && r.Says("count.doubtful") {
+		p.Failf("count.questioned", "the sheet of %s is refused although its sender has not asked: %+v", station, sheet)
 	}
 	if r.Says("count.doubtful") {
 		body["explanation"] = sheetExplanation
@@ -85,7 +90,7 @@ func (p *paperPoll) judgeSheets(t *Turn) {
 	for _, s := range b.Sheets {
 		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool { return d.Station == s.Station })
 		if sheet, entered := p.entered[b.N][s.Station]; entered && sheet.unbalanced() && (!told || !reasoned) {
-			p.Failf("count.untold", "the witness can confirm the sheet of %s without a word: %+v", s.Station, sheet)
+			p.Failf("count.untold", "the witness is not asked about the sheet of %s: %+v", s.Station, sheet)
 		}
 	}
 	if t.Answer != procedure.Object || !p.W.Chance(70) {

@@ -38,7 +38,6 @@ func (e *scriptedElection) agreeOn(bodies ...Object) {
 func TestElection_NothingIsCountedBeforeThePollsClose(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
-		e.refused(e.try(e.organiser, "place", "submit", Object{"hours": "全天", "stations": []Object{{"name": "一站", "place": "会场"}}}), "election.hours", "几点结束")
 		e.place("一站")
 		e.to("2026-11-22")
 		closes := e.W.Today().Start().Add(18 * time.Hour)
@@ -74,14 +73,13 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 			return all
 		}
 		stuffed := balancedSheet("二站", 100, 115)
-		e.refused(e.postSheet(e.organiser, 1, stuffed), "count.doubtful", "多 15 张")
+		e.refused(e.postSheet(e.organiser, 1, asking(stuffed)), "count.doubtful", "多 15 张")
 		require.Empty(t, e.board().Ballots[0].Readings)
 		stuffed["explanation"] = "两个票箱倒在了一起"
 		e.agreeOn(balancedSheet("一站", 400, 380), stuffed, balancedSheet("三站", 300, 300))
 		e.refused(choose(e.witness, "二站"), "count.ballot", "没有在等监票人确认")
 		e.submit("count", nil)
 		require.Len(t, e.board().Ballots[0].Result.Doubts, 1)
-		require.False(t, sendAnswer(e.Case, "witness", "agree", reply{by: e.witness}).OK())
 
 		e.refused(choose(e.organiser, "二站"), "count.forbidden", "监票人")
 		e.refused(choose(e.witness, "四站"), "count.station", "四站")
@@ -106,7 +104,7 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
 		e.closePolls()
-		e.refused(e.postSheet(e.organiser, 1, balancedSheet("一站", 900, 800)), "count.doubtful", "100 张没有收回")
+		e.refused(e.postSheet(e.organiser, 1, asking(balancedSheet("一站", 900, 800))), "count.doubtful", "100 张没有收回")
 		e.agreeOn(balancedSheet("一站", 810, 800))
 		e.submit("count", nil)
 		sendAnswer(e.Case, "witness", "agree", reply{by: e.witness}).Must()

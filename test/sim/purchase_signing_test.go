@@ -31,9 +31,7 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		signed := s.paper(s.c, "contract", "", "预付款 300,000.00", "40,000.00", "160,000.00", "15 日内", "履约保证金 20,000.00")
 
 		bond := []Object{{"kind": "performance", "fen": 20_000_00, "due": s.c.Form()["until"]}}
-		for _, differs := range []Object{{"bonds": bond, "pay_within": 30}, {"bonds": bond, "number": "HT-2"}, {"bonds": []Object{}}} {
-			s.refused(s.registerContract(differs), "contract.purchase")
-		}
+		s.refused(s.registerContract(Object{"bonds": []Object{}}), "contract.purchase")
 		r := s.registerContract(Object{"bonds": bond})
 		payAdvance(r).Must()
 		require.Equal(t, signed, s.paper(s.c, "contract", ""))

@@ -98,7 +98,7 @@ func (k *checker) scheme() {
 	if !k.Enrolled && (k.Voters < 1 || k.Voters > 1_000_000) {
 		k.Block("election.voters", "voters", "请填写名单上的人数")
 	} else if roll := k.Rolls[k.Mode]; !k.Enrolled && roll.Voters > 0 && k.Voters != roll.Voters {
-		k.Block("election.voters", "voters", "补选沿用 %s 的选民名单，上面有 %d 人，这里填写的是 %d 人：请填写 %[2]d", roll.Case, roll.Voters, k.Voters)
+		k.Doubt("election.voters", "voters", "补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对", roll.Case, roll.Voters, k.Voters)
 	}
 	k.members()
 	k.seats()

@@ -72,14 +72,14 @@ func (r Rolls) Least(mode rules.ElectionMode) Roll {
 	return Roll{}
 }
 
-// CheckElectorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes, but only
-// with a reason in the field roll_note, which those who decide will see.
+// CheckElectorate compares a typed number of those who may vote with the latest roll. People move in and out, so another number passes with a
+// warning. note is the reason from the field roll_note.
 func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
 	_, exact := rolls[mode]
 	switch roll := rolls.Least(mode); {
 	case typed == roll.Voters, !exact && typed > roll.Voters:
 	case strings.TrimSpace(note) == "":
-		f.Block("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条）。请按名单填写；确有变动的，在「人数变动的原因」里写明",
+		f.Doubt("committee.electorate", field, "%s 的选民名单上有 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",
 			roll.Case, roll.Voters, typed)
 	default:
 		f.Warn("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：请街道核实变动的原因", roll.Case, roll.Voters, typed)

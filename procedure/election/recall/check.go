@@ -80,20 +80,22 @@ func (k *checker) verified() {
 	}
 }
 
-// unverified has the street enter the figure itself where the petition says that the last roll is out of date.
+// unverified asks the street to enter the figure itself where the petition says that the last roll is out of date.
 func (k *checker) unverified() {
 	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
-		k.Block("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人：过半数按有权投票的人数计算（%s第二十条），请街道核定以后填写",
+		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
 			k.All, roll.Case, roll.Voters, lawCommittee)
 	}
 }
 
-// voters compares the number of those who may vote with the record. Whoever calls the vote cannot choose it.
+// voters compares the number of those who may vote with the record. Whoever calls the vote cannot overrule the street's figure.
 func (k *checker) voters() {
 	voters, source := k.electorate(k.Mode, k.Rolls)
 	switch {
 	case k.Voters < 1 || k.Voters > 1_000_000:
 		k.Block("election.voters", "voters", "请填写有权投票的人数")
+	case voters > 0 && k.Voters != voters && k.Verified == 0:
+		k.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, k.Voters, lawCommittee)
 	case voters > 0 && k.Voters != voters:
 		k.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, k.Voters, lawCommittee, voters)
 	case voters == 0 && k.By == k.Mode && k.Voters != k.All:

@@ -36,6 +36,7 @@ func judged(t *testing.T) (Form, Context) {
 }
 
 func TestExamine(t *testing.T) {
+	const doubt procedure.Weight = "a warning that the record keeps"
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		stage  string
@@ -47,9 +48,9 @@ func TestExamine(t *testing.T) {
 		"one too few":                     {"", func(f *Form, _ *Context) { f.Signed = 239 }, "recall.petition", procedure.Block},
 		"more than all":                   {"", func(f *Form, _ *Context) { f.Signed = 2401 }, "recall.petition", procedure.Block},
 		"a third of the representatives":  {"", func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.ResidentReps, 20, 60 }, "recall.base", procedure.Warn},
-		"fewer than on the roll":          {"", func(f *Form, _ *Context) { f.Signed, f.All = 10, 100 }, "committee.electorate", procedure.Block},
+		"fewer than on the roll":          {"", func(f *Form, _ *Context) { f.Signed, f.All = 10, 100 }, "committee.electorate", doubt},
 		"people have moved away":          {"", func(f *Form, _ *Context) { f.All, f.RollNote = 2300, "两栋楼拆迁" }, "committee.electorate", procedure.Warn},
-		"fewer voters than households":    {"", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.HouseholdReps: {Voters: 2401}} }, "committee.electorate", procedure.Block},
+		"fewer voters than households":    {"", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.HouseholdReps: {Voters: 2401}} }, "committee.electorate", doubt},
 		"more voters than households":     {"", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.HouseholdReps: {Voters: 900}} }, "", ""},
 		"a name with a space":             {"", func(f *Form, _ *Context) { f.People[0].Name = "乙 " }, "", ""},
 		"a space hides no running recall": {"", func(f *Form, _ *Context) { f.People[0].Name = " 丙" }, "recall.running", procedure.Block},
@@ -76,16 +77,17 @@ func TestExamine(t *testing.T) {
 		"other facts":     {"", func(f *Form, _ *Context) { f.People[0], f.Fresh = Person{"甲", rules.Chair}, "二月又挪用公款" }, "recall.again", procedure.Warn},
 		"it is under way": {"", func(f *Form, _ *Context) { f.People[0].Name = "丙" }, "recall.running", procedure.Block},
 
-		"the street gives no reason":                  {"defence", func(f *Form, _ *Context) { f.Verified = 50 }, "committee.electorate", procedure.Block},
-		"the street leaves another figure unverified": {"defence", func(f *Form, _ *Context) { f.All, f.RollNote = 50, "无" }, "recall.verified", procedure.Block},
+		"the street gives no reason":                  {"defence", func(f *Form, _ *Context) { f.Verified = 50 }, "committee.electorate", doubt},
+		"the street leaves another figure unverified": {"defence", func(f *Form, _ *Context) { f.All, f.RollNote = 50, "无" }, "recall.verified", doubt},
 		"the street keeps to the roll":                {"defence", func(f *Form, _ *Context) { f.All, f.RollNote, f.Verified = 50, "无", 2400 }, "", ""},
 		"a base that no roll confirms":                {"", func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.HouseholdReps, 2, 20 }, "recall.base", procedure.Warn},
 		"the street says why":                         {"defence", func(f *Form, _ *Context) { f.Verified, f.RollNote = 2300, "两栋楼拆迁" }, "committee.electorate", procedure.Warn},
 
-		"fewer voters than on the roll":          {"call", func(f *Form, _ *Context) { f.Voters = 50 }, "recall.voters", procedure.Block},
-		"an unexplained petition proves nothing": {"call", func(f *Form, _ *Context) { f.All, f.Voters = 100, 100 }, "recall.voters", procedure.Block},
+		"fewer voters than on the roll":          {"call", func(f *Form, _ *Context) { f.Voters = 50 }, "recall.voters", doubt},
+		"an unexplained petition proves nothing": {"call", func(f *Form, _ *Context) { f.All, f.Voters = 100, 100 }, "recall.voters", doubt},
+		"other than the street has verified":     {"call", func(f *Form, _ *Context) { f.Verified, f.Voters = 2300, 50 }, "recall.voters", procedure.Block},
 		"as the street has verified":             {"call", func(f *Form, _ *Context) { f.Verified, f.Voters = 2300, 2300 }, "", ""},
-		"nor does an explained one":              {"call", func(f *Form, _ *Context) { f.All, f.RollNote, f.Voters = 2300, "两栋楼拆迁", 2300 }, "recall.voters", procedure.Block},
+		"nor does an explained one":              {"call", func(f *Form, _ *Context) { f.All, f.RollNote, f.Voters = 2300, "两栋楼拆迁", 2300 }, "recall.voters", doubt},
 		"no roll, and two figures":               {"call", func(f *Form, c *Context) { f.Voters, c.Rolls = 50, nil }, "recall.voters", procedure.Warn},
 		"called in time":                         {"call", func(*Form, *Context) {}, "", ""},
 		"not as they were elected":               {"call", func(f *Form, _ *Context) { f.Mode = rules.ResidentReps }, "recall.mode", procedure.Block},
@@ -109,7 +111,11 @@ func TestExamine(t *testing.T) {
 			}
 			require.Len(t, found, 1)
 			require.Equal(t, tc.code, found[0].Code)
-			require.Equal(t, tc.level, found[0].Level)
+			level := found[0].Level
+			if level == procedure.Warn && found[0].Doubt {
+				level = doubt
+			}
+			require.Equal(t, tc.level, level)
 		})
 	}
 }

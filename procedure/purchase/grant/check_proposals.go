@@ -113,7 +113,7 @@ func (k *checker) selection() {
 		case g.Fen > 0 && g.Fen < r.Fen && why == "":
 			k.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", g.Name, rules.Yuan(r.Fen))
 		case g.Fen > 0 && why == "" && i+1 < len(ranked) && tied(r, ranked[i+1]) && f.Grants[i+1].Fen == 0 && f.Grants[i+1].Why == "":
-			k.Block("grant.tie", "grants", "%s与下一名得分、申请金额都相同，只能资助一家：请抽签或者由评审人员议定先后，在原因里写明（本平台设定）", g.Name)
+			k.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
 		case g.Fen == 0 && why == "" && !r.Reaches(k.figure("pass_score")):
 			k.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", g.Name, g.Points, k.figure("pass_score"))
 		}

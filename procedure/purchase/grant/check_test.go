@@ -3,6 +3,7 @@ package grant
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -199,9 +200,11 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	}
 	require.Empty(t, blocks(f, Review.Name, c))
 	f.Grants = []Grant{{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00}, {Name: "甲（52510100MJ0000018W）", Points: "80.00"}}
-	require.Contains(t, blocks(f, Selection.Name, c), "只能资助一家")
-	f.Grants[0].Why = "抽签确定"
 	require.Empty(t, blocks(f, Selection.Name, c))
+	doubt := func(f procedure.Finding) bool { return f.Doubt && f.Code == "grant.tie" }
+	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c), doubt))
+	f.Grants[0].Why = "抽签确定"
+	require.False(t, slices.ContainsFunc(Check(f, Selection.Name, c), doubt))
 	first, _ := f.At(1)
 	require.Equal(t, "助行", first.Title)
 }

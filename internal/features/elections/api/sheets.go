@@ -39,7 +39,8 @@ type CountInput struct {
 	Count       rules.CountSheet `json:"count"`
 	Women       []string         `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
 	Third       bool             `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
-	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right; without it such a sheet is refused with count.doubtful. It is published with the result"`
+	Explanation string           `json:"explanation,omitempty" maxLength:"200" doc:"why an implausible sheet is right. It is published with the result"`
+	Ask         bool             `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted and marked for the witness"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
@@ -168,7 +169,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third,
+	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {

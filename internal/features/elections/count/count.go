@@ -76,7 +76,7 @@ type Result struct {
 	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
 	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
 	Excess []string `json:"excess,omitempty"`
-	// Doubts are the stations whose sheets are implausible. The witness confirms such a result only with a reason.
+	// Doubts are the stations whose sheets are implausible. The witness is asked for a reason to confirm such a result.
 	Doubts []electing.Questioned `json:"doubts,omitempty"`
 	Result rules.ElectionResult  `json:"result"`
 	// Open holds the contests of the next ballot, before any further nomination. It is empty if no ballot follows.
@@ -132,6 +132,8 @@ type Entry struct {
 	Third bool `json:"third,omitempty"`
 	// Explanation says why an implausible sheet is right.
 	Explanation string `json:"explanation,omitempty"`
+	// Ask has an implausible sheet without an explanation refused. It is not stored.
+	Ask bool `json:"-"`
 	// Came is how many voters had been noted as collecting a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
 }

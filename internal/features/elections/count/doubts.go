@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// CodeDoubtful refuses an implausible count sheet that comes without an explanation.
+// CodeDoubtful refuses an implausible count sheet that comes without an explanation, if its sender wants to be asked.
 const CodeDoubtful = "count.doubtful"
 
 // UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box without an explanation.
@@ -25,10 +25,11 @@ func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }
 
-// Question refuses an entry that has passed Check but is implausible, unless it has an explanation. It reads nothing of anybody else's entry.
+// Question asks for the explanation of an entry that has passed Check but is implausible, if the entry wants that. It reads nothing of
+// anybody else's entry.
 func (b Ballot) Question(station string, e Entry) error {
 	found := b.doubts(station, e)
-	if len(found) == 0 || e.Explanation != "" {
+	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
 	var lines []string

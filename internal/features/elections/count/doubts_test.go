@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-func TestImplausibleSheetsNeedAnExplanation(t *testing.T) {
+func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 	t.Parallel()
 	b := Ballot{Unreturned: 10, Stations: []electing.Station{{Name: "一站"}, {Name: "流动", Mobile: 100}},
 		Election: rules.Election{Mode: rules.AllVoters, Voters: 1000, Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}}}}
@@ -47,6 +47,8 @@ func TestImplausibleSheetsNeedAnExplanation(t *testing.T) {
 		"rows swapped":           {"一站", sheet(100, 100, 60, line{10}, line{30}), "超过收回选票的一半"},
 	} {
 		require.NoError(t, b.Check(c.station, c.entry.Count), name)
+		require.NoError(t, b.Question(c.station, c.entry), name)
+		c.entry.Ask = true
 		err := b.Question(c.station, c.entry)
 		if c.says == "" {
 			require.NoError(t, err, name)
@@ -59,6 +61,7 @@ func TestImplausibleSheetsNeedAnExplanation(t *testing.T) {
 
 	b.Election = rules.Recall{Mode: rules.AllVoters, Voters: 1000, Members: []string{"甲", "乙"}}.Ballot()
 	recall := sheet(100, 100, 0, line{30, 70}, line{20, 60})
+	recall.Ask = true
 	recall.Count.Offices[0].Office = rules.Recalled
 	require.ErrorContains(t, b.Question("一站", recall), "乙的赞成、反对、弃权共 80 票")
 	recall.Count.Offices[0].Votes[1].Abstain = 20

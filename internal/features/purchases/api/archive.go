@@ -260,7 +260,7 @@ func bookLines(h heldContract, place func(code string) string) []string {
 	}
 	lines = append(lines, "")
 	for _, e := range b.Entries {
-		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, b.What(e), b.Line(e, place)))
+		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s", e.Seq, preciseTime(e.At), e.By.Name, b.What(e), b.Line(e, place))+procedure.DescribeDoubts(e.Warnings))
 	}
 	if b.Broken > 0 {
 		lines = append(lines, fmt.Sprintf("第 %d 笔在数据库里被改动过，它和以后的登记没有列出。", b.Broken))

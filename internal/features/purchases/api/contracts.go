@@ -108,6 +108,7 @@ type ContractLine struct {
 	Pending  bool                `json:"pending,omitempty" doc:"it adds budget, or registers a contract without a case, and awaits its review"`
 	Demands  string              `json:"demands,omitempty" doc:"of a contract without a case: what a case would have required"`
 	Review   bool                `json:"review,omitempty" doc:"the session may review it"`
+	Warnings []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
 }
 
 // ContractRights is which entries the session may add.
@@ -264,7 +265,7 @@ func (s *Service) contractView(h heldContract, l contracts.Limits) ContractView 
 	}
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: b.What(e), Text: b.Line(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
-			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands}
+			Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
 		if e.Review != nil && b.IsAgreement(e.Review.Seq) {
 			line.What = "复核合同"
 		}

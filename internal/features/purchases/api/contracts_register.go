@@ -18,52 +18,60 @@ import (
 
 // fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
 // what was awarded is what is signed.
-// id is that of the contract if the request was sent before. review says what a second person must see; empty: nothing.
-func (s *Service) fromPurchase(ctx context.Context, id string, terms contracts.Terms) (matched contracts.Terms, review string, err error) {
+// It completes the entry with the case's values, its doubts and what a second person must review. id is that of the contract if the
+// request was sent before.
+func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entry) error {
+	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
 	if err != nil {
-		return terms, "", err
+		return err
 	}
 	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok || kase.Unit != terms.Unit {
-		return terms, "", rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+		return rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
 	signed, err := contractor.SignedContract(ctx, terms.Case)
 	if err != nil {
-		return terms, "", err
+		return err
 	}
 	if signed == nil && kase.Kind == purchasing.Small {
-		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
 	}
 	if signed == nil {
-		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
 	}
 	switch other, err := s.bookOf(ctx, terms.Case); {
 	case err != nil:
-		return terms, "", err
+		return err
 	case other != "" && other != id:
-		return terms, "", procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
 	}
 	if other, err := s.numbered(ctx, kase, signed.Number); err != nil {
-		return terms, "", err
+		return err
 	} else if other != nil { // it has taken the number since the signing
 		signed.Number = ""
 	}
-	matched, err = terms.MatchCase(*signed)
-	return matched, terms.UnagreedAdvance(kase.Kind, *signed), err
+	e.Warnings = terms.CaseDoubts(*signed)
+	e.Demands = terms.UnagreedAdvance(kase.Kind, *signed)
+	e.Pending = e.Demands != ""
+	*e.Agreed, err = terms.MatchCase(*signed)
+	return err
 }
 
 // withoutCase holds a contract without a case to the purchase limits, together with everything else that its buyer and the units
-// merged into it have bought. It returns what a case would have required.
-func (s *Service) withoutCase(ctx context.Context, id string, terms contracts.Terms, who procedure.Filer, l contracts.Limits) (string, error) {
+// merged into it have bought. It completes the entry with its doubts and with what a case would have required.
+func (s *Service) withoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
+	terms := *e.Agreed
 	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
 	if err != nil {
-		return "", err
+		return err
 	}
 	if err := terms.CheckWithoutCase(l, earlier); err != nil {
-		return "", err
+		return err
 	}
-	return s.demands(ctx, terms, who, l, earlier)
+	e.Warnings = terms.DoubtsWithoutCase(l, earlier)
+	e.Demands, err = s.demands(ctx, terms, who, l, earlier)
+	return err
 }
 
 // supplementWithoutCase holds a supplement to a contract without a case to the purchase limit, and has it reviewed as the contract was.
@@ -117,9 +125,10 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 	return earlier, nil
 }
 
-// checkProviderCode refuses a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
-// only suppliers with whom the buyer deals: otherwise the refusal would reveal who has registered to bid.
-func (s *Service) checkProviderCode(ctx context.Context, p contracts.Provider) error {
+// doubtProviderCode warns of a credit code under which another organisation has shown a mandate on the suppliers' pages. It considers
+// only suppliers with whom the buyer deals: otherwise the warning would reveal who has registered to bid.
+func (s *Service) doubtProviderCode(ctx context.Context, e *contracts.Entry) error {
+	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
 	if procedure.AsError(err) != nil { // nobody has registered it
 		return nil
@@ -134,8 +143,8 @@ func (s *Service) checkProviderCode(ctx context.Context, p contracts.Provider) e
 	if trust := known.Mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
 		return err
 	}
-	return rest.Invalid(contracts.CodeTerms, "%s 是%s在供应商网页注册的统一社会信用代码：请对照%s的登记证书填写。是那个账号有误的，请先在「供应商」里对它的授权委托书不予通过。",
-		p.Code, owner.Name, p.Name)
+	e.Warnings.Doubt(contracts.CodeProvider, "provider", "%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
+	return nil
 }
 
 // inForce refuses acceptance and payment under a contract that a remedy has cancelled in its purchase, and the ground "annulled" for any other
@@ -158,8 +167,8 @@ func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntr
 	return nil
 }
 
-// checkSettlement asks the case of a grant whether its project is over.
-func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book) error {
+// checkSettlement asks the case of a grant whether its project is over. One whose work is all accepted is settled early with a warning.
+func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *contracts.Entry) error {
 	if b.Case == "" || !b.Unsettled() {
 		return nil
 	}
@@ -167,8 +176,14 @@ func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book) error 
 	if procedure.AsError(err) != nil { // there is no such case
 		return nil
 	}
-	if guard, ok := s.Cases.Intakes[kase.Kind].(purchasing.SettlementGuard); ok && err == nil {
-		return guard.CheckSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
+	guard, ok := s.Cases.Intakes[kase.Kind].(purchasing.SettlementGuard)
+	if !ok || err != nil {
+		return err
+	}
+	err = guard.CheckSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
+	if running := procedure.AsError(err); running != nil && b.Balances[contracts.Open] == 0 {
+		e.Warnings.Doubt(running.Code, "day", "项目还没有期满，已经全部验收并结算：请核对是不是确实提前做完")
+		return nil
 	}
 	return err
 }

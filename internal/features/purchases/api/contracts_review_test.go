@@ -141,21 +141,16 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 	}
 }
 
-func TestEarlyAcceptanceNeedsAReason(t *testing.T) {
+func TestEarlyAcceptanceWithoutAReasonRaisesADoubt(t *testing.T) {
 	t.Parallel()
 	const reason = "全年的份数已经送完"
-	for _, changed := range []bool{false, true} {
+	for _, why := range []string{reason, "无"} {
 		w := purchasestest.New(t)
 		w.Stock()
 		_, write := directContract(t, w)
-		bare := strings.Replace(purchasestest.AcceptedAll, reason, "无", 1)
-		require.Contains(t, servertest.RefusedWith(t, write("street", bare), 422, contracts.CodeDay).Detail, "提前完成的情况")
-		if changed {
-			require.Equal(t, 200, write("street", `{"change":{"milestone":1,"due":"2026-09-20","why":"双方商定提前"}}`).Code)
-			require.Equal(t, 200, write("street", bare).Code)
-			continue
-		}
-		require.Contains(t, servertest.Read[purchaseapi.ContractView](t, write("street", purchasestest.AcceptedAll)).Lines[0].Text, reason)
+		line := servertest.Read[purchaseapi.ContractView](t, write("street", strings.Replace(purchasestest.AcceptedAll, reason, why, 1))).Lines[0]
+		require.Contains(t, line.Text, "提前完成的情况："+why)
+		require.Equal(t, why != reason, len(line.Warnings) > 0)
 	}
 }
 
@@ -167,11 +162,15 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 		return w.As("street").Do(http.MethodPost, "/contracts",
 			purchasestest.ContractBody(t, map[string]any{"number": number, "provider": contracts.Provider{Name: name, Code: code}, "renamed": why}))
 	}
-	require.Contains(t, servertest.RefusedWith(t, register("HT-2", "示例-甲", known.Code, ""), 422, contracts.CodeProvider).Detail, known.Name)
-	require.Contains(t, servertest.RefusedWith(t, register("HT-2", known.Name, purchasestest.Sunny, "无"), 422, contracts.CodeProvider).Detail, known.Code)
-	require.Contains(t, servertest.Read[purchaseapi.ContractView](t, register("HT-2", "示例-甲", known.Code, "八月已经更名")).Lines[0].Text, "八月已经更名")
-	require.Equal(t, 200, register("HT-3", "示例-甲", known.Code, "").Code, "it is explained once")
-	require.Equal(t, 200, register("HT-4", "示例-乙", purchasestest.Sunny, "").Code)
+	line := func(number, name, code, why string) purchaseapi.ContractLine {
+		return servertest.Read[purchaseapi.ContractView](t, register(number, name, code, why)).Lines[0]
+	}
+	explained := line("HT-2", "示例-甲", known.Code, "八月已经更名")
+	require.Contains(t, explained.Text, "八月已经更名")
+	require.Empty(t, explained.Warnings)
+	require.Empty(t, line("HT-3", "示例-甲", known.Code, "").Warnings, "it is explained once")
+	require.Contains(t, line("HT-4", "示例-乙", known.Code, "").Warnings[0].Message, "这次是示例-乙")
+	require.Contains(t, line("HT-5", known.Name, purchasestest.Sunny, "无").Warnings[0].Message, known.Code)
 }
 
 func TestTerminationWithoutAcceptanceStatesNoSettlement(t *testing.T) {

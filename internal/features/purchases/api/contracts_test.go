@@ -182,7 +182,7 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 	}
 }
 
-// A credit code that another supplier has proven is refused, until an official finds that account false.
+// A credit code that another supplier has proven raises a doubt, until an official finds that account false.
 func TestContractUnderAnothersCode(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t, servertest.FiledBy("street"))
@@ -190,21 +190,22 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	ctx, accounts := t.Context(), purchasestest.Store(w)
 	const code = "91350100M000100Y43"
 	require.NoError(t, accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
-	register := func(number, name string) *httptest.ResponseRecorder {
-		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": number, "renamed": "上次写错了", "provider": contracts.Provider{Name: name, Code: code}}))
+	doubted := func(number, name string) bool {
+		body := purchasestest.ContractBody(t, map[string]any{"number": number, "renamed": "上次写错了", "provider": contracts.Provider{Name: name, Code: code}})
+		return len(servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", body)).Lines[0].Warnings) > 0
 	}
-	require.Equal(t, 200, register("HT-1", "示例-暖阳服务").Code, "anybody can open an account")
+	require.False(t, doubted("HT-1", "示例-暖阳服务"), "anybody can open an account")
 	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.Now}))
 	m := purchasestest.Invites(w)
 	m.Tender.Rounds[0].From = w.Now.Add(time.Second)
-	require.Equal(t, 200, register("HT-4", "示例-暖阳服务").Code, "a refusal would name a supplier that may be bidding")
+	require.False(t, doubted("HT-4", "示例-暖阳服务"), "a warning would name a supplier that may be bidding")
 	letter := bidding.Letter{ID: "l", Case: purchasestest.Bought, Supplier: bidding.Supplier{ID: "other"}}
 	require.NoError(t, accounts.AddLetter(ctx, letter, func(at time.Time) time.Time { return at }))
-	require.Contains(t, servertest.RefusedWith(t, register("HT-2", "示例-暖阳服务"), 422, contracts.CodeTerms).Detail, "示例-邻里家政")
-	require.Equal(t, 200, register("HT-2", "示例-邻里家政").Code)
+	require.True(t, doubted("HT-5", "示例-暖阳服务"))
+	require.False(t, doubted("HT-2", "示例-邻里家政"))
 	_, err := accounts.JudgeMandate(ctx, "other", "m", bidding.Verdict{Why: "冒用", At: w.Now})
 	require.NoError(t, err)
-	require.Equal(t, 200, register("HT-3", "示例-暖阳服务").Code)
+	require.False(t, doubted("HT-3", "示例-暖阳服务"))
 }
 
 // TestGrantFromPage: a grant is settled once its project is over, and what was not spent comes back.

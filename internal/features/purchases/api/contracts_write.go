@@ -153,20 +153,21 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	}
 	entry := contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}
 	if terms.Case != "" {
-		terms, entry.Demands, err = s.fromPurchase(ctx, id, terms)
-		entry.Pending = entry.Demands != ""
+		err = s.fromPurchase(ctx, id, &entry)
 	} else {
-		entry.Demands, err = s.withoutCase(ctx, id, terms, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
+		err = s.withoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, units)}, limits)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := s.checkProviderCode(ctx, terms.Provider); err != nil {
+	if err := s.doubtProviderCode(ctx, &entry); err != nil {
 		return nil, err
 	}
-	if err := terms.CheckProvider(ctx, s.Contracts); err != nil {
+	doubts, err := terms.ProviderDoubts(ctx, s.Contracts)
+	if err != nil {
 		return nil, err
 	}
+	entry.Warnings = append(entry.Warnings, doubts...)
 	terms.Bonds = slices.Clone(terms.Bonds)
 	for i := range terms.Bonds {
 		if terms.Bonds[i].Kind != contracts.BidBond {
@@ -247,7 +248,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *contractEntryInput) (*re
 		}
 	}
 	if b.Settlement != nil {
-		if err := s.checkSettlement(ctx, h.book); err != nil {
+		if err := s.checkSettlement(ctx, h.book, &e); err != nil {
 			return nil, err
 		}
 		if b.Settlement.PayBy, err = s.payBy(ctx, h.book, e); err != nil {

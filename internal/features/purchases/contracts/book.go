@@ -105,6 +105,9 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if err := b.judge(e, l, today); err != nil {
 		return b, false, err
 	}
+	if e.Acceptance != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance))
+	}
 	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
 	return next, err == nil, err
@@ -113,6 +116,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 // same reports whether two entries say the same, whoever writes them when.
 func (e Entry) same(o Entry) bool {
 	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Corrects = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Corrects
+	e.Warnings = o.Warnings
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)

@@ -64,7 +64,7 @@ func (b *Book) judgeReturn(r Return, today calendar.Date) error {
 	if blank(r.Voucher) {
 		return invalid(CodeEntry, "请填写收款凭证号。")
 	}
-	if err := b.checkVoucher(Entry{Return: &r}, anyYear); err != nil {
+	if err := b.checkVoucher(Entry{Return: &r}); err != nil {
 		return err
 	}
 	if back := b.Back(); r.Fen > back {

@@ -2,6 +2,7 @@ package contracts
 
 import (
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -21,18 +22,13 @@ func (b *Book) begun(day calendar.Date) error {
 	return nil
 }
 
-// judgeAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone. The agreed
-// milestones follow one another; that of a supplement begins when the supplement is signed.
+// judgeAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone.
+// The milestone of a supplement begins when the supplement is signed.
 func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
 	if err := first(b.since(a.Day, today), b.begun(a.Day)); err != nil {
 		return err
 	}
 	s := b.Stages[a.Milestone-1]
-	for _, o := range b.Stages {
-		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
-			return invalid(CodeDay, "前面的节点“%s”到 %s 才期满，“%s”还没有开始，不能验收。确实提前完成的，先变更“%s”的完成日期。", o.Name, o.Due, s.Name, s.Name)
-		}
-	}
 	for _, e := range b.Standing() {
 		switch {
 		case e.Supplement != nil && e.Supplement.Number == s.Supplement && a.Day.Before(e.Supplement.Signed):
@@ -44,13 +40,19 @@ func (b *Book) judgeAcceptanceDay(a Acceptance, today calendar.Date) error {
 	return nil
 }
 
-// checkEarly refuses to pass work before the milestone's day without a reason.
-func (s Stage) checkEarly(a Acceptance) error {
-	if s.Early(a) == "" || isReason(a.WhyEarly) {
-		return nil
+// acceptanceDoubts warns of an acceptance before the end of an earlier milestone, and of work that passes before its own day without a reason.
+func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
+	s := b.Stages[a.Milestone-1]
+	for _, o := range b.Stages {
+		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
+			found.Doubt(CodeDay, "day", "前面的节点“%s”到%s才期满，“%s”已经验收：支付以前请核对是不是选错了节点", o.Name, o.Due.Long(), s.Name)
+			break
+		}
 	}
-	return invalid(CodeDay, "“%s”到%s才期满，还有 %d 日。确实已经做完的，请填写「提前完成的情况」（至少 %d 个字），或者先「变更完成日期」；没有做完的，做完再验收。",
-		s.Name, s.Due.Long(), a.Day.DaysUntil(s.Due), shortestReason)
+	if s.Early(a) != "" && !isReason(a.WhyEarly) {
+		found.Doubt(CodeDay, "why_early", "没有写明提前完成的情况：支付以前请核对服务是不是已经做完")
+	}
+	return found
 }
 
 // judgePaymentDay refuses a payment that would make the sum paid by some day exceed the sum accepted by that day.

@@ -32,9 +32,8 @@ func TestImpossibleDates(t *testing.T) {
 	p.does(pays("2027-06-20", 56_000_00, "P2"))
 
 	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-	p.refused(CodeDay, second) // the first half year is not over
-	p.does(Entry{Change: &Change{Milestone: 2, Due: day(t, "2027-05-30"), Why: "提前完成"}})
 	p.does(second)
+	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前面的节点", "the first half year is not over")
 
 	more := Supplement{Number: "B1", Signed: day(t, "2027-08-01"), Why: "增加", Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}}}
 	p.refused(CodeDay, Entry{Supplement: &more})
@@ -72,9 +71,15 @@ func TestVoucherOnce(t *testing.T) {
 	p.does(paid(t, 2, 1, "P-1"))
 	for _, voucher := range []string{"p-1", "Ｐ－１", "P-1 "} {
 		p.refused(CodeTwice, paid(t, 2, 1, voucher))
-		require.Error(t, p.book.CheckUnique(paid(t, 1, 1, voucher)), "in another contract")
+		_, err := p.book.CheckUnique(paid(t, 1, 1, voucher))
+		require.Error(t, err, "in another contract")
+		doubts, err := p.book.CheckUnique(paid(t, 1, 2, voucher))
+		require.NoError(t, err, "another sum in another contract")
+		require.Len(t, doubts, 1)
 	}
-	require.NoError(t, p.book.CheckUnique(on(day(t, "2028-01-05"), paid(t, 1, 1, "P-1"))), "vouchers are numbered by the year")
+	doubts, err := p.book.CheckUnique(on(day(t, "2028-01-05"), paid(t, 1, 1, "P-1")))
+	require.NoError(t, err, "vouchers are numbered by the year")
+	require.Empty(t, doubts)
 	p.does(paid(t, 2, 1, "P-1 第2笔"))
 }
 

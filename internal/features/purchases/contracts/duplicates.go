@@ -2,10 +2,11 @@ package contracts
 
 import (
 	"gongzhi/internal/identity"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
-// anyYear makes checkVoucher compare the vouchers of all years.
+// anyYear makes withVoucher compare the vouchers of all years.
 const anyYear = 0
 
 // voucher is the payment or the return that an entry records, as a payment; nil: it is neither.
@@ -16,33 +17,50 @@ func (e Entry) voucher() *Payment {
 	return e.Payment
 }
 
-// checkVoucher refuses a payment or a return whose voucher the book already has for the same direction in a year.
-func (b *Book) checkVoucher(e Entry, year int) error {
+// withVoucher returns the book's payments or returns that have the voucher of an entry, in its direction and in a year.
+func (b *Book) withVoucher(e Entry, year int) (found []Payment) {
 	for _, o := range b.Entries {
 		old := o.voucher()
 		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || year != anyYear && old.Day.Year != year {
 			continue
 		}
 		if identity.SameReference(old.Voucher, e.voucher().Voucher) {
-			return conflict(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
-				old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
+			found = append(found, *old)
 		}
 	}
+	return found
+}
+
+// checkVoucher refuses a payment or a return whose voucher the book already has.
+func (b *Book) checkVoucher(e Entry) error {
+	if found := b.withVoucher(e, anyYear); len(found) > 0 {
+		return b.refuseDuplicate(found[0])
+	}
 	return nil
+}
+
+func (b *Book) refuseDuplicate(old Payment) error {
+	return conflict(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
 
 // Numbered reports whether an entry brings a number that must be unique among the contracts of its buyer.
 func (e Entry) Numbered() bool { return e.Agreed != nil || e.voucher() != nil }
 
-// CheckUnique refuses an entry whose contract number or voucher occurs in this book, which is another one of the same
-// buyer. Vouchers are numbered anew each year.
-func (b *Book) CheckUnique(e Entry) error {
+// CheckUnique compares an entry with this book, which is another one of the same buyer. It refuses the same contract number, and the
+// same sum on the same voucher. One voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew each year.
+func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
 	case e.Agreed != nil && identity.SameReference(e.Agreed.Number, b.Number):
-		return conflict(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
+		return nil, conflict(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
 	case e.voucher() != nil:
-		return b.checkVoucher(e, e.voucher().Day.Year)
+		for _, old := range b.withVoucher(e, e.voucher().Day.Year) {
+			if old.Fen == e.voucher().Fen {
+				return nil, b.refuseDuplicate(old)
+			}
+			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)
+		}
 	}
-	return nil
+	return doubts, nil
 }

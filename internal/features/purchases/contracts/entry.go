@@ -40,6 +40,8 @@ type Entry struct {
 	Demands string `json:"demands,omitempty"`
 	// Corrects marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Corrects bool `json:"corrects,omitempty"`
+	// Warnings are the doubts with which the entry was accepted.
+	Warnings procedure.Findings `json:"warnings,omitempty"`
 }
 
 // Work is a record of service (服务记录).
@@ -87,7 +89,7 @@ type Acceptance struct {
 	Satisfied int64         `json:"satisfied" doc:"of them"`
 	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"what they say"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
-	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" doc:"how the work came to be done early; needed to pass an item before the milestone's day"`
+	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" doc:"how the work came to be done before the milestone's day"`
 	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
 }
 

@@ -126,7 +126,7 @@ func (b *Book) judgeAcceptance(a Acceptance, today calendar.Date) error {
 	if a.PayBy.Before(a.Day) {
 		return invalid(CodeDay, "付款期限早于验收日。")
 	}
-	return first(checkGroup(a.Group), b.judgeAcceptanceDay(a, today), s.checkEarly(a))
+	return first(checkGroup(a.Group), b.judgeAcceptanceDay(a, today))
 }
 
 func (b *Book) judgePayment(p Payment, today calendar.Date) error {
@@ -140,7 +140,7 @@ func (b *Book) judgePayment(p Payment, today calendar.Date) error {
 	if blank(p.Voucher) {
 		return invalid(CodeEntry, "请填写支付凭证号。")
 	}
-	if err := b.checkVoucher(Entry{Payment: &p}, anyYear); err != nil {
+	if err := b.checkVoucher(Entry{Payment: &p}); err != nil {
 		return err
 	}
 	if due := s.Accepted - s.Paid; p.Fen > due {

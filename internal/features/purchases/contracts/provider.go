@@ -8,15 +8,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// CheckProvider asks for an explanation where the buyer's contracts have a firm's credit code under another name, or its name under
-// another code. A pair that one of them has already is not asked about again.
-func (t Terms) CheckProvider(ctx context.Context, r Reader) error {
+// ProviderDoubts warns where the buyer's contracts have a firm's credit code under another name, or its name under another code, and
+// the terms give no reason. A pair that one of them has already raises no doubt again.
+func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Findings, err error) {
 	if isReason(t.Renamed) {
-		return nil
+		return nil, nil
 	}
 	summaries, err := r.Contracts(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	type known struct {
 		procedure.ConsortiumMember
@@ -32,7 +32,7 @@ func (t Terms) CheckProvider(ctx context.Context, r Reader) error {
 			continue
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 		for _, firm := range b.Provider.firms() {
 			all = append(all, known{firm, b.Number})
@@ -45,11 +45,11 @@ func (t Terms) CheckProvider(ctx context.Context, r Reader) error {
 			continue
 		}
 		if i := slices.IndexFunc(all, func(k known) bool { return k.Code == firm.Code || sameName(k) }); i >= 0 {
-			return invalid(CodeProvider, "合同 %s 登记的是%s（%s），这次是%.120s（%s）。写错的，请对照登记证书改正；单位更名、两家同名或者上次写错的，请填写「名称或者代码不同的原因」（至少 %d 个字）。",
-				all[i].contract, all[i].Name, all[i].Code, firm.Name, firm.Code, shortestReason)
+			found.Doubt(CodeProvider, "provider", "合同 %s 登记的是%s（%s），这次是%.120s（%s），没有写明名称或者代码不同的原因：请对照登记证书核对",
+				all[i].contract, all[i].Name, all[i].Code, firm.Name, firm.Code)
 		}
 	}
-	return nil
+	return found, nil
 }
 
 // renaming puts on record why the provider differs from that of an earlier contract.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
@@ -13,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// MatchCase refuses terms that differ from what their case has established, and returns them with the case's spelling of the names.
+// MatchCase refuses terms that differ in substance from what their case has established, and returns them with the case's names, item
+// and budget. CaseDoubts reports the other differences.
 func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	known := FromPurchase(t.Case, c)
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
@@ -25,14 +25,10 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		{c.ProviderCode == "" || t.Provider.Code == c.ProviderCode, c.Provider + "的统一社会信用代码是 " + c.ProviderCode},
 		{len(t.Provider.Members) == 0 || slices.Equal(t.Provider.Members, c.Members), "承接单位是" + known.Provider.Label()},
 		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
-		{c.Number == "" || identity.SameReference(t.Number, c.Number), "合同编号是 " + c.Number},
-		{c.PayWithin == 0 || t.PayWithin == c.PayWithin, fmt.Sprintf("约定验收后 %d 日内付款", c.PayWithin)},
 		{c.Bond == 0 || (&Book{Terms: t}).bond(PerformanceBond).Fen == c.Bond, "履约保证金是 " + rules.Yuan(c.Bond) + " 元"},
 		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
-		{identity.SameItem(t.Item, c.Item), "品目是" + c.Item},
-		{t.Budget == c.Budget, "预算是 " + rules.Yuan(c.Budget) + " 元"},
 		{slices.Equal(sorted(t.Communities), sorted(c.Communities)), fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities))},
-		{t.Term.From == c.Term.From && t.Term.Until == c.Term.Until, "期限是 " + c.Term.From + " 至 " + c.Term.Until},
+		{withinTerm(t.Term, c.Term), "期限是 " + c.Term.From + " 至 " + c.Term.Until},
 	} {
 		if !fact.same {
 			return t, invalid(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。", t.Case, fact.is, known.by("政府采购法第四十六条"))
@@ -49,9 +45,46 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
 		return t, invalid(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
 	}
-	t.Provider.Name, t.Provider.Members, t.Item = c.Provider, c.Members, c.Item
+	t.Provider.Name, t.Provider.Members = c.Provider, c.Members
+	t.Item, t.Budget = c.Item, c.Budget
 	t.Milestones = slices.Clone(t.Milestones)
 	return t, t.matchParts(known.Milestones)
+}
+
+// withinTerm reports whether a term is the agreed one, or is postponed by less than a year and no longer.
+func withinTerm(term, agreed rules.Term) bool {
+	var days [4]calendar.Date
+	for i, text := range []string{term.From, term.Until, agreed.From, agreed.Until} {
+		day, err := calendar.ParseDate(text)
+		if err != nil {
+			return term.From == agreed.From && term.Until == agreed.Until
+		}
+		days[i] = day
+	}
+	from, until, agreedFrom, agreedUntil := days[0], days[1], days[2], days[3]
+	const leapDay = 1
+	delay := agreedFrom.DaysUntil(from)
+	return delay >= 0 && from.Before(agreedFrom.AddMonths(12)) && agreedUntil.DaysUntil(until) <= delay+min(delay, leapDay)
+}
+
+// CaseDoubts warns of what a contract may lawfully state otherwise than its case.
+func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings) {
+	if c.Number != "" && !identity.SameReference(t.Number, c.Number) {
+		found.Doubt(CodePurchase, "number", "办件里的合同编号是 %s，台账登记的是 %s", c.Number, t.Number)
+	}
+	if c.PayWithin != 0 && t.PayWithin != c.PayWithin {
+		found.Doubt(CodePurchase, "pay_within", "办件里约定验收后 %d 日内付款，台账登记的是 %d 日", c.PayWithin, t.PayWithin)
+	}
+	if t.Term.From != c.Term.From || t.Term.Until != c.Term.Until {
+		found.Doubt(CodePurchase, "term", "办件里的期限是 %s 至 %s，台账登记的是 %s 至 %s", c.Term.From, c.Term.Until, t.Term.From, t.Term.Until)
+	}
+	if !identity.SameItem(t.Item, c.Item) {
+		found.Doubt(CodePurchase, "item", "登记时填的品目是%s，已按办件记为%s", t.Item, c.Item)
+	}
+	if t.Budget != c.Budget {
+		found.Doubt(CodePurchase, "budget", "登记时填的预算是 %s 元，已按办件记为 %s 元", rules.Yuan(t.Budget), rules.Yuan(c.Budget))
+	}
+	return found
 }
 
 // matchParts holds the milestones to the parts in which the case accepts and pays. A part may be split into several milestones, and a
@@ -107,8 +140,19 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	if t.Channel == rules.Grant {
 		return t.checkGrant(from, l)
 	}
-	if err := first(rules.CheckApproval(t.Approval), t.checkChannel(earlier, l)); err != nil || !blank(t.Distinct) {
-		return ruled(err)
+	return ruled(t.checkChannel(earlier, l))
+}
+
+// DoubtsWithoutCase returns what the reviewer of a contract without a case should verify.
+func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found procedure.Findings) {
+	if t.Channel == rules.Grant {
+		if limit := l.Thresholds.Limit * 100; t.Price >= limit {
+			found.Doubt(CodeAbove, "price", "这笔资助达到采购限额 %s 元，又没有征集办件：请核对是不是经过征集和评审，是不是实际在购买服务", rules.Yuan(limit))
+		}
+		return found
+	}
+	if rules.CheckApproval(t.Approval) != nil {
+		found.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准登记", t.Approval)
 	}
 	similar := slices.Clone(earlier)
 	for i, b := range similar {
@@ -116,28 +160,24 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 			similar[i].Item = t.Item
 		}
 	}
-	err = ruled(t.checkChannel(similar, l))
-	if refusal := procedure.AsError(err); refusal != nil {
-		return invalid(rules.CodePurchaseSplit, "本年度有品目相近的采购，按同一品目计算，%s确实不是同一品目的，请填写「与相近品目的区别」。", refusal.Message)
+	if blank(t.Distinct) && t.checkChannel(similar, l) != nil {
+		found.Doubt(rules.CodePurchaseSplit, "distinct", "本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零", t.Channel.Label())
 	}
-	return err
+	return found
 }
 
-// checkGrant bounds a grant without a call. It stays below the purchase limit, so that its name is no way round a competition.
+// checkGrant bounds the term of a grant without a call.
 func (t Terms) checkGrant(from calendar.Date, l Limits) error {
-	months, limit := l.GrantMonths, l.Thresholds.Limit*100
-	switch last := from.AddMonths(months).AddDays(-1); {
-	case t.Term.Until > last.String():
-		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", months, last.Long(), l.Local.Cite("project_term"))
-	case t.Price >= limit:
-		return invalid(CodeAbove, "没有征集办件的资助须低于采购限额 %s 元（本平台设定）。请先办理「公益创投」，再从项目办件里登记；实际是购买服务的，请选择采购方式。", rules.Yuan(limit))
+	last := from.AddMonths(l.GrantMonths).AddDays(-1)
+	if t.Term.Until > last.String() {
+		return invalid(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
 	}
 	return nil
 }
 
 func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
 	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
-		Approved: !blank(t.Approval)}, earlier, l.Thresholds)
+		Approved: rules.NamesApproval(t.Approval)}, earlier, l.Thresholds)
 }
 
 // checkChannel refuses a method that the year's sum of the item closes.
@@ -186,7 +226,7 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 			return nil, err
 		}
 		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, BudgetYear: b.budgetYear(),
-			Channel: b.Channel, Approved: strings.TrimSpace(b.Approval) != ""}
+			Channel: b.Channel, Approved: rules.NamesApproval(b.Approval)}
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)

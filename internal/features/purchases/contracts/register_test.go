@@ -1,13 +1,31 @@
 package contracts
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
+
+// doubt begins an expected outcome that is a warning and no refusal.
+const doubt = "doubt: "
+
+// requireOutcome compares the result of a check with the words of its refusal or doubt. Without words it must pass cleanly.
+func requireOutcome(t *testing.T, says string, doubts procedure.Findings, err error) {
+	t.Helper()
+	words, doubted := strings.CutPrefix(says, doubt)
+	if says != "" && !doubted {
+		require.ErrorContains(t, err, says)
+		return
+	}
+	require.NoError(t, err)
+	require.Equal(t, doubted, len(doubts) > 0, "%v", doubts)
+	require.Contains(t, procedure.DescribeDoubts(doubts), words)
+}
 
 func TestMatchCase(t *testing.T) {
 	t.Parallel()
@@ -25,22 +43,27 @@ func TestMatchCase(t *testing.T) {
 		"another spelling": {func(t *Terms, _ *known) {
 			t.Provider.Name, t.Communities = "示例 春晖社会工作服务中心", []string{"0102", "0101"}
 		}, ""},
-		"another firm":          {func(t *Terms, _ *known) { t.Provider.Name = "示例-暖阳服务" }, "承接单位是"},
-		"another code":          {func(t *Terms, _ *known) { t.Provider.Code = rival }, "统一社会信用代码是 52510100MJ0000018W"},
-		"a rival's code":        {func(t *Terms, k *known) { t.Provider.Code, k.ProviderCode = rival, "" }, "是示例-暖阳服务的"},
-		"an unknown code":       {func(_ *Terms, k *known) { k.ProviderCode = "" }, ""},
-		"another method":        {func(t *Terms, _ *known) { t.Channel = rules.Tender }, "方式是竞争性磋商"},
-		"another item":          {func(t *Terms, _ *known) { t.Item = "助浴" }, "品目是"},
-		"another budget":        {func(t *Terms, _ *known) { t.Budget = 5_000_000_00 }, "预算是 960,000.00 元"},
-		"another community":     {func(t *Terms, _ *known) { t.Communities = []string{"0101", "0103"} }, "2 个社区"},
-		"three years":           {func(t *Terms, _ *known) { t.Term.Until = "2029-11-30" }, "期限是 2026-12-01 至 2027-11-30"},
-		"the paper's date":      {func(t *Terms, k *known) { t.Signed = k.Earliest }, ""},
-		"before it was lawful":  {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "才可以签订"},
-		"after the case":        {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "才可以签订"},
-		"the case has the day":  {func(t *Terms, k *known) { t.Signed, k.Earliest = k.Earliest, k.Signed }, "签订日期是2026年11月20日"},
-		"all in the first part": {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
-		"some in advance":       {func(t *Terms, _ *known) { advance(t) }, ""},
-		"not of a grant":        {func(t *Terms, k *known) { advance(t); t.Channel, k.Channel = rules.Grant, rules.Grant }, "首期款不同"},
+		"another firm":            {func(t *Terms, _ *known) { t.Provider.Name = "示例-暖阳服务" }, "承接单位是"},
+		"another code":            {func(t *Terms, _ *known) { t.Provider.Code = rival }, "统一社会信用代码是 52510100MJ0000018W"},
+		"a rival's code":          {func(t *Terms, k *known) { t.Provider.Code, k.ProviderCode = rival, "" }, "是示例-暖阳服务的"},
+		"an unknown code":         {func(_ *Terms, k *known) { k.ProviderCode = "" }, ""},
+		"another method":          {func(t *Terms, _ *known) { t.Channel = rules.Tender }, "方式是竞争性磋商"},
+		"another item":            {func(t *Terms, _ *known) { t.Item = "助浴" }, doubt + "品目是助浴"},
+		"another budget":          {func(t *Terms, _ *known) { t.Budget = 5_000_000_00 }, doubt + "记为 960,000.00 元"},
+		"the office's own number": {func(_ *Terms, k *known) { k.Number = "XW-CG-2026-001" }, doubt + "合同编号是 XW-CG-2026-001"},
+		"another period to pay":   {func(t *Terms, k *known) { k.PayWithin = t.PayWithin + 1 }, doubt + "日内付款"},
+		"a month later":           {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-01-01", "2027-12-31" }, doubt + "2027-01-01 至"},
+		"a month earlier":         {func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2026-11-01", "2027-10-31" }, "期限是"},
+		"a day longer":            {func(t *Terms, _ *known) { t.Term.Until = "2027-12-01" }, "期限是"},
+		"another community":       {func(t *Terms, _ *known) { t.Communities = []string{"0101", "0103"} }, "2 个社区"},
+		"three years":             {func(t *Terms, _ *known) { t.Term.Until = "2029-11-30" }, "期限是 2026-12-01 至 2027-11-30"},
+		"the paper's date":        {func(t *Terms, k *known) { t.Signed = k.Earliest }, ""},
+		"before it was lawful":    {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "才可以签订"},
+		"after the case":          {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "才可以签订"},
+		"the case has the day":    {func(t *Terms, k *known) { t.Signed, k.Earliest = k.Earliest, k.Signed }, "签订日期是2026年11月20日"},
+		"all in the first part":   {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
+		"some in advance":         {func(t *Terms, _ *known) { advance(t) }, ""},
+		"not of a grant":          {func(t *Terms, k *known) { advance(t); t.Channel, k.Channel = rules.Grant, rules.Grant }, "首期款不同"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -51,12 +74,10 @@ func TestMatchCase(t *testing.T) {
 				Parts: []purchasing.ContractPart{{Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Due: day(t, "2027-11-30"), Fen: 456_000_00}}}
 			c.change(&terms, &k)
 			matched, err := terms.MatchCase(k)
-			if c.says != "" {
-				require.ErrorContains(t, err, c.says)
-				return
+			requireOutcome(t, c.says, terms.CaseDoubts(k), err)
+			if err == nil {
+				require.Equal(t, []any{k.Provider, k.Item, k.Budget}, []any{matched.Provider.Name, matched.Item, matched.Budget})
 			}
-			require.NoError(t, err)
-			require.Equal(t, k.Provider, matched.Provider.Name)
 		})
 	}
 }
@@ -72,7 +93,8 @@ func TestCheckWithoutCase(t *testing.T) {
 		"no method above the limit":   {func(t *Terms) { t.Channel = rules.BelowLimit }, "达到采购限额"},
 		"talks in place of a tender":  {func(t *Terms) { t.Budget = 5_000_000_00 }, "须公开招标"},
 		"with approval":               {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "财采〔2026〕3号" }, ""},
-		"with none":                   {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "无" }, "不是批准文号"},
+		"with none":                   {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "无" }, "须公开招标"},
+		"with none needed":            {func(t *Terms) { t.Approval = "无" }, doubt + "不是批准文号"},
 		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
 		"split":                       {func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"another item":                {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
@@ -80,7 +102,7 @@ func TestCheckWithoutCase(t *testing.T) {
 		"split under a year":          {func(t *Terms) { t.Item, t.Budget, t.Channel = "2026年助浴服务", 290_000_00, rules.BelowLimit }, "化整为零"},
 		"served before it is signed":  {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
 		"served from that day":        {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
-		"a similar item":              {func(t *Terms) { t.Item, t.Budget, t.Channel = "老年助浴", 290_000_00, rules.BelowLimit }, "品目相近"},
+		"a similar item":              {func(t *Terms) { t.Item, t.Budget, t.Channel = "老年助浴", 290_000_00, rules.BelowLimit }, doubt + "品目相近"},
 		"that is another one": {func(t *Terms) {
 			t.Item, t.Budget, t.Channel, t.Distinct = "助浴椅维修", 290_000_00, rules.BelowLimit, "维修器材"
 		}, ""},
@@ -88,18 +110,14 @@ func TestCheckWithoutCase(t *testing.T) {
 			t.Item, t.Budget, t.Channel, t.Distinct = "助浴", 290_000_00, rules.BelowLimit, "不同"
 		}, "化整为零"},
 		"a grant of a year":         {func(t *Terms) { t.Channel, t.Price = rules.Grant, 299_999_99 }, ""},
-		"one at the purchase limit": {func(t *Terms) { t.Channel, t.Price = rules.Grant, 300_000_00 }, "低于采购限额 300,000.00 元"},
+		"one at the purchase limit": {func(t *Terms) { t.Channel, t.Price = rules.Grant, 300_000_00 }, doubt + "达到采购限额 300,000.00 元"},
 		"a longer one":              {func(t *Terms) { t.Channel, t.Term.Until = rules.Grant, "2027-12-01" }, "最长 12 个月"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			terms := care(t)
 			c.change(&terms)
-			if err := terms.CheckWithoutCase(limits(t), earlier); c.says == "" {
-				require.NoError(t, err)
-			} else {
-				require.ErrorContains(t, err, c.says)
-			}
+			requireOutcome(t, c.says, terms.DoubtsWithoutCase(limits(t), earlier), terms.CheckWithoutCase(limits(t), earlier))
 		})
 	}
 }

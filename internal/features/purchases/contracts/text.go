@@ -113,7 +113,7 @@ func (s Stage) Early(a Acceptance) string {
 		return ""
 	}
 	text := fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
-	if blank(a.WhyEarly) { // earlier releases asked for none
+	if blank(a.WhyEarly) {
 		return text
 	}
 	return text + "提前完成的情况：" + procedure.FullStop(a.WhyEarly)

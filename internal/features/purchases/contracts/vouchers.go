@@ -25,7 +25,7 @@ func WithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) 
 		if err != nil {
 			return "", err
 		}
-		if b.CheckUnique(payment) != nil {
+		if !b.Void && len(b.withVoucher(payment, year)) > 0 {
 			return b.Number, nil
 		}
 	}

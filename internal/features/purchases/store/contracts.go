@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -134,6 +135,16 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		if before.Broken > 0 {
 			return broken()
 		}
+		var duplicate error // reported only for an entry that is valid and new
+		for _, o := range others {
+			other, err := book(tx, o)
+			if err != nil {
+				return err
+			}
+			doubts, err := other.CheckUnique(e)
+			duplicate = cmp.Or(duplicate, err)
+			e.Warnings = slices.Concat(e.Warnings, doubts)
+		}
 		var added bool
 		if b, added, err = before.Add(e, l, today); err != nil || !added {
 			return err
@@ -141,14 +152,8 @@ func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry
 		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
 			return err
 		}
-		for _, o := range others {
-			other, err := book(tx, o)
-			if err != nil {
-				return err
-			}
-			if err := other.CheckUnique(e); err != nil {
-				return err
-			}
+		if duplicate != nil {
+			return duplicate
 		}
 		return keep(tx, row, b, before.Head)
 	})

@@ -23,7 +23,7 @@ import { AskedNote } from "./AskedNote";
 import { defaultInput, formIsOptional, proposedAnswer, takesForm } from "./actions";
 import { CaseFacts, ChildResults } from "./CaseFacts";
 import { CaseSummary } from "./CaseSummary";
-import { CaseWarnings } from "./CaseWarnings";
+import { AnswerWarnings, CaseWarnings } from "./CaseWarnings";
 import { DisputedSelect } from "./DisputedSelect";
 import { Duplicates } from "./Duplicates";
 import { focusField, missingIn } from "./missing";
@@ -200,6 +200,7 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         {facts && <CaseFacts detail={detail} editing={corrects ? stage : undefined} />}
         {!facts && (!corrects || decides) && <CaseSummary detail={detail} />}
         {informs && offers.length > 1 && <CaseWarnings detail={detail} />}
+        {isAnswer && <AnswerWarnings detail={detail} />}
         {corrects && correction.prefilled && <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />}
         {!decides && form}
         {opens && (

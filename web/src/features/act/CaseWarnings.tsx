@@ -22,3 +22,26 @@ export function CaseWarnings({ detail }: { detail: CaseDetail }) {
     />
   );
 }
+
+/** Shows the doubts that the record has kept with earlier answers. */
+export function AnswerWarnings({ detail }: { detail: CaseDetail }) {
+  if (!detail.warnings?.length) {
+    return null;
+  }
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title="前面的环节办理时系统提示过，请留意"
+      description={
+        <ul>
+          {detail.warnings.map((w) => (
+            <li key={w.task + w.message}>
+              {w.title}：{w.message}
+            </li>
+          ))}
+        </ul>
+      }
+    />
+  );
+}

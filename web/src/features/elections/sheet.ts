@@ -167,6 +167,7 @@ export function inputOf(station: string, contests: Contest[], d: Draft): CountIn
     station,
     women: [...new Set(offices.flatMap((o) => o.women))],
     explanation: d.explanation.trim() || undefined,
+    ask: true,
     count: {
       issued: readCount(d.cells.issued) ?? 0,
       returned: readCount(d.cells.returned) ?? 0,

@@ -107,6 +107,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           }
         />
       )}
+      <Warnings of={c} />
       <Confirmation of={c} onDo={onDo} />
       {c.lines
         .filter((l) => l.pending && l.seq !== registration && !c.void && !c.closed)
@@ -158,6 +159,30 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
             "等街道负责人或者区政府办复核。负责人空缺或者就是登记人的，社区办的另一位同事也可以复核。"
           )}
         </>
+      }
+    />
+  );
+}
+
+/** The doubts with which the standing entries were accepted, for whoever reviews, accepts or pays next. */
+function Warnings({ of: c }: { of: Contract }) {
+  const doubted = c.lines.filter((l) => l.warnings?.length && !l.reversed);
+  if (doubted.length === 0 || c.void) {
+    return null;
+  }
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      title="登记时系统提示过，请留意"
+      description={
+        <ul>
+          {doubted.map((l) => (
+            <li key={l.seq}>
+              第 {l.seq} 笔{l.what}：{l.warnings?.map((w) => w.message).join("；")}
+            </li>
+          ))}
+        </ul>
       }
     />
   );

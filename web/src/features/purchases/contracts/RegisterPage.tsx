@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Input, Select } from "antd";
 import { useState } from "react";
 import { Link, useNavigate, useSearchParams } from "react-router";
-import { ApiError, errorMessage } from "../../../api/errors";
+import { errorMessage } from "../../../api/errors";
 import { keys } from "../../../api/keys";
 import type { ContractTerms } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
@@ -67,11 +67,9 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
   const { header, answered } = useIdempotencyKey();
   const [f, setF] = useState(() => initialTerms(today, known));
   const set = (more: Partial<TermsForm>) => setF((old) => ({ ...old, ...more }));
-  const [providerDiffers, setProviderDiffers] = useState(false);
   const [tried, setTried] = useState(false);
   const save = useMutation({
     mutationFn: (body: ContractTerms) => register(body, header(body)),
-    onError: (error) => setProviderDiffers((was) => was || (error instanceof ApiError && error.code === "contract.provider")),
     onSuccess: async (c) => {
       answered();
       await client.invalidateQueries({ queryKey: keys.contracts() });
@@ -104,7 +102,6 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
       <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
       {tried && !f.channel && <Alert type="warning" showIcon role="alert" title="请选择采购方式。" />}
       {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
-      {providerDiffers && <Text label="名称或者代码不同的原因" value={f.renamed} onChange={(renamed) => set({ renamed })} long />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>
           登记合同，金额 {formatYuan(sumOf(f.lines))} 元
@@ -141,6 +138,7 @@ function What({ f, set, known }: Part) {
         </Field>
         <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
         <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} disabled={Boolean(known?.provider.code)} />
+        <Text label="更名情况（与以前的合同不同时填写）" value={f.renamed} onChange={(renamed) => set({ renamed })} long />
         <Field label="为哪些社区服务">
           {(id) => (
             <UnitsSelect id={id} disabled={fixed} offered={units} value={f.communities} onChange={(communities) => set({ communities })} />
@@ -151,7 +149,7 @@ function What({ f, set, known }: Part) {
           <Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />
         )}
         {!f.case && f.channel && !["tender", "grant"].includes(f.channel) && (
-          <Text label="与相近品目的区别（系统提示时填写）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
+          <Text label="与相近品目的区别（没有可不填）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
         )}
       </div>
       {!f.case && f.channel === "below_limit" && (

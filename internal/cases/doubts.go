@@ -1,0 +1,75 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// AnswerDoubt is a warning that the record has kept with an answer.
+type AnswerDoubt struct {
+	Task    string `json:"task"`
+	Title   string `json:"title" doc:"of the task"`
+	Code    string `json:"code"`
+	Message string `json:"message"`
+}
+
+// doubtsAmong returns the findings that are stored with an answer.
+func doubtsAmong(found []procedure.Finding) []procedure.Finding {
+	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
+}
+
+// waiveReason lets an answer pass without the reason that a task asks for because of a doubt, and stores that with the answer.
+// The stage itself declares no such reason, so only the console insists on it.
+func (m Loaded) waiveReason(t record.Task, a *Prepared) {
+	stage, _ := m.proc.Stage(t.Stage)
+	declared, known := stage.Option(a.Command.Answer)
+	waived := known && !declared.Opinion && m.proc.Definition == "" && t.Added == "" && t.Owner == nil
+	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
+		return
+	}
+	a.action.Needs.Opinion = false
+	found := procedure.Findings(a.Input.warnings)
+	found.Doubt("opinion.missing", "", "这一步有需要核实的疑点，办理时没有写明核实的情况")
+	a.Input.warnings = found
+}
+
+// doubtsByTask returns the doubts about the answers of a case, without those about hidden fields.
+func (s *Service) doubtsByTask(ctx context.Context, m Loaded, hidden []string) (map[string][]procedure.Finding, error) {
+	if m.proc.Definition != "" { // its checks raise none
+		return nil, nil
+	}
+	answers, err := s.Reader.DoubtedAnswers(ctx, m.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	doubts := map[string][]procedure.Finding{}
+	for _, a := range answers {
+		doubts[a.Task] = slices.DeleteFunc(a.Warnings, func(f procedure.Finding) bool {
+			field, _, _ := strings.Cut(f.Field, ".")
+			return slices.Contains(hidden, field)
+		})
+	}
+	return doubts, nil
+}
+
+// standingDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in the case's events.
+func (s *Service) standingDoubts(ctx context.Context, m Loaded, hidden []string) ([]AnswerDoubt, error) {
+	doubts, err := s.doubtsByTask(ctx, m, hidden)
+	if err != nil {
+		return nil, err
+	}
+	var standing []AnswerDoubt
+	for _, t := range m.Tasks {
+		if len(doubts[t.ID]) == 0 || m.lastAnswered(t.Stage).ID != t.ID {
+			continue
+		}
+		for _, f := range doubts[t.ID] {
+			standing = append(standing, AnswerDoubt{Task: t.ID, Title: t.Title, Code: f.Code, Message: f.Message})
+		}
+	}
+	return standing, nil
+}

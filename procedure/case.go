@@ -63,6 +63,8 @@ type Resume struct {
 	Published  int                `json:"published"`           // list versions so far
 	Children   []Child            `json:"children,omitempty"`  // cases that it has opened
 	Open       json.RawMessage    `json:"open,omitempty"`      // the rounds that are open, in the format of package workflows
+	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only Seq stands beside it.
+	Flow []byte `json:"flow,omitempty"`
 }
 
 // WorkflowID returns the Temporal workflow id of a case.

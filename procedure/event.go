@@ -78,11 +78,22 @@ type Event struct {
 	Files  []string        `json:"files,omitempty"` // attachment ids (content hashes are in the attachment)
 	Prev   string          `json:"prev"`            // hash of the previous event; empty for the first
 	Hash   string          `json:"hash"`
+	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log. An event that is read has none.
+	Inputs *Inputs `json:"inputs,omitempty"`
+}
+
+// Inputs are what a workflow has received since its previous event. Replaying all inputs of a case rebuilds its workflow.
+type Inputs struct {
+	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are not needed any more.
+	Checkpoint *Filing `json:"checkpoint,omitempty"`
+	// Moves are the inputs in their order, in the format of package workflows.
+	Moves json.RawMessage `json:"moves"`
 }
 
 // Sum returns the hash of an event: SHA-256 of its canonical JSON with Hash left out, in hex.
 func (e Event) Sum() string {
 	e.Hash = ""
+	e.Inputs = nil
 	e.At = e.At.UTC().Truncate(time.Microsecond)
 	e.Data, e.Fields = canonical(e.Data), canonical(e.Fields)
 	b, err := json.Marshal(e)

@@ -112,14 +112,14 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	require.Empty(t, breaks)
 }
 
-// TestOlderProgramsAreRefused checks that a program that would derive other voting codes does not start in a cluster.
+// TestOlderProgramsAreRefused checks that a program that would drop the inputs of cases does not start in a cluster.
 func TestOlderProgramsAreRefused(t *testing.T) {
 	t.Parallel()
 	url := pgtest.Schema(t)
 	storetest.OpenURL(t, url)
-	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0071")})
+	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0072")})
 	storetest.Refused(t, err, db.CodeNewer)
-	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0072"), AllowUnsafe: true})
+	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0073"), AllowUnsafe: true})
 	require.NoError(t, err)
 	require.NoError(t, served.Close())
 }

@@ -229,6 +229,9 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	if err := s.detail(c.TX, parts); err != nil {
 		return err
 	}
+	if err := storeInputs(c, parts); err != nil {
+		return fmt.Errorf("store inputs: %w", err)
+	}
 	var rows []eventRow
 	var all []procedure.Event
 	chains := make([]chainRow, 0, len(parts))

@@ -20,6 +20,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Append/Retry":              testAppendRetry,
 		"Append/Refusals":           testAppendRefusals,
 		"Append/Concurrent":         testAppendConcurrent,
+		"Append/Inputs":             testInputs,
 		"Append/Texts":              testAppendTexts,
 		"Append/Join":               testAppendJoin,
 		"Append/Title":              testAppendTitle,

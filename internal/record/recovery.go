@@ -8,11 +8,27 @@ import (
 	"gongzhi/procedure"
 )
 
-// RecoveredWorkflow is the workflow type of a case that was rebuilt from its record.
+// RecoveredWorkflow is the workflow type of a case that was rebuilt from its record, or has continued as new with its journal.
 const RecoveredWorkflow = "recovered"
+
+// ScriptTaskTimeout is the time for a workflow task of a run that starts from a script. Each worker that loads the run plays the whole
+// script within one task. A longer timeout also delays the case for longer when a worker dies.
+func ScriptTaskTimeout(script []byte) time.Duration {
+	const usual, bytesPerSecond, longest = 10 * time.Second, 2 << 10, 2 * time.Minute
+	return min(usual+time.Duration(len(script)/bytesPerSecond)*time.Second, longest)
+}
 
 // CodeEngineBehind is the code of ErrEngineBehind.
 const CodeEngineBehind = "engine.behind"
+
+// CodeContinuing is the type of the error with which a workflow hands back a command while it continues as new. The sender tries again.
+const CodeContinuing = "engine.continuing"
+
+// RecordedInputs are the inputs of a workflow that were stored with the event Seq.
+type RecordedInputs struct {
+	Seq int64
+	procedure.Inputs
+}
 
 // engineLost is what a user is told about a case that the engine cannot continue.
 const engineLost = "这件办件在流程引擎里的进度丢了，暂时不能办理。记录都在，请联系运行监控「校正」，之后可以接着办。"

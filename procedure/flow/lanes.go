@@ -159,43 +159,45 @@ func (d *Definition) dropped(known Values, stage string) Values {
 
 // Sets are the numbers that units and periods have entered, as the tables of the form have them.
 type Sets struct {
-	cells   []cell
-	assumed Values // see Facts.Totals
+	Cells   []Cell `json:"cells,omitempty"`
+	Assumed Values `json:"assumed,omitempty"` // see Facts.Totals
 }
 
-type cell struct {
-	field Field
-	set   procedure.Set
-	n     int64
+// Cell is the number that was entered in one field for one set.
+type Cell struct {
+	Field string        `json:"field"`
+	Stage string        `json:"stage"`
+	Set   procedure.Set `json:"set"`
+	N     int64         `json:"n"`
 }
 
 // Take records an answer that brought a form. Like the form, it drops what later stages have entered for the same set.
 func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts) {
 	scope := d.Scope(stage)
-	s.cells = slices.DeleteFunc(s.cells, func(c cell) bool {
-		if of := d.unitsOf(c.field.At); of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.set.Unit }) {
+	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool {
+		if of := d.unitsOf(c.Stage); of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
 			return true
 		}
-		return (c.field.At == stage || d.later(c.field.At, stage)) && scope.Shared(d.Scope(c.field.At), set).Covers(c.set)
+		return (c.Stage == stage || d.later(c.Stage, stage)) && scope.Shared(d.Scope(c.Stage), set).Covers(c.Set)
 	})
 	for _, f := range d.Form {
 		if n := facts.Values.Get(f.Name).number(); f.At == stage && f.summable() && d.perSet(f) && n != missing {
-			s.cells = append(s.cells, cell{f, set, n})
+			s.Cells = append(s.Cells, Cell{Field: f.Name, Stage: f.At, Set: set, N: n})
 		}
 	}
-	s.assumed = s.assumed.With(facts.Totals...)
+	s.Assumed = s.Assumed.With(facts.Totals...)
 }
 
 // Totals returns the sums of the numbers within a line that has ended. set is that for which the line itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
 	for _, f := range d.summed(l) {
 		var sum int64
-		for _, c := range s.cells {
-			if c.field.Name == f.Name && set.Covers(c.set) {
-				sum += c.n
+		for _, c := range s.Cells {
+			if c.Field == f.Name && set.Covers(c.Set) {
+				sum += c.N
 			}
 		}
-		if n := s.assumed.Get(totalName(l, f)).number(); n != missing {
+		if n := s.Assumed.Get(totalName(l, f)).number(); n != missing {
 			sum = n
 		}
 		totals = append(totals, f.numbered(sum))

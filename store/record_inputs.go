@@ -1,0 +1,73 @@
+package store
+
+import (
+	"context"
+	"fmt"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// inputsRow is the procedure.Inputs that came with one event.
+type inputsRow struct {
+	CaseNumber string `gorm:"primaryKey"`
+	Seq        int64  `gorm:"primaryKey"`
+	Body       string
+}
+
+func (inputsRow) TableName() string { return "case_inputs" }
+
+func (r inputsRow) values() []any { return []any{r.CaseNumber, r.Seq, r.Body} }
+
+// storeInputs moves the inputs of new events into their table, and deletes those that a checkpoint replaces.
+func storeInputs(c *db.Script, parts []part) error {
+	var rows, checkpoints []inputsRow
+	for _, p := range parts {
+		for i := range p.list {
+			e := &p.list[i]
+			if e.Inputs == nil {
+				continue
+			}
+			body, err := db.Encode(e.Inputs)
+			if err != nil {
+				return err
+			}
+			row := inputsRow{CaseNumber: e.Case, Seq: e.Seq, Body: body}
+			rows = append(rows, row)
+			if e.Inputs.Checkpoint != nil {
+				checkpoints = append(checkpoints, row)
+			}
+			e.Inputs = nil
+		}
+	}
+	err := db.Insert(c, "INSERT INTO case_inputs (case_number, seq, body) VALUES ?", rows, inputsRow.values)
+	if err != nil {
+		return err
+	}
+	for _, row := range checkpoints {
+		err := c.Add("DELETE FROM case_inputs WHERE case_number = ? AND seq < ?", row.CaseNumber, row.Seq)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Inputs returns the inputs of a case since its last checkpoint, in order. A case that an earlier release began may have none.
+func (r *Reader) Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error) {
+	var rows []inputsRow
+	err := r.db.Read(ctx).Where("case_number = ?", number).Order("seq").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the inputs of %s: %w", number, err)
+	}
+	list := make([]record.RecordedInputs, len(rows))
+	for i, row := range rows {
+		inputs, err := db.Decode[procedure.Inputs](row.Body)
+		if err != nil {
+			return nil, err
+		}
+		list[i] = record.RecordedInputs{Seq: row.Seq, Inputs: inputs}
+	}
+	return list, nil
+}

@@ -80,7 +80,7 @@ func (k kinds) workflow(f procedure.Filing) workflows.Func {
 func (k kinds) carry(w sdkworker.Worker) {
 	w.RegisterWorkflowWithOptions(workflows.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
 	for _, own := range k.own {
-		w.RegisterWorkflowWithOptions(own.Carry, workflow.RegisterOptions{Name: string(own.Kind)})
+		w.RegisterWorkflowWithOptions(workflows.Journalled(own.Carry), workflow.RegisterOptions{Name: string(own.Kind)})
 	}
 }
 

@@ -26,9 +26,9 @@ const (
 func Cases(c client.Client, queue string, options worker.Options, acts ...any) worker.Worker {
 	w := worker.New(c, queue, options)
 	for kind, procedure := range workflows.Catalog() {
-		w.RegisterWorkflowWithOptions(procedure, workflow.RegisterOptions{Name: string(kind)})
+		w.RegisterWorkflowWithOptions(workflows.Journalled(procedure), workflow.RegisterOptions{Name: string(kind)})
 	}
-	w.RegisterWorkflowWithOptions(workflows.Flow, workflow.RegisterOptions{Name: string(procedure.Interpreter)})
+	w.RegisterWorkflowWithOptions(workflows.Journalled(workflows.Flow), workflow.RegisterOptions{Name: string(procedure.Interpreter)})
 	for _, a := range acts {
 		w.RegisterActivity(a)
 	}

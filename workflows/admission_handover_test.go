@@ -217,11 +217,11 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 	require.Len(t, second.openedAt("funding", ""), 2)
 }
 
-// A field that is added to one of these types must be passed on in rollover_rounds.go, or be of no use in an open handover.
+// A field that is added to one of these types must be passed on in rollover_rounds.go, or be of no use in a round that is open.
 func TestRollover_KnowsEveryFieldOfAnOpenRound(t *testing.T) {
 	t.Parallel()
 	for value, fields := range map[reflect.Type]int{
-		reflect.TypeFor[task](): 23, reflect.TypeFor[round](): 23, reflect.TypeFor[clock](): 18, reflect.TypeFor[ownDeadline](): 2,
+		reflect.TypeFor[task](): 23, reflect.TypeFor[round](): 23, reflect.TypeFor[clock](): 19, reflect.TypeFor[ownDeadline](): 2,
 	} {
 		require.Equal(t, fields, value.NumField(), value.Name())
 	}

@@ -207,7 +207,7 @@ func (c Case) honourSendBack(r *round) {
 // mark records a step's name in the workflow history. Activities and timers look alike in every step: without the marker, a replay after steps were
 // reordered would silently give one step's plan and answers to another.
 func (c Case) mark(step string) {
-	if c.player.playing() {
+	if c.player.replays() {
 		return
 	}
 	var recorded string

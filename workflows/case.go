@@ -45,12 +45,9 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 	} else {
 		f.player.kase = c
 	}
-	workflow.Go(ctx, func(ctx workflow.Context) {
-		// It does not block in Receive: a jump would be handed to it and be out of sight of the command that comes with it.
-		for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
-			f.receiveClock()
-		}
-	})
+	if f.journal() == nil {
+		workflow.Go(ctx, f.followClock)
+	}
 	workflow.Go(ctx, c.receiveCalendar)
 	if filing.Parent != nil {
 		c.receiveFamily()
@@ -70,6 +67,14 @@ func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fi
 func (c Case) acceptCommands(ctx workflow.Context) {
 	c.fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handle,
 		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
+}
+
+// followClock applies clock signals. It does not block in Receive: a jump would be handed to it and be out of sight of the command that
+// comes with it.
+func (f *caseState) followClock(ctx workflow.Context) {
+	for workflow.Await(ctx, func() bool { return f.signals.Len() > 0 }) == nil {
+		f.receiveClock()
+	}
 }
 
 func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
@@ -106,9 +111,18 @@ func (c Case) Together(work ...func(Case)) {
 	if c.over() {
 		return
 	}
+	lanes := make([]*lane, len(work))
+	for i := range lanes {
+		lanes[i] = c.lane.branch()
+	}
+	c.runLanes(lanes, work)
+}
+
+// runLanes runs each function on its lane, and waits for all of them.
+func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 	left := len(work)
-	for _, piece := range work {
-		side := c.lane.branch()
+	for i, piece := range work {
+		side := lanes[i]
 		c.move(side)
 		workflow.Go(c.ctx, func(ctx workflow.Context) {
 			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
@@ -144,7 +158,15 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	}
 	w.Wait = fmt.Sprintf("wait#%d", c.seq+1)
 	c.Expect(w)
-	if c.park(w.Until, w.For, enough); c.over() && w.What == procedure.WaitChild && !enough() {
+	c.finishWait(w, enough)
+}
+
+// finishWait blocks in a wait that is open, and closes it.
+func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
+	c.lane.wait = &w
+	c.park(w.Until, w.For, enough)
+	c.lane.wait = nil
+	if c.over() && w.What == procedure.WaitChild && !enough() {
 		w.For = "不再等待" + w.For
 	}
 	w.Basis = w.Basis.Under(c.filing.Sources, nil)
@@ -307,8 +329,16 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	c.rest(c.lane)
 	c.index(ctx)
 	c.tellFamily(ctx, early)
-	err := workflow.Await(ctx, func() bool { return workflow.AllHandlersFinished(ctx) })
+	err := workflow.Await(ctx, c.handlersFinished)
 	return *c.outcome, err
+}
+
+// handlersFinished reports whether no command is under way. In a journalled case, those that wait for their turn are the driver's.
+func (c Case) handlersFinished() bool {
+	if j := c.journal(); j != nil {
+		return !j.acting
+	}
+	return workflow.AllHandlersFinished(c.ctx)
 }
 
 // fail keeps the first error.
@@ -346,7 +376,7 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		case until == nil:
 			err = workflow.Await(c.ctx, wake)
 		case c.player.playing():
-			fired, err = c.player.sleep(c.ctx, c.lane, *until, wake)
+			fired, err = c.player.sleep(c.ctx, c.lane, *until, why, wake)
 		default:
 			_, err = workflow.AwaitWithOptions(c.ctx, workflow.AwaitOptions{
 				Timeout:      c.clock.Sleep(until.Sub(c.now(c.ctx))),

@@ -24,6 +24,7 @@ type clock struct {
 	ordered  bool // paused by an official
 	stopped  bool
 	watched  bool                           // something happens when it runs out
+	expired  bool                           // it was watched and has run out
 	extended bool                           // an operator has lengthened it
 	fixed    bool                           // its day is named by the matter: no pause moves it
 	reminds  activities.PlanRequest         // whom its alarms concern, for recomputing them

@@ -3,6 +3,7 @@ package workflows
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"go.temporal.io/sdk/workflow"
@@ -30,16 +31,36 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
 	kind := def.Procedure()
-	kind.Kind, filing.Text, filing.Figures = filing.Kind, nil, map[string]int64{}
-	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, matter: &matter, entered: new([]flow.Entry), sets: &flow.Sets{}, changes: map[string]int{},
-		frames: &frames{}}
+	kind.Kind = filing.Kind
+	text := filing.Text
+	filing.Text = nil
+	figures := map[string]int64{}
+	var saved *flowCheckpoint
+	if filing.Resume != nil {
+		if err := decompress(filing.Resume.Flow, &saved); err != nil {
+			return procedure.Outcome{}, fmt.Errorf("checkpoint of %s: %w", filing.Case, err)
+		}
+		filing.Resume = &saved.Resume
+		maps.Copy(figures, filing.Figures)
+	}
+	filing.Figures = figures
+	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
+		sets: &flow.Sets{}, changes: map[string]int{}, frames: &frames{}}
 	c.main = c.Case
 	c.receiveMigrations()
 	c.OnAmend(facts)
 	if def.Joins() {
 		c.receiveJoins()
 	}
-	c.walk(def.Order, nil)
+	workflow.Go(ctx, c.checkpointWhenLong)
+	if saved == nil {
+		c.walk(c.push(def.Order, nil))
+	} else {
+		c.walk(c.restore(saved))
+	}
+	if c.continued != nil {
+		return procedure.Outcome{}, c.err
+	}
 	outcome, err := c.Close(procedure.Completed, "") // a line has said how it ends
 	c.closeJoins(outcome.State)
 	return outcome, err
@@ -48,6 +69,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 type flowCase struct {
 	Case
 	flow   *flow.Definition
+	text   *json.RawMessage // of the definition
 	matter *flow.Facts
 	sets   *flow.Sets
 	beside *beside // the lanes of which this is one; nil: none
@@ -79,40 +101,20 @@ func (c flowCase) form() flow.Values {
 	return c.matter.Values.With(append(c.flow.Unfilled(), flow.Communities(c.matter.Communities))...)
 }
 
-// beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
-type beside struct {
-	outer *beside
-	lanes []*lane // that have not ended, with those within them
-	left  *flow.Walk
-}
-
-// moot reports whether the lane has lost its object.
-func (c flowCase) moot() bool {
-	for b := c.beside; b != nil; b = b.outer {
-		if b.left != nil {
-			return true
-		}
-	}
-	return false
-}
-
 // step is a stage that has been answered, for whoever takes his answer back (撤回).
 type step struct {
 	from  flow.Walk
 	round *round
 }
 
-// walk goes through a list of lines until it ends or is left.
-func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
-	f := c.push(list, known)
+// walk goes through the lines of a frame until its list ends or is left. A restored frame goes on within its current line.
+func (c flowCase) walk(f *frame) flow.Walk {
 	defer c.pop(f)
 	c.at = f
 	var again []Option
-	for !f.Walk.Over(f.list) && !c.over() && !c.moot() {
-		f.form = c.form()
+	for f.restored || !f.Walk.Over(f.list) && !c.over() && !c.moot() {
+		carried := f.restored || c.reach(f)
 		line, values := f.line(), f.values()
-		carried := values.Hold(line.When)
-		f.Reach(line.Name, carried)
 		var result flow.Result
 		var asked *round
 		switch {
@@ -123,10 +125,16 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 			}
 			result = c.carryOut(line, values, f.Walk.Known)
 		default:
-			asked = c.stage(line, values, f.last.round, again, &result)
+			if f.takeRestored() {
+				asked = c.resumeStage()
+			} else {
+				asked = c.stage(line, values, f.last.round, again)
+			}
+			f.round = nil
 			if again = nil; asked == nil || c.moot() {
 				return f.Walk
 			}
+			result = asked.result()
 			result.Learnt = c.filled(asked)
 		}
 		line, values = f.line(), f.values() // the case may have been migrated meanwhile
@@ -161,6 +169,14 @@ func (c flowCase) walk(list []flow.Line, known flow.Values) flow.Walk {
 	return f.Walk
 }
 
+// reach begins the current line of a frame, and reports whether its condition holds.
+func (c flowCase) reach(f *frame) bool {
+	f.form = c.form()
+	carried := f.values().Hold(f.line().When)
+	f.Reach(f.line().Name, carried)
+	return carried
+}
+
 // silenceConsents reports whether a stage must wait for its answer although its line says to go on. The checker refuses such a line, but
 // versions that were published under an earlier checker stay in force.
 func (c flowCase) silenceConsents(line flow.Line, values flow.Values) bool {
@@ -181,7 +197,7 @@ func (c flowCase) offering(line flow.Line, values flow.Values) procedure.Stage {
 }
 
 // stage asks one, as its line and the values of the case make it. led is the answer that can be taken back meanwhile.
-func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []Option, result *flow.Result) *round {
+func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []Option) *round {
 	s, stage := line.Ask, c.offering(line, values)
 	unit, subject := values.Get(flow.Unit), c.period
 	if s.Who.At != flow.Unit {
@@ -210,54 +226,29 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 		opts = append(opts, DueOn(c.date(values.Get(s.Due))))
 	}
 	c.lane.chain = append(slices.Clone(s.Back), line.Name)
-	r := c.after(led, stage, append(opts, func(a *asking) { a.round = &c.at.round })...)
-	if c.at.round = nil; r != nil {
-		if named := r.named(); named != nil {
-			result.Named, result.Also = named[0], named[1:]
-		}
-		if result.Answer = r.answer; r.back != nil {
-			result.ReturnTo, result.Mode = r.back.returnTo, r.back.mode
-		}
-	}
+	return c.after(led, stage, append(opts, func(a *asking) { a.round = &c.at.round })...)
+}
+
+// resumeStage waits for the answers of a restored round.
+func (c flowCase) resumeStage() *round {
+	r := c.at.round
+	r.moot = c.moot
+	c.lane.led = c.at.last.round
+	r = c.finishRound(r, asking{})
+	c.lane.led = nil
 	return r
 }
 
-// side walks lists side by side, each with some values of its own. It tells what they have learnt, or where one of them has left for.
-func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values) (result flow.Result) {
-	b := &beside{outer: c.beside}
-	work := make([]func(Case), len(lists))
-	for i, list := range lists {
-		work[i] = func(k Case) {
-			one := c
-			one.Case, one.beside = k, b
-			began := known.With(own[i]...)
-			b.join(k.lane)
-			w := one.walk(list, began)
-			b.part(k.lane)
-			switch {
-			case b.left != nil:
-			case w.Out != "":
-				b.left, result = &w, flow.Result{Go: w.Out, Learnt: w.Known.Since(began)}
-				for _, l := range b.lanes { // whoever has answered waits until they have ended too
-					c.move(l)
-				}
-			case len(own[i]) == 0:
-				result.Learnt = result.Learnt.With(w.Known.Since(began)...)
-			}
-		}
+// result is what the walk reads of a stage that has ended.
+func (r *round) result() flow.Result {
+	result := flow.Result{Answer: r.answer}
+	if named := r.named(); named != nil {
+		result.Named = named[0]
+		result.Also = named[1:]
 	}
-	c.Together(work...)
+	if r.back != nil {
+		result.ReturnTo = r.back.returnTo
+		result.Mode = r.back.mode
+	}
 	return result
-}
-
-func (b *beside) join(l *lane) {
-	for ; b != nil; b = b.outer {
-		b.lanes = append(b.lanes, l)
-	}
-}
-
-func (b *beside) part(l *lane) {
-	for ; b != nil; b = b.outer {
-		b.lanes = slices.DeleteFunc(b.lanes, func(o *lane) bool { return o == l })
-	}
 }

@@ -19,6 +19,28 @@ type frame struct {
 	last  step        // the answer that can be taken back
 	lane  *lane
 	round *round // of the current line, while it is open
+
+	learnt     flow.Values // by the lanes of the current line that have ended
+	repetition repetition  // of the current line, if that is one
+	restored   bool        // the current line was under way at a checkpoint, and has not been taken up yet
+}
+
+// takeRestored reports whether the current line is to be continued, not begun.
+func (f *frame) takeRestored() bool {
+	restored := f.restored
+	f.restored = false
+	return restored
+}
+
+// framesWithin returns the walks in progress within the current line of a frame.
+func (c flowCase) framesWithin(f *frame) []*frame {
+	var within []*frame
+	for _, t := range f.Done[len(f.Done)-1].Inner {
+		if inner := c.frameOf(t); inner != nil {
+			within = append(within, inner)
+		}
+	}
+	return within
 }
 
 func (f *frame) line() flow.Line     { return f.list[f.Walk.At] }
@@ -141,6 +163,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 		return procedure.Errorf(procedure.Conflict, "migrate.refused", "%s", procedure.FullStop(m.Refusal))
 	}
 	*c.flow, *c.matter, c.facts.Urgent = next, form.Facts, form.Facts.Urgent
+	*c.text = to.Text
 	c.def = next.Procedure()
 	c.def.Kind, c.filing.Version, c.filing.Definition = c.filing.Kind, to.To, to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused

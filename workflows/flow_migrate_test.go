@@ -112,7 +112,7 @@ func playSteps(t judge, d *flow.Definition, form flow.Values, step func(c *harne
 		c.RegisterDelayedCallback(func() { tick(n + 1) }, step(c, n))
 	}
 	c.RegisterDelayedCallback(func() { tick(0) }, time.Minute)
-	c.RegisterWorkflowWithOptions(Flow, workflow.RegisterOptions{Name: "flow"})
+	c.RegisterWorkflowWithOptions(Journalled(Flow), workflow.RegisterOptions{Name: "flow"})
 	c.ExecuteWorkflow("flow", flowFiling(d, street("XW-01"), form))
 	require.NoError(t, c.GetWorkflowError())
 	require.Empty(t, c.broken)

@@ -3,6 +3,7 @@ package workflows
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -56,7 +57,8 @@ func (c flowCase) do(line flow.Line, values, known flow.Values) flow.Result {
 // enter writes a row, and keeps what becomes of it if this is the last that the case says of it.
 func (c flowCase) enter(e flow.Entry, row procedure.Registered) {
 	c.Enter(row)
-	*c.entered = append(*c.entered, e)
+	others := slices.DeleteFunc(*c.entered, func(earlier flow.Entry) bool { return reflect.DeepEqual(earlier, e) })
+	*c.entered = append(others, e)
 	c.OnAbort(c.flow.Cleanup(*c.entered)) // a line that ends the case comes before Close too
 }
 
@@ -148,6 +150,9 @@ func (c flowCase) copy(to flow.Copy, values flow.Values) {
 }
 
 func (c flowCase) wait(name string, w flow.Wait, values flow.Values) {
+	if c.resumeWait() {
+		return
+	}
 	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
 		waiting.Until = ptr(c.daysFrom(c.now(c.ctx), w.Title, w.For.Length()).Due)
@@ -164,21 +169,63 @@ func (c flowCase) until(w procedure.Waiting) {
 	}
 }
 
+// repetition is how far a line `every` has come.
+type repetition struct {
+	First calendar.Date `json:"first"` // the day on which it began
+	N     int           `json:"n"`     // the current period, from 1
+	Known flow.Values   `json:"known,omitempty"`
+}
+
 // every counts its periods from the day on which it begins: whoever is late with one does not move the next.
 func (c flowCase) every(line flow.Line, known flow.Values) flow.Result {
-	name, e, first := line.Name, line.Every, c.day()
-	w := flow.Walk{Known: known}
-	for n := 1; n <= e.Times && w.Out == "" && !c.over() && !c.moot(); n++ {
-		last := first.AddDays(n * e.Period.N)
-		switch e.Period.Unit {
-		case calendar.Month:
-			last = first.AddMonths(n * e.Period.N)
-		case calendar.Year:
-			last = first.AddMonths(12 * n * e.Period.N)
-		}
-		c.period = fmt.Sprintf("第 %d 期", n)
-		c.until(procedure.Waiting{What: name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true, Until: ptr(last.End()), Basis: e.Basis})
-		w = c.walk(c.at.line().Every.Do, w.Known.With(c.flow.Reset(c.at.line())...).With(flow.Value{Name: flow.Round, Is: strconv.Itoa(n)}))
+	f := c.at
+	if !f.restored {
+		f.repetition = repetition{First: c.day(), N: 1, Known: known}
 	}
-	return flow.Result{Go: w.Out, Learnt: w.Known.Since(known)}
+	r := &f.repetition
+	out := ""
+	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.over() && !c.moot(); r.N++ {
+		c.period = fmt.Sprintf("第 %d 期", r.N)
+		w := c.walk(c.beginPeriod(line, known))
+		r.Known = w.Known
+		out = w.Out
+	}
+	result := flow.Result{Go: out, Learnt: r.Known.Since(known)}
+	f.repetition = repetition{}
+	return result
+}
+
+// beginPeriod waits for the end of the current period, and returns the frame of its lines.
+func (c flowCase) beginPeriod(line flow.Line, known flow.Values) *frame {
+	f := c.at
+	if f.restored {
+		if within := c.framesWithin(f); len(within) > 0 {
+			f.restored = false
+			return within[0]
+		}
+	}
+	e := line.Every
+	r := f.repetition
+	last := r.First.AddDays(r.N * e.Period.N)
+	switch e.Period.Unit {
+	case calendar.Month:
+		last = r.First.AddMonths(r.N * e.Period.N)
+	case calendar.Year:
+		last = r.First.AddMonths(12 * r.N * e.Period.N)
+	}
+	if !c.resumeWait() {
+		c.until(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
+			Until: ptr(last.End()), Basis: e.Basis})
+	}
+	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
+	return c.push(f.line().Every.Do, r.Known.With(c.flow.Reset(f.line())...).With(round))
+}
+
+// resumeWait finishes the wait in which a restored line was, and reports whether the line was restored.
+func (c flowCase) resumeWait() bool {
+	if !c.at.takeRestored() {
+		return false
+	}
+	c.finishWait(*c.lane.wait, c.moot)
+	return true
 }

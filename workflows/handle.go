@@ -2,6 +2,7 @@ package workflows
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"go.temporal.io/sdk/temporal"
@@ -31,7 +32,7 @@ func (c Case) validateUpdate(cmd procedure.Command) error {
 	return refuse(c.check(cmd))
 }
 
-// handle is the update handler. It applies a command and replies, with the resulting events, once the case is idle again. It is idempotent.
+// handle is the update handler of a case without a journal. It applies a command and replies, with the resulting events, once the case is idle again. It is idempotent.
 func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	c.receiveClock()
 	c.known(cmd.Head)
@@ -43,17 +44,9 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 			return c.reply(r), err
 		}
 	}
-	h := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(ctx)}
-	c.seen[cmd.ID] = r
-	c.carriers++
-	err := h.act(cmd)
-	if err == nil {
-		err = workflow.Await(ctx, c.idle)
-	}
-	c.carriers--
+	h := c.asHandler(ctx)
+	r, err := h.carryOut(cmd)
 	if err != nil {
-		delete(c.seen, cmd.ID)
 		h.flush(ctx) // others may have left theirs to this reply
 		return procedure.Reply{}, refuse(err)
 	}
@@ -61,10 +54,54 @@ func (c Case) handle(ctx workflow.Context, cmd procedure.Command) (procedure.Rep
 		h.record(ctx)
 	}
 	c.index(ctx)
-	r.Seq = c.seq
+	return c.reply(c.complete(r)), nil
+}
+
+// asHandler returns the case for the coroutine of a command.
+func (c Case) asHandler(ctx workflow.Context) Case {
+	return Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+}
+
+// carryOut applies a command at its turn, and waits until it has had its effects.
+func (c Case) carryOut(cmd procedure.Command) (procedure.Receipt, error) {
+	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(c.ctx)}
 	c.seen[cmd.ID] = r
-	c.sent = append(c.sent, cmd.ID)
-	return c.reply(r), nil
+	if cmd.Action != procedure.ActStart {
+		c.awaitTurn()
+	}
+	c.carriers++
+	err := c.act(cmd)
+	if err == nil {
+		err = workflow.Await(c.ctx, c.idle)
+	}
+	c.carriers--
+	if err != nil {
+		delete(c.seen, cmd.ID)
+	}
+	return r, err
+}
+
+// awaitTurn waits until earlier commands and timers have had their effects. The driver of a journalled case has done that already.
+func (c Case) awaitTurn() {
+	free := func() bool { return c.carriers == 0 && c.idle() }
+	if free() {
+		return
+	}
+	if !c.serial { // a history may have earlier overlaps, which were not kept apart
+		c.overlaps++
+		c.serial = c.since(fmt.Sprint("one command at a time@", c.overlaps))
+	}
+	if c.serial {
+		_ = workflow.Await(c.ctx, free) // nobody cancels a command
+	}
+}
+
+// complete remembers the receipt of a command that was carried out.
+func (f *caseState) complete(r procedure.Receipt) procedure.Receipt {
+	r.Seq = f.seq
+	f.seen[r.Command] = r
+	f.sent = append(f.sent, r.Command)
+	return r
 }
 
 // reply hands what is not known to be on record to the sender of a command.

@@ -57,6 +57,7 @@ type harness struct {
 	kin    kinship   // other cases
 
 	commands []procedure.Command // all that were sent
+	runs     []int               // the size of the input of each run but the first
 
 	unanswered int      // commands without a reply
 	planned    int      // what has been scheduled and has not happened
@@ -301,6 +302,10 @@ func (c *harness) deliver(cmd procedure.Command, then func(*reply)) {
 	c.commands = append(c.commands, cmd)
 	c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprintf("update-%d", c.n), &reply{then: func(r *reply) {
 		c.unanswered--
+		if app, is := errors.AsType[*temporal.ApplicationError](r.failed); is && app.Type() == record.CodeContinuing {
+			c.RegisterDelayedCallback(func() { c.deliver(cmd, then) }, time.Millisecond)
+			return
+		}
 		c.carry(r.events)
 		then(r)
 	}}, cmd)
@@ -385,7 +390,7 @@ func (c *harness) run(f procedure.Filing) procedure.Outcome {
 // play plays any workflow of the kit.
 func (c *harness) play(wf Func, f procedure.Filing) procedure.Outcome {
 	c.t.Helper()
-	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(wf), workflow.RegisterOptions{Name: string(f.Kind)})
+	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(c.restarting(wf)), workflow.RegisterOptions{Name: string(f.Kind)})
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).Return(c.kin.hear)
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.JoinSignal, mock.Anything).Return(c.hearJoin)
 	c.ExecuteWorkflow(string(f.Kind), f)
@@ -396,6 +401,7 @@ func (c *harness) play(wf Func, f procedure.Filing) procedure.Outcome {
 	require.Empty(c.t, c.broken)
 	require.Zero(c.t, c.planned, "the case ended before everything scheduled had happened")
 	require.Zero(c.t, c.unanswered, "commands without a reply")
+	c.requireReplay(wf, f)
 	return o
 }
 

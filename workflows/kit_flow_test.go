@@ -157,7 +157,7 @@ func TestFlow_ALaterFormatWaits(t *testing.T) {
 	d := everyVerb()
 	d.Format = flow.Format + 1
 	c := newHarness(t, monday)
-	c.ExecuteWorkflow(Flow, flowFiling(d, clerk, nil))
+	c.ExecuteWorkflow(Journalled(Flow), flowFiling(d, clerk, nil))
 	require.ErrorAs(t, c.GetWorkflowError(), new(*temporal.PanicError))
 }
 

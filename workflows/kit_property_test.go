@@ -147,7 +147,7 @@ func riot(t *rapid.T, wf Func, f procedure.Filing, stages []string) []procedure.
 	}
 	c.RegisterDelayedCallback(func() { try(procedure.Command{ID: "end", Action: procedure.ActTerminate, Actor: ops}) }, moment+24*time.Hour)
 
-	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(wf), workflow.RegisterOptions{Name: "riot"})
+	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(wf)), workflow.RegisterOptions{Name: "riot"})
 	c.ExecuteWorkflow("riot", f)
 
 	require.True(t, c.IsWorkflowCompleted())

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+
+	"gongzhi/procedure"
 )
 
 // lane is one concurrent branch of a case; Together and Each open more of them. What a chain has passed, and what can be taken back,
@@ -17,6 +19,8 @@ type lane struct {
 
 	chain []string // stages of its chain so far, for 退回
 	led   *round   // the settled step that led to the running one, for 撤回
+
+	wait *procedure.Waiting // in which it is blocked; nil: none
 }
 
 // branch opens a lane below another.

@@ -29,14 +29,27 @@ type Blocked struct {
 	Timers []*Timer
 }
 
-// Call is an activity, or a signal to another case, that a played workflow has started.
+// Call is an activity, or a signal to another case, that a played workflow has started. A journalled case also waits for the recording
+// of its events in a call.
 type Call struct {
 	ID       int // from 1, in the order of starting
-	Activity any // the method; nil for a signal
+	Activity any // the method; nil for the others
 	Args     []any
 	Lane     string // of a Plan
 
-	result *Move
+	run     func(ctx workflow.Context, result any) error // makes it in Temporal
+	ctx     workflow.Context                             // of its caller
+	barrier int64                                        // the last event that is recorded before it is made
+	started bool
+	result  *Move
+}
+
+// signal returns what a call sends, if it is a signal.
+func (c *Call) signal() (Outgoing, bool) {
+	if c.Activity != nil || len(c.Args) == 0 {
+		return Outgoing{}, false
+	}
+	return c.Args[0].(Outgoing), true
 }
 
 // Outgoing is the only argument of a Call that is a signal.
@@ -52,6 +65,7 @@ type Timer struct {
 	// Watches: the lane is beside the case's own, as that of Watch is. It may go on without an event.
 	Watches bool
 
+	why   string
 	fired bool
 }
 
@@ -62,15 +76,16 @@ func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 	return errors.Join(p.err, p.failure)
 }
 
-// player stands between a workflow and Temporal while a script is played. All its methods accept a nil receiver, which is what every
-// other workflow has.
+// player stands between a workflow and Temporal: always in a journalled case, and in any other while a script is played. Its methods that
+// a case calls accept a nil receiver, which is what every other workflow has.
 type player struct {
-	source  Source
+	source  Source   // nil in a journalled case
+	journal *journal // nil in any other
 	kase    Case
 	live    bool // the script has ended
 	blocked Blocked
 	calls   int
-	signals map[string][]json.RawMessage
+	inboxes map[string][]json.RawMessage // signals that the case has not read, by name
 	old     map[string]bool
 	steps   int // counts what coroutines do, to tell when all are blocked
 	err     error
@@ -92,19 +107,36 @@ func playerOf(ctx workflow.Context) *player {
 
 func (p *player) playing() bool { return p != nil && !p.live }
 
+// replays reports whether the case repeats what has happened in an earlier run.
+func (p *player) replays() bool { return p.playing() && (p.journal == nil || p.journal.replaying) }
+
+// moving reports whether the case runs on a move, whose time is then that of the case.
+func (p *player) moving() bool { return p.playing() && (p.journal == nil || p.journal.applying) }
+
 func (p *player) step() {
 	if p != nil {
 		p.steps++
 	}
 }
 
-func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) *player {
-	p := &player{source: source, blocked: Blocked{Now: start}, signals: map[string][]json.RawMessage{}, old: map[string]bool{}}
-	ctx = workflow.WithValue(ctx, playerKey{}, p)
+func newPlayer() *player {
+	return &player{inboxes: map[string][]json.RawMessage{}, old: map[string]bool{}}
+}
+
+// begin starts the workflow of the case.
+func (p *player) begin(ctx workflow.Context, carry Func, filing procedure.Filing) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		p.outcome, p.failure = carry(ctx, filing)
 		p.ended = true
 	})
+}
+
+func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) *player {
+	p := newPlayer()
+	p.source = source
+	p.blocked.Now = start
+	ctx = workflow.WithValue(ctx, playerKey{}, p)
+	p.begin(ctx, carry, filing)
 	ctx, _ = workflow.NewDisconnectedContext(ctx) // a cancellation takes effect after the script
 	for last := (Move{}); ; {
 		if !last.More {
@@ -120,7 +152,7 @@ func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 		if last.More && last.Command != nil && m.Command == nil { // within a task, update handlers run first
 			yield(ctx)
 		}
-		p.apply(ctx, m)
+		p.deliver(ctx, m)
 		last = m
 	}
 }
@@ -144,7 +176,7 @@ func (p *player) settle(ctx workflow.Context) {
 	}
 }
 
-func (p *player) apply(ctx workflow.Context, m Move) {
+func (p *player) deliver(ctx workflow.Context, m Move) {
 	p.blocked.Now = m.At
 	call := slices.IndexFunc(p.blocked.Calls, func(c *Call) bool { return c.ID == m.Call })
 	timer := slices.IndexFunc(p.blocked.Timers, func(t *Timer) bool { return t.Lane == m.Timer })
@@ -156,7 +188,7 @@ func (p *player) apply(ctx workflow.Context, m Move) {
 		p.blocked.Timers[timer].fired = true
 		p.blocked.Timers = slices.Delete(p.blocked.Timers, timer, timer+1)
 	case m.Signal != "":
-		p.signals[m.Signal] = append(p.signals[m.Signal], m.Value)
+		p.inboxes[m.Signal] = append(p.inboxes[m.Signal], m.Value)
 	case m.Command != nil && p.kase.caseState != nil:
 		workflow.Go(ctx, func(ctx workflow.Context) {
 			if _, err := p.kase.handle(ctx, *m.Command); err != nil {
@@ -179,35 +211,41 @@ func (p *player) goLive(ctx workflow.Context) {
 	p.kase.acceptCommands(ctx)
 }
 
-// errEnded is the result of a played signal to a case that had ended.
-var errEnded = errors.New("the case has ended")
-
-// call blocks until the script has the result of a call. If played is false, the caller must make the call.
-func (p *player) call(ctx workflow.Context, activity, result any, args ...any) (played bool, err error) {
+// call makes a call. A played workflow gets its result as a move.
+func (p *player) call(ctx workflow.Context, c *Call, result any) error {
 	if !p.playing() {
-		return false, nil
+		return c.run(ctx, result)
 	}
 	p.step()
 	p.calls++
-	c := &Call{ID: p.calls, Activity: activity, Args: args}
+	c.ID = p.calls
 	c.Lane, _ = ctx.Value(laneKey{}).(string)
+	c.ctx = ctx
+	if p.journal != nil {
+		c.barrier = p.journal.barrier
+	}
 	p.blocked.Calls = append(p.blocked.Calls, c)
-	err = workflow.Await(ctx, func() bool { return c.result != nil || p.live })
+	err := workflow.Await(ctx, func() bool { return c.result != nil || p.live })
 	p.step()
 	switch {
+	case c.result == nil && err == nil: // the script has ended
+		return c.run(ctx, result)
 	case c.result == nil:
-		return err != nil, err
+		if p.journal != nil {
+			p.blocked.Calls = slices.DeleteFunc(p.blocked.Calls, func(o *Call) bool { return o == c })
+		}
+		return err
 	case c.result.Failed:
-		return true, errEnded
+		return fmt.Errorf("call %d has failed: %s", c.ID, c.result.Error)
 	case result == nil || len(c.result.Value) == 0:
-		return true, nil
+		return nil
 	}
-	return true, json.Unmarshal(c.result.Value, result)
+	return json.Unmarshal(c.result.Value, result)
 }
 
 // sleep blocks until wake holds, the script ends, or it fires the lane's timer, which it reports.
-func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, wake func() bool) (fired bool, err error) {
-	t := &Timer{Lane: l.name, Until: until, Watches: !l.under(p.kase.lane)}
+func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
+	t := &Timer{Lane: l.name, Until: until, Watches: !l.under(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
 	p.blocked.Timers = slices.DeleteFunc(p.blocked.Timers, func(o *Timer) bool { return o == t })
@@ -216,6 +254,9 @@ func (p *player) sleep(ctx workflow.Context, l *lane, until time.Time, wake func
 
 // isNew is workflow.GetVersion for a change with two code paths. A recovered case keeps the paths that its script names.
 func (f *caseState) isNew(ctx workflow.Context, change string) bool {
+	if j := f.journal(); j != nil {
+		return j.isNew(ctx, change)
+	}
 	if p := f.player; p != nil {
 		if _, asked := p.old[change]; !asked && !p.live {
 			p.old[change] = p.source.IsOld(change)

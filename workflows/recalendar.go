@@ -18,6 +18,7 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 		var news procedure.CalendarNews
 		loaded.Receive(ctx, &news)
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
+		c.redating = true
 		for _, clock := range slices.Clone(c.clocks) {
 			switch {
 			case !clock.deadline.Provisional || clock.stopped || clock.paused() || c.over():
@@ -28,6 +29,7 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 				c.fail(err)
 			}
 		}
+		c.redating = false
 		k.flush(ctx)
 	}
 }

@@ -56,7 +56,7 @@ func recordScript(ctx context.Context, t *testing.T, c client.Client, s script) 
 	harness.poll, harness.paper, harness.street, harness.kin.refuses = s.poll, s.count, s.street, s.bars
 	w := worker.New(c, s.name, worker.Options{Identity: "recorder"})
 	for kind, carry := range carriers() {
-		w.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(carry), workflow.RegisterOptions{Name: string(kind)})
+		w.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
 	}
 	w.RegisterActivity(&activities.Activities{Recorder: harness, Directory: harness, Calendars: harness, Lists: harness, Connections: harness})
 	w.RegisterActivity(&activities.Calls{Caller: harness})

@@ -24,7 +24,7 @@ import (
 func replay(file string, catalog map[procedure.Kind]Func) error {
 	r := worker.NewWorkflowReplayer()
 	for kind, carry := range catalog {
-		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(carry), workflow.RegisterOptions{Name: string(kind)})
+		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
 	}
 	find := func(f procedure.Filing) Func { return catalog[f.Carrier()] }
 	r.RegisterWorkflowWithOptions(Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})

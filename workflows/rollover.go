@@ -8,31 +8,39 @@ import (
 	"gongzhi/procedure"
 )
 
-// Temporal refuses updates after 2,000 in one run, and suggests continue-as-new at 1,800 or when the history is long. A case that
-// has applied this many commands continues as new when it is next idle.
+// Temporal refuses updates after 2,000 in one run, and suggests continue-as-new at 1,800 or when the history is long. An admission without a
+// journal also continues as new when it has applied this many commands.
 const manyCommands = 1200
 
 // remembered is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
 const remembered = 300
 
+// long reports whether the case should continue as new as soon as it can save its state.
+func (c Case) long() bool {
+	if j := c.journal(); j != nil {
+		return j.long
+	}
+	return !c.player.playing() && workflow.GetInfo(c.ctx).GetContinueAsNewSuggested()
+}
+
 // shouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
 func (c Case) shouldContinueAsNew(resumable ...*resumableRound) bool {
-	long := workflow.GetInfo(c.ctx).GetContinueAsNewSuggested() || len(c.seen) > manyCommands
+	long := c.long() || !c.player.playing() && len(c.seen) > manyCommands
 	watched := slices.ContainsFunc(c.clocks, func(k *clock) bool { return k.watched && !k.stopped })
 	busy := slices.ContainsFunc(c.open(), func(t *task) bool {
 		return !slices.ContainsFunc(resumable, func(r *resumableRound) bool { return r.round == t.round })
 	})
-	return long && !c.player.playing() && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
+	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.following == 0
 }
 
 // ContinueAsNew continues the case in a new run of the same workflow; its number, event log and commands are unaffected. Commands
 // may arrive while it records: their events are recorded too, since the new run numbers on from there.
 func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure.Outcome, error) {
 	idle := func() bool {
-		return workflow.AllHandlersFinished(c.ctx) && (c.over() || !slices.ContainsFunc(resumable, (*resumableRound).betweenRounds))
+		return c.handlersFinished() && (c.over() || !slices.ContainsFunc(resumable, (*resumableRound).betweenRounds))
 	}
-	for again := true; again && !c.over(); again = c.recorded < c.seq || c.hasNews() {
+	for again := true; again && !c.over(); again = c.journal() == nil && c.recorded < c.seq || c.hasNews() {
 		c.move(c.lane)
 		c.takeNews()
 		c.record(c.ctx)
@@ -42,24 +50,39 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 	if c.over() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")
 	}
-	next := c.filing
-	next.Clock = c.clock
-	next.Resume = &procedure.Resume{Seq: c.recorded, Rounds: c.rounds, Seen: c.latest(),
-		Executing: c.executing, Complaints: c.complaints, Suspended: c.suspended, Period: period, Published: c.published}
 	open, err := saveRounds(resumable)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+	next := c.filing
+	next.Resume = new(c.saveCommon())
+	next.Resume.Period = period
 	next.Resume.Open = open
-	for _, child := range c.children {
-		next.Resume.Children = append(next.Resume.Children, *child)
+	return procedure.Outcome{}, c.continueWith(next)
+}
+
+// continueWith ends this run of the case, and returns the error that starts the next.
+func (c Case) continueWith(next procedure.Filing) error {
+	next.Clock = c.clock
+	c.continued = &next
+	return workflow.NewContinueAsNewError(c.ctx, string(next.Carrier()), next)
+}
+
+// saveCommon returns the state that every procedure passes on.
+func (f *caseState) saveCommon() procedure.Resume {
+	r := procedure.Resume{
+		Seq: f.seq, Rounds: f.rounds, Seen: f.latest(), Executing: f.executing, Complaints: f.complaints, Suspended: f.suspended,
+		Published: f.published,
 	}
-	for _, id := range c.copyIDs {
-		if k := c.copies[id]; !k.read {
-			next.Resume.Copies = append(next.Resume.Copies, procedure.UnreadCopy{ID: id, To: k.to})
+	for _, child := range f.children {
+		r.Children = append(r.Children, *child)
+	}
+	for _, id := range f.copyIDs {
+		if k := f.copies[id]; !k.read {
+			r.Copies = append(r.Copies, procedure.UnreadCopy{ID: id, To: k.to})
 		}
 	}
-	return procedure.Outcome{}, workflow.NewContinueAsNewError(c.ctx, string(c.filing.Kind), next)
+	return r
 }
 
 // latest picks the commands that may still be repeated.

@@ -32,10 +32,10 @@ func (r *resumableRound) betweenRounds() bool {
 	return !r.done && (r.round == nil || r.round.settled())
 }
 
-// savedRound is a resumableRound in procedure.Resume. Its stage must have a single seat and no precondition. The format is part of histories.
+// savedRound is a round in procedure.Resume. It must have no precondition. The format is part of histories and of the store.
 type savedRound struct {
-	Unit      string                      `json:"unit"`
-	UnitName  string                      `json:"unit_name"`
+	Unit      string                      `json:"unit,omitempty"` // of a resumableRound
+	UnitName  string                      `json:"unit_name,omitempty"`
 	Stage     string                      `json:"stage"`
 	N         int                         `json:"n,omitempty"`
 	Subject   string                      `json:"subject,omitempty"`
@@ -44,30 +44,38 @@ type savedRound struct {
 	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
 	Clock     *savedClock                 `json:"clock,omitempty"`
 	Tasks     []savedTask                 `json:"tasks,omitempty"`
+	Waiting   []assignment                `json:"waiting,omitempty"`
+	Failed    string                      `json:"failed,omitempty"`
+	Set       procedure.Set               `json:"set,omitzero"`
+	Facts     json.RawMessage             `json:"facts,omitempty"`
 }
 
 type savedTask struct {
-	ID       string             `json:"id"`
-	Seat     procedure.Holder   `json:"seat"`
-	Post     procedure.Holder   `json:"post"`
-	Holder   procedure.Holder   `json:"holder"`
-	Recused  *procedure.Recused `json:"recused,omitempty"`
-	Owner    *procedure.Holder  `json:"owner,omitempty"`
-	Added    string             `json:"added,omitempty"`
-	Parent   string             `json:"parent,omitempty"`
-	State    taskState          `json:"state,omitempty"`
-	Read     map[string]bool    `json:"read"`
-	Urges    []time.Time        `json:"urges,omitempty"`
-	Told     []time.Time        `json:"told,omitempty"`
-	Unmanned bool               `json:"unmanned,omitempty"`
-	OwnDue   time.Time          `json:"own_due,omitzero"`
-	OwnAlarm *procedure.Alarm   `json:"own_alarm,omitempty"`
-	Answer   procedure.Answer   `json:"answer,omitempty"`
-	Actor    procedure.Actor    `json:"actor,omitzero"`
-	Shut     string             `json:"shut,omitempty"`
+	ID       string               `json:"id"`
+	Seat     procedure.Holder     `json:"seat"`
+	Post     procedure.Holder     `json:"post"`
+	Holder   procedure.Holder     `json:"holder"`
+	Recused  *procedure.Recused   `json:"recused,omitempty"`
+	Owner    *procedure.Holder    `json:"owner,omitempty"`
+	Added    string               `json:"added,omitempty"`
+	Parent   string               `json:"parent,omitempty"`
+	State    taskState            `json:"state,omitempty"`
+	Read     map[string]bool      `json:"read"`
+	Urges    []time.Time          `json:"urges,omitempty"`
+	Told     []time.Time          `json:"told,omitempty"`
+	Unmanned bool                 `json:"unmanned,omitempty"`
+	OwnDue   time.Time            `json:"own_due,omitzero"`
+	OwnAlarm *procedure.Alarm     `json:"own_alarm,omitempty"`
+	Answer   procedure.Answer     `json:"answer,omitempty"`
+	Actor    procedure.Actor      `json:"actor,omitzero"`
+	Shut     string               `json:"shut,omitempty"`
+	ReturnTo string               `json:"return_to,omitempty"`
+	Mode     procedure.ReturnMode `json:"mode,omitempty"`
+	To       *procedure.Holder    `json:"to,omitempty"`
+	Also     []procedure.Holder   `json:"also,omitempty"`
+	Joins    string               `json:"joins,omitempty"`
 }
 
-// savedClock is a clock with a fixed day, which nobody can pause or extend.
 type savedClock struct {
 	Name     string                      `json:"name"`
 	Title    string                      `json:"title"`
@@ -78,6 +86,15 @@ type savedClock struct {
 	MissedBy *procedure.Holder           `json:"missed_by,omitempty"`
 	Missed   []missedDeadline            `json:"missed,omitempty"`
 	MissedIn map[string]procedure.Holder `json:"missed_in,omitempty"`
+	Started  time.Time                   `json:"started,omitzero"` // absent: the anchor of the deadline
+	Pauses   []calendar.Pause            `json:"pauses,omitempty"`
+	Movable  bool                        `json:"movable,omitempty"`
+	Held     bool                        `json:"held,omitempty"`
+	Ordered  bool                        `json:"ordered,omitempty"`
+	Stopped  bool                        `json:"stopped,omitempty"`
+	Watched  bool                        `json:"watched,omitempty"`
+	Expired  bool                        `json:"expired,omitempty"`
+	Extended bool                        `json:"extended,omitempty"`
 }
 
 type missedDeadline struct {
@@ -89,9 +106,14 @@ type missedDeadline struct {
 func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
 	var saved []savedRound
 	for _, r := range rounds {
-		if !r.done {
-			saved = append(saved, r.save())
+		if r.done {
+			continue
 		}
+		s := r.round.save()
+		s.Unit = r.unit
+		s.UnitName = r.unitName
+		s.Clock = r.round.clock.save()
+		saved = append(saved, s)
 	}
 	if len(saved) == 0 {
 		return nil, nil
@@ -99,11 +121,11 @@ func saveRounds(rounds []*resumableRound) (json.RawMessage, error) {
 	return json.Marshal(saved)
 }
 
-func (r *resumableRound) save() savedRound {
-	open := r.round
-	s := savedRound{Unit: r.unit, UnitName: r.unitName, Stage: open.stage.Name, N: open.n, Subject: open.subject, Opened: open.opened,
-		Superior: open.superior, Superiors: open.superiors, Clock: open.clock.save()}
-	for _, t := range open.tasks {
+// save returns a round without its clock.
+func (r *round) save() savedRound {
+	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
+		Waiting: r.waiting, Failed: r.failed, Set: r.set, Facts: r.facts}
+	for _, t := range r.tasks {
 		s.Tasks = append(s.Tasks, t.save())
 	}
 	return s
@@ -111,7 +133,8 @@ func (r *resumableRound) save() savedRound {
 
 func (t *task) save() savedTask {
 	s := savedTask{ID: t.id, Seat: t.seat, Post: t.post, Holder: t.holder, Recused: t.recused, Owner: t.owner, Added: t.added,
-		State: t.state, Read: t.read, Urges: t.urges, Told: t.told, Unmanned: t.unmanned, Answer: t.answer, Actor: t.actor, Shut: t.shut}
+		State: t.state, Read: t.read, Urges: t.urges, Told: t.told, Unmanned: t.unmanned, Answer: t.answer, Actor: t.actor, Shut: t.shut,
+		ReturnTo: t.returnTo, Mode: t.mode, To: t.to, Also: t.also, Joins: t.joins}
 	if t.parent != nil {
 		s.Parent = t.parent.id
 	}
@@ -126,7 +149,8 @@ func (k *clock) save() *savedClock {
 		return nil
 	}
 	s := &savedClock{Name: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Alarms: k.alarms, Reminds: k.reminds,
-		MissedBy: k.missedBy, MissedIn: k.missedIn}
+		MissedBy: k.missedBy, MissedIn: k.missedIn, Started: k.started, Pauses: k.pauses, Movable: !k.fixed, Held: k.held,
+		Ordered: k.ordered, Stopped: k.stopped, Watched: k.watched, Expired: k.expired, Extended: k.extended}
 	holders := workflow.DeterministicKeysFunc(k.missed, func(a, b procedure.Holder) int {
 		return slices.Compare([]string{a.Unit, string(a.Role), a.User}, []string{b.Unit, string(b.Role), b.User})
 	})
@@ -153,7 +177,7 @@ func (c Case) restoreRounds(encoded json.RawMessage) []*resumableRound {
 func (c Case) restoreRound(s savedRound) *round {
 	stage, _ := c.def.Stage(s.Stage)
 	r := &round{stage: stage, n: s.N, step: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, opened: s.Opened,
-		superior: s.Superior, superiors: s.Superiors, lane: c.lane}
+		superior: s.Superior, superiors: s.Superiors, lane: c.lane, waiting: s.Waiting, failed: s.Failed, set: s.Set, facts: s.Facts}
 	if s.Clock != nil {
 		r.clock = s.Clock.restore()
 		c.clocks = append(c.clocks, r.clock)
@@ -169,7 +193,8 @@ func (c Case) restoreRound(s savedRound) *round {
 
 func (s savedTask) restore() *task {
 	t := &task{id: s.ID, seat: s.Seat, post: s.Post, holder: s.Holder, recused: s.Recused, owner: s.Owner, added: s.Added,
-		state: s.State, read: s.Read, urges: s.Urges, told: s.Told, unmanned: s.Unmanned, answer: s.Answer, actor: s.Actor, shut: s.Shut}
+		state: s.State, read: s.Read, urges: s.Urges, told: s.Told, unmanned: s.Unmanned, answer: s.Answer, actor: s.Actor, shut: s.Shut,
+		returnTo: s.ReturnTo, mode: s.Mode, to: s.To, also: s.Also, joins: s.Joins}
 	if !s.OwnDue.IsZero() {
 		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm}
 	}
@@ -177,8 +202,12 @@ func (s savedTask) restore() *task {
 }
 
 func (s savedClock) restore() *clock {
-	k := &clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Deadline.Anchor, alarms: s.Alarms,
-		fixed: true, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn}
+	k := &clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
+		fixed: !s.Movable, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn,
+		pauses: s.Pauses, held: s.Held, ordered: s.Ordered, stopped: s.Stopped, watched: s.Watched, expired: s.Expired, extended: s.Extended}
+	if k.started.IsZero() {
+		k.started = s.Deadline.Anchor
+	}
 	for _, m := range s.Missed {
 		k.missed[m.Holder] = m.Due
 	}

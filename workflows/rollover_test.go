@@ -97,7 +97,7 @@ func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 	require.Equal(t, procedure.Completed, o.State)
 }
 
-// A complaint that is still examined keeps the old run going: nothing open is ever carried over.
+// While a complaint is examined the case saves no state: its new runs replay its journal.
 func TestRollover_WaitsForARestingCase(t *testing.T) {
 	c := trialHarness(t)
 	c.admit()
@@ -107,6 +107,8 @@ func TestRollover_WaitsForARestingCase(t *testing.T) {
 	c.say("2026-12-02 10:00", "inquiry", office, procedure.Keep, "")
 	o := c.run(two(unchanged))
 	require.Equal(t, procedure.Completed, o.State)
+	require.NotEmpty(t, c.runs)
+	require.Zero(t, c.checkpoints())
 }
 
 func firstOf(events []procedure.Event, kind procedure.EventType) procedure.Event {

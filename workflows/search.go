@@ -19,9 +19,16 @@ type searchAttributes struct {
 // maxListed bytes keep a list below the engine's 2 KiB for a search attribute, with its quotes and commas.
 const maxListed = 1500
 
-// index upserts the search attributes of an idle case if they have changed.
+// index is upsertIndex for a case that is not played.
 func (f *caseState) index(ctx workflow.Context) {
-	if f.moving > 0 || !f.searched || f.player.playing() {
+	if !f.player.playing() {
+		f.upsertIndex(ctx)
+	}
+}
+
+// upsertIndex upserts the search attributes of an idle case if they have changed.
+func (f *caseState) upsertIndex(ctx workflow.Context) {
+	if f.moving > 0 || !f.searched {
 		return
 	}
 	var now searchAttributes

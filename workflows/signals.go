@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// inbox receives the signals of one name. While a script is played it has those of the script, and Temporal's wait.
+// inbox receives the signals of one name. A played workflow gets them as moves.
 type inbox struct {
 	name    string
 	channel workflow.ReceiveChannel
@@ -22,7 +22,7 @@ func openInbox(ctx workflow.Context, name string) *inbox {
 // Len is the number of signals that can be received.
 func (i *inbox) Len() int {
 	if i.player.playing() {
-		return len(i.player.signals[i.name])
+		return len(i.player.inboxes[i.name])
 	}
 	return i.channel.Len()
 }
@@ -32,13 +32,13 @@ func (i *inbox) ReceiveAsync(into any) bool {
 	if !i.player.playing() {
 		return i.channel.ReceiveAsync(into)
 	}
-	queue := i.player.signals[i.name]
+	queue := i.player.inboxes[i.name]
 	if len(queue) == 0 {
 		return false
 	}
 	i.player.step()
-	i.player.signals[i.name] = queue[1:]
-	return into == nil || json.Unmarshal(queue[0], into) == nil
+	i.player.inboxes[i.name] = queue[1:]
+	return into == nil || len(queue[0]) == 0 || json.Unmarshal(queue[0], into) == nil
 }
 
 // Receive waits for the next signal.
@@ -56,17 +56,18 @@ func (i *inbox) Receive(ctx workflow.Context, into any) {
 
 // signal sends a signal to another case. The future fails if that case has ended.
 func signal(ctx workflow.Context, number, name string, payload any) workflow.Future {
-	p := playerOf(ctx)
-	if !p.playing() {
+	send := func(ctx workflow.Context) workflow.Future {
 		return workflow.SignalExternalWorkflow(ctx, procedure.WorkflowID(number), "", name, payload)
 	}
+	p := playerOf(ctx)
+	if !p.playing() {
+		return send(ctx)
+	}
 	future, sent := workflow.NewFuture(ctx)
-	workflow.Go(ctx, func(ctx workflow.Context) {
-		played, err := p.call(ctx, nil, nil, Outgoing{number, name, payload})
-		if !played {
-			err = signal(ctx, number, name, payload).Get(ctx, nil)
-		}
-		sent.Set(nil, err)
-	})
+	call := &Call{
+		Args: []any{Outgoing{number, name, payload}},
+		run:  func(ctx workflow.Context, _ any) error { return send(ctx).Get(ctx, nil) },
+	}
+	workflow.Go(ctx, func(ctx workflow.Context) { sent.Set(nil, p.call(ctx, call, nil)) })
 	return future
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
@@ -30,7 +29,8 @@ type caseState struct {
 	asOf    procedure.AsOf
 	amended int64
 
-	player *player // nil unless the case was rebuilt from its record
+	player    *player           // nil in a run that an earlier release began, unless it was rebuilt, and in a forecast
+	continued *procedure.Filing // with which the case goes on in a new run; nil until then
 
 	clock   procedure.Clock         // the demo's time mapping; the identity in production
 	jumps   int                     // how often the mapping changed: waits compare it
@@ -42,6 +42,8 @@ type caseState struct {
 	pending  []procedure.Event // those after recorded, in order
 	carriers int               // commands whose reply will carry what is pending
 	writing  bool
+	overlaps int  // commands that came while the case was busy, without a journal
+	serial   bool // such commands wait
 
 	state       procedure.CaseState
 	outcome     *procedure.Outcome // set once by whatever ends the case early
@@ -59,17 +61,18 @@ type caseState struct {
 	finished    bool
 	err         error
 
-	moving  int // lanes that have work to do before they wait again
-	aside   int // lanes beside the case's own: of clocks that are watched
-	alarmed int // of these, how many are at work because their clock has run out
-	rounds  map[string]int
-	tasks   map[string]*task
-	copies  map[string]*copied // 抄送 by id
-	copyIDs []string           // in the order of sending
-	order   []string           // task ids in opening order: map iteration is not deterministic
-	clocks  []*clock
-	seen    map[string]procedure.Receipt
-	sent    []string // ids of the commands carried out, in order
+	moving   int  // lanes that have work to do before they wait again
+	aside    int  // lanes beside the case's own: of clocks that are watched
+	alarmed  int  // of these, how many are at work because their clock has run out
+	redating bool // deadlines are being computed by a new calendar
+	rounds   map[string]int
+	tasks    map[string]*task
+	copies   map[string]*copied // 抄送 by id
+	copyIDs  []string           // in the order of sending
+	order    []string           // task ids in opening order: map iteration is not deterministic
+	clocks   []*clock
+	seen     map[string]procedure.Receipt
+	sent     []string // ids of the commands carried out, in order
 
 	searched bool // it was started with search attributes
 	indexed  searchAttributes
@@ -93,7 +96,7 @@ type Facts struct {
 
 // now is the time of the case.
 func (f *caseState) now(ctx workflow.Context) time.Time {
-	if f.player.playing() {
+	if f.player.moving() {
 		return f.player.blocked.Now
 	}
 	return f.clock.Case(workflow.Now(ctx))
@@ -104,116 +107,19 @@ func (f *caseState) over() bool { return f.err != nil || f.outcome != nil }
 
 // emit appends an event to the pending ones and gives it its sequence number. It is durable only after flush.
 func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
+	if f.continued != nil { // the lanes that end here go on in the new run
+		return f.seq
+	}
 	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
 	f.observe(kind, payload)
 	f.seq++
 	e.Case, e.Seq = f.filing.Case, f.seq
 	f.pending = append(f.pending, e)
-	if f.player.playing() {
-		f.player.step()
+	f.player.step()
+	if f.player.playing() && f.player.source != nil {
 		f.player.source.Emitted(e)
 	}
 	return f.seq
-}
-
-// flush makes the pending events durable before the case waits or continues. During a command that is the sender's job: the events go
-// back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
-// timers have no sender, so the workflow records them itself.
-func (f *caseState) flush(ctx workflow.Context) {
-	f.player.step()
-	if f.carriers > 0 && len(f.pending) <= batchSize {
-		return
-	}
-	if f.safe < f.seq {
-		f.record(ctx)
-	}
-}
-
-// record writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
-// in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events
-// are recorded even while the case is being cancelled.
-//
-// Recording is a regular activity, so Temporal has the events before the database does. A local activity would write them before the
-// workflow task that produced them is committed. After a crash that task would run again at another time, perhaps without the update
-// that caused it, and the event log would be ahead of the workflow for ever.
-func (f *caseState) record(ctx workflow.Context) {
-	ctx, cancel := workflow.NewDisconnectedContext(ctx)
-	defer cancel()
-	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, BackoffCoefficient: 2, MaximumInterval: time.Minute},
-	})
-	for want, missing := f.seq, false; f.recorded < want; {
-		if f.writing {
-			_ = workflow.Await(ctx, func() bool { return !f.writing })
-			continue
-		}
-		f.writing = true
-		batch := f.pending[:min(len(f.pending), batchSize)]
-		carried := f.safe - f.recorded
-		reserve := !missing && 0 < carried && carried < int64(len(batch)) // batches end where histories have them end
-		if reserve {
-			batch = batch[carried:]
-		}
-		missing = false // older histories have no result
-		var err error
-		if f.player.playing() { // all that a script leads to is on record
-			_, err = f.player.call(ctx, do.Record, nil)
-		} else {
-			err = workflow.ExecuteActivity(ctx, do.Record, f.filing.Case, batch, reserve).Get(ctx, &missing)
-		}
-		f.writing = false
-		if err != nil { // it retries for ever: only a history that contradicts the code comes here
-			f.err = err
-			return
-		}
-		if !missing {
-			f.known(batch[len(batch)-1].Seq)
-		}
-	}
-}
-
-// known forgets the events up to a sequence number that is on record.
-func (f *caseState) known(seq int64) {
-	if seq <= f.recorded || seq > f.seq {
-		return
-	}
-	f.pending = f.pending[len(f.pending)-int(f.seq-seq):]
-	f.recorded, f.safe = seq, max(f.safe, seq)
-}
-
-// batchSize keeps one message, to the recorder or in a reply, far below the engine's limit of 2 MiB, however many communities are
-// concerned.
-const batchSize = 100
-
-// readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
-// which retries until the cause is fixed. A failing local activity would be invisible and block the whole workflow.
-func readActivity(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
-	if played, err := playerOf(ctx).call(ctx, activity, result, args...); played {
-		return err
-	}
-	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
-		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
-	})
-	err := workflow.ExecuteLocalActivity(local, activity, args...).Get(ctx, result)
-	if err == nil || temporal.IsCanceledError(err) {
-		return err
-	}
-	return writeActivity(ctx, 30*time.Second, summary, activity, result, args...)
-}
-
-// writeActivity runs an activity with side effects outside the event log (a poll opens). It is a regular one, which operators can see
-// and which retries until the cause is fixed: a local one could run, be lost with its workflow task, and run again at another time.
-func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
-	if played, err := playerOf(ctx).call(ctx, activity, result, args...); played {
-		return err
-	}
-	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: budget, Summary: summary,
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
-	})
-	return workflow.ExecuteActivity(visible, activity, args...).Get(ctx, result)
 }
 
 // copied is one 抄送 of the case.

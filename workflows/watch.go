@@ -26,6 +26,7 @@ func (c Case) Watch(k *clock, late func(Case)) {
 				return
 			}
 		}
+		k.expired = true
 		c.alarmed++
 		if late(side); !side.over() { // a case that has ended records what is left itself
 			side.flush(ctx)

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	enumspb "go.temporal.io/api/enums/v1"
 	"go.temporal.io/api/serviceerror"
@@ -44,6 +45,24 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 // filing starts the workflow first. Send is idempotent: the command's id is the update id, and the workflow
 // deduplicates it. After an error that is not a *procedure.Error the result is unknown, and the caller must retry.
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
+	for {
+		receipt, err := e.sendOnce(ctx, c)
+		app, is := errors.AsType[*temporal.ApplicationError](err)
+		if !is || app.Type() != record.CodeContinuing {
+			return receipt, err
+		}
+		select {
+		case <-ctx.Done():
+			return receipt, err
+		case <-time.After(nextRunDelay):
+		}
+	}
+}
+
+// nextRunDelay is how long a command waits for the next run of a workflow that has handed it back.
+const nextRunDelay = 50 * time.Millisecond
+
+func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	handle, err := e.deliver(ctx, c)
 	if errors.As(err, new(*serviceerror.NotFound)) { // a workflow records the end of its case before it ends
 		switch state, err := e.record.Standing(ctx, c.Case); {
@@ -94,6 +113,7 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.attributes(filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_TERMINATE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
+		WorkflowTaskTimeout:      record.ScriptTaskTimeout(script),
 	}, record.RecoveredWorkflow, filing, head, script)
 	if err != nil {
 		return fmt.Errorf("start %s from its record: %w", filing.Case, err)

@@ -125,7 +125,7 @@ func carried(data converter.DataConverter, e *historypb.HistoryEvent, written ma
 		var filing procedure.Filing
 		err = data.FromPayloads(e.GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing, &recorded)
 		if filing.Resume != nil {
-			recorded = filing.Resume.Seq
+			recorded = max(recorded, filing.Resume.Seq)
 		}
 	}
 	return events, recorded, err

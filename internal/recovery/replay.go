@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/workflows"
 )
 
 // CodeUnrecoverable is the code of the refusal that says why a case cannot be rebuilt.
@@ -16,10 +18,7 @@ func unrecoverable(format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, CodeUnrecoverable, format, args...)
 }
 
-// maxScript keeps the input of a workflow below Temporal's limit of 2 MiB, beside a filing with its definition.
-const maxScript = 1 << 20
-
-// replayed is the result of the search for one case.
+// replayed is the result of replaying one case.
 type replayed struct {
 	filing      procedure.Filing
 	head        int64
@@ -45,7 +44,7 @@ type replayer struct {
 	searched, failed bool
 }
 
-// replay searches for the script of a case. Linked cases depend on each other's signals, so it goes over them again while one fails and
+// replay finds the script of a case. Linked cases depend on each other's signals, so it goes over them again while one fails and
 // another gets further. The error is one of the database.
 func (r *replayer) replay(ctx context.Context, number string) (*replayed, error) {
 	for {
@@ -86,6 +85,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	switch {
 	case err != nil:
 	case last != nil && last.head == out.head && last.heard >= out.heard:
+		out.filing = last.filing
 		out.heard, out.script, out.sent, out.why, out.detail = last.heard, last.script, last.sent, last.why, last.detail
 	default:
 		r.searched = true
@@ -101,25 +101,53 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	return out, nil
 }
 
+// solve replays the journal of a case, or searches for the script of one that has none.
 func (out *replayed) solve(s *search) error {
+	inputs, err := s.Store.Inputs(s.ctx, s.filing.Case)
+	if err != nil {
+		return err
+	}
+	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head }) // the case may have gone on
+	if len(inputs) > 0 {
+		return out.replayJournal(s, inputs)
+	}
+	if err := s.readCommands(); err != nil {
+		return err
+	}
 	best, err := s.run()
 	if err != nil {
 		return err
 	}
-	if out.sent = best.sent; !best.done() {
-		e := s.events[min(best.matched, len(s.events)-1)]
-		out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, e.At.In(calendar.Zone).Format("2006-01-02 15:04"), e.Type)
-		out.sent = append(out.sent, implied(s.filing, s.events)...)
-		out.detail = best.failure
-		return nil
+	out.sent = best.sent
+	if best.done() {
+		return out.encode(best.script)
 	}
-	if out.script, err = best.script.Encode(); len(out.script) > maxScript {
-		out.why = unrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, maxScript>>10)
+	e := s.events[min(best.matched, len(s.events)-1)]
+	out.differAt(s, e, best.failure)
+	if s.exhausted {
+		out.why = unrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, eventTime(e))
+	}
+	return nil
+}
+
+// differAt notes that the workflow does not reproduce an event.
+func (out *replayed) differAt(s *search, e procedure.Event, detail error) {
+	out.why = unrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, eventTime(e), e.Type)
+	out.sent = append(out.sent, implied(s.filing, s.events)...)
+	out.detail = detail
+}
+
+func eventTime(e procedure.Event) string { return e.At.In(calendar.Zone).Format("2006-01-02 15:04") }
+
+func (out *replayed) encode(script workflows.Script) (err error) {
+	out.script, err = script.Encode()
+	if len(out.script) > workflows.MaxScript {
+		out.why = unrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, workflows.MaxScript>>10)
 	}
 	return err
 }
 
-// load reads the record of a case, with the commands that it names.
+// load reads the record of a case.
 func (r *replayer) load(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
@@ -140,18 +168,19 @@ func (r *replayer) load(s *search, number string) (err error) {
 	if s.carry = r.Workflow(s.filing); s.carry == nil {
 		return unrecoverable("本程序没有「%s」这类事项", filing.Kind)
 	}
+	return nil
+}
+
+// readCommands reads the commands that the events name.
+func (s *search) readCommands() (err error) {
 	for _, e := range s.events {
-		if _, known := s.commands[e.Command]; known || e.Command == "" || e.Command == filing.Command {
+		if _, known := s.commands[e.Command]; known || e.Command == "" || e.Command == s.filing.Command {
 			continue
 		}
-		stored, err := r.Store.Command(s.ctx, e.Command)
-		if procedure.AsError(err) != nil {
-			return unrecoverable("找不到第 %d 条记录的原始操作", e.Seq)
-		}
+		s.commands[e.Command], err = s.readCommand(e.Command, e.Seq)
 		if err != nil {
 			return err
 		}
-		s.commands[e.Command] = stored.Delivered()
 	}
 	return nil
 }

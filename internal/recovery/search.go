@@ -1,10 +1,12 @@
 // Package recovery rebuilds the workflows of running cases from their records, after the engine has lost them or was restored from an older
 // backup.
 //
-// The record has a case's commands and events, but not what its activities returned, in which order parallel lanes ran, or which code
-// paths it took. The package searches for inputs (a workflows.Script) with which today's workflow code emits exactly the recorded events. It
-// runs the workflow in memory, takes the likeliest input at each point, and revises its choices when an event differs. The engine then
-// plays the script, which has no side effect, and the case goes on.
+// A case records its inputs with its events. The package replays them in memory and checks that today's workflow code emits the recorded
+// events (journal.go). The engine then plays the same inputs (a workflows.Script), which has no side effect, and the case goes on.
+//
+// A case that an earlier release began has commands and events, but not what its activities returned, in which order parallel lanes ran,
+// or which code paths it took. For these the package searches for a script: it takes the likeliest input at each point, and revises its
+// choices when an event differs. The search is frozen: it learns no new activity or signal.
 package recovery
 
 import (
@@ -35,9 +37,10 @@ type search struct {
 	commands map[string]procedure.Command
 	incoming []Signal // of which the record has no event, oldest first
 
-	attempts int
-	cache    map[string]any // what was read from the database, by question
-	err      error          // of reading; it ends the search
+	attempts  int
+	exhausted bool           // its time or its attempts have run out
+	cache     map[string]any // what was read from the database, by question
+	err       error          // of reading; it ends the search
 }
 
 // Bounds of a search. A wrong choice nearly always shows within a few moves, so only the latest ones are revised in every way.
@@ -62,6 +65,7 @@ func (s *search) run() (*attempt, error) {
 		}
 		best = better
 	}
+	s.exhausted = spent()
 	return best, errors.Join(s.err, s.ctx.Err())
 }
 
@@ -96,21 +100,27 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-// try runs the workflow once, in the SDK's test environment. No activity is registered there.
+// try runs the workflow once.
 func (s *search) try(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
+	err := runInMemory(func(ctx workflow.Context) error { return workflows.Play(ctx, s.carry, s.filing, a.script.Start, a) })
+	if err != nil && a.failure == nil {
+		a.failure = errRefused // the workflow's own words may name people
+	}
+	return a
+}
+
+// runInMemory runs a workflow in the SDK's test environment. No activity is registered there.
+func runInMemory(run func(workflow.Context) error) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
 	env.SetTestTimeout(maxSearchTime)
 	env.SetWorkflowRunTimeout(0) // its timer would keep the run in memory
 	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: maxSearchTime})
-	env.ExecuteWorkflow(func(ctx workflow.Context) error { return workflows.Play(ctx, s.carry, s.filing, a.script.Start, a) })
-	if err := env.GetWorkflowError(); err != nil && a.failure == nil {
-		a.failure = errRefused // the workflow's own words may name people
-	}
-	return a
+	env.ExecuteWorkflow(run)
+	return env.GetWorkflowError()
 }
 
 // choice is a point at which an attempt could have gone another way.

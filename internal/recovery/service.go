@@ -19,6 +19,7 @@ type Store interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	// LastEvent returns the zero event if the case has none.
 	LastEvent(ctx context.Context, number string) (procedure.Event, error)
+	Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	Pinned(ctx context.Context, f procedure.Filing) (procedure.Filing, error)
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)

@@ -354,7 +354,7 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{Interceptors: interceptors})
 		require.NoError(t, err)
 		for kind, carry := range workflows.Catalog() {
-			r.RegisterWorkflowWithOptions(carry, workflow.RegisterOptions{Name: string(kind)})
+			r.RegisterWorkflowWithOptions(workflows.Journalled(carry), workflow.RegisterOptions{Name: string(kind)})
 		}
 		require.NoError(t, r.ReplayWorkflowHistory(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)), history))
 	}

@@ -1,0 +1,46 @@
+package workflows
+
+import (
+	"time"
+
+	"go.temporal.io/sdk/temporal"
+	"go.temporal.io/sdk/workflow"
+)
+
+// readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
+// which retries until the cause is fixed. A failing local activity would be invisible and block the whole workflow.
+func readActivity(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
+	run := func(ctx workflow.Context, result any) error {
+		return executeLocal(ctx, summary, activity, result, args...)
+	}
+	return playerOf(ctx).call(ctx, &Call{Activity: activity, Args: args, run: run}, result)
+}
+
+func executeLocal(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
+	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
+		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
+		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
+	})
+	err := workflow.ExecuteLocalActivity(local, activity, args...).Get(ctx, result)
+	if err == nil || temporal.IsCanceledError(err) {
+		return err
+	}
+	return executeRegular(ctx, 30*time.Second, summary, activity, result, args...)
+}
+
+// writeActivity runs an activity with side effects outside the event log (a poll opens). It is a regular one, which operators can see
+// and which retries until the cause is fixed: a local one could run, be lost with its workflow task, and run again at another time.
+func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+	run := func(ctx workflow.Context, result any) error {
+		return executeRegular(ctx, budget, summary, activity, result, args...)
+	}
+	return playerOf(ctx).call(ctx, &Call{Activity: activity, Args: args, run: run}, result)
+}
+
+func executeRegular(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
+		StartToCloseTimeout: budget, Summary: summary,
+		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
+	})
+	return workflow.ExecuteActivity(visible, activity, args...).Get(ctx, result)
+}

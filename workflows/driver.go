@@ -1,0 +1,166 @@
+package workflows
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// Journalled returns the workflow to register for a procedure. It runs the case through a journal, so that the case takes one command at a
+// time, can be rebuilt from its record, and continues as new before it reaches a limit of Temporal. A run that an earlier release began
+// stays as it was.
+func Journalled(carry Func) Func {
+	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
+		if workflow.GetVersion(ctx, "journal", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
+			return carry(ctx, filing)
+		}
+		return drive(ctx, carry, filing, 0, Script{})
+	}
+}
+
+// driver connects a journalled case with Temporal. It makes the case's calls, sets its timer and records its events, and turns all that
+// arrives into moves.
+type driver struct {
+	*journal
+	root  workflow.Context // is cancelled with the workflow
+	clock procedure.Clock
+	woken bool // something has arrived since the driver last looked
+
+	results   []Move // of calls
+	signals   []Move
+	requests  []*request
+	cancelled bool
+
+	timer *engineTimer
+	due   time.Time // of the last timer that Temporal has fired
+
+	writing bool
+	missing bool  // the recorder lacks events that replies have carried
+	failed  error // of the recorder
+
+	progressed bool    // this run has had an input
+	tooLong    bool    // the journal does not fit into a new run
+	nextRun    *newRun // nil until the run is ending
+}
+
+// drive replays a script up to the recorded event head, and then runs the case.
+func drive(root workflow.Context, carry Func, filing procedure.Filing, head int64, script Script) (procedure.Outcome, error) {
+	ctx, cancel := workflow.NewDisconnectedContext(root) // a cancellation reaches the case as a move
+	defer cancel()
+	d := &driver{journal: newJournal(ctx, carry, filing), root: root, clock: filing.Clock, signals: script.Pending}
+	if d.clock.Speed == 0 {
+		d.clock = procedure.RealClock()
+	}
+	for _, m := range script.Moves {
+		d.replay(ctx, m)
+	}
+	if len(script.Moves) == 0 {
+		d.apply(ctx, Move{At: d.now(ctx), Begin: true})
+	}
+	if err := d.fault(); err != nil {
+		return procedure.Outcome{}, err
+	}
+	if d.seq() < head {
+		return procedure.Outcome{}, fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head)
+	}
+	d.kase.known(head)
+	if err := d.acceptRequests(ctx); err != nil {
+		return procedure.Outcome{}, err
+	}
+	err := d.run(ctx)
+	d.handBackRequests(ctx)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	return d.outcome, nil
+}
+
+// run applies inputs until the case has ended, failed, or asked for a new run.
+func (d *driver) run(ctx workflow.Context) error {
+	for {
+		d.woken = false
+		d.receiveSignals(ctx)
+		if err := d.fault(); err != nil { // the events of a move that fails are not recorded, so a rebuilt case tries it again
+			return err
+		}
+		if d.failed != nil {
+			return d.failed
+		}
+		d.startCalls()
+		if d.advance(ctx) {
+			continue
+		}
+		d.record(ctx)
+		recorded := d.kase.recorded >= d.barrier
+		switch {
+		case d.nextRun != nil && recorded:
+			return d.continueAsNew(ctx)
+		case d.finished() && recorded:
+			return nil
+		case d.nextRun == nil:
+			d.kase.upsertIndex(ctx)
+			d.setTimer(ctx)
+		}
+		_ = workflow.Await(ctx, func() bool { return d.woken || d.hasSignals(ctx) })
+	}
+}
+
+// advance does the next thing that can be done now, and reports whether there was one.
+func (d *driver) advance(ctx workflow.Context) bool {
+	if d.nextRun != nil {
+		return false
+	}
+	if d.reply() || d.prepareNewRun(ctx) {
+		return true
+	}
+	if d.checkpoint() != nil {
+		return false
+	}
+	m, ok := d.nextMove(ctx)
+	if !ok {
+		return d.takeRequest(ctx)
+	}
+	d.input(ctx, m)
+	return true
+}
+
+// input applies a move that has just arrived.
+func (d *driver) input(ctx workflow.Context, m Move) {
+	m.At = d.now(ctx)
+	d.senders = len(d.requests)
+	d.progressed = true
+	d.apply(ctx, m)
+}
+
+// nextMove returns the next input that is no command.
+func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
+	for len(d.results) > 0 {
+		m := d.results[0]
+		d.results = d.results[1:]
+		if slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.ID == m.Call }) { // else its caller was cancelled
+			return m, true
+		}
+	}
+	if len(d.signals) > 0 {
+		m := d.signals[0]
+		d.signals = d.signals[1:]
+		return m, true
+	}
+	if t := d.dueTimer(ctx); t != nil {
+		return Move{Timer: t.Lane}, true
+	}
+	return Move{}, false
+}
+
+// finished reports whether the case has ended, and has sent its signals and replies.
+func (d *driver) finished() bool {
+	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
+	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0
+}
+
+// now is the time of the case.
+func (d *driver) now(ctx workflow.Context) time.Time { return d.clock.Case(workflow.Now(ctx)) }

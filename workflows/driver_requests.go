@@ -1,0 +1,101 @@
+package workflows
+
+import (
+	"go.temporal.io/sdk/temporal"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// request is an update that waits for its turn or its reply. The case takes them in the order of arrival, each when it is idle.
+type request struct {
+	command procedure.Command
+	taken   bool
+	done    bool
+	reply   procedure.Reply
+	err     error
+}
+
+// acceptRequests registers the update handler.
+func (d *driver) acceptRequests(ctx workflow.Context) error {
+	options := workflow.UpdateHandlerOptions{Validator: d.validateRequest, Description: "操作"}
+	return workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, d.queueRequest, options)
+}
+
+// validateRequest refuses a command without a trace in the history, if it would be next. Any other is checked at its turn.
+func (d *driver) validateRequest(cmd procedure.Command) error {
+	if len(d.requests) > 0 || !d.ready() || d.nextRun != nil {
+		return nil
+	}
+	return d.kase.validateUpdate(cmd)
+}
+
+func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
+	r := &request{command: cmd}
+	d.requests = append(d.requests, r)
+	d.woken = true
+	ctx, cancel := workflow.NewDisconnectedContext(ctx)
+	defer cancel()
+	_ = workflow.Await(ctx, func() bool { return r.done })
+	return r.reply, r.err
+}
+
+// ready reports whether every earlier input has had its effects.
+func (d *driver) ready() bool { return !d.acting && !d.applying && d.kase.idle() }
+
+// takeRequest gives the case the next command, if it is ready for one.
+func (d *driver) takeRequest(ctx workflow.Context) bool {
+	if len(d.requests) == 0 || d.requests[0].taken || !d.ready() {
+		return false
+	}
+	r := d.requests[0]
+	if err := d.kase.validateUpdate(r.command); err != nil {
+		d.finishRequest(procedure.Reply{}, err)
+		return true
+	}
+	r.taken = true
+	d.kase.known(r.command.Head)
+	if receipt, repeated := d.kase.seen[r.command.ID]; repeated {
+		d.receipt = receipt
+		d.refusal = nil
+		return true
+	}
+	d.input(ctx, Move{Command: &r.command})
+	return true
+}
+
+// reply answers the command that was taken, once it has had its effects. Its sender records the events that are left.
+func (d *driver) reply() bool {
+	if len(d.requests) == 0 || !d.requests[0].taken || d.acting {
+		return false
+	}
+	if d.refusal != nil {
+		d.finishRequest(procedure.Reply{}, refuse(d.refusal))
+		return true
+	}
+	if len(d.kase.pending) > batchSize {
+		d.barrier = d.kase.seq
+	}
+	if d.kase.recorded < d.barrier {
+		return false
+	}
+	d.finishRequest(d.kase.reply(d.receipt), nil)
+	return true
+}
+
+func (d *driver) finishRequest(reply procedure.Reply, err error) {
+	r := d.requests[0]
+	d.requests = d.requests[1:]
+	r.reply = reply
+	r.err = err
+	r.done = true
+}
+
+// handBackRequests ends the updates that this run will not answer. That is no refusal: their senders try again.
+func (d *driver) handBackRequests(ctx workflow.Context) {
+	for len(d.requests) > 0 {
+		d.finishRequest(procedure.Reply{}, temporal.NewApplicationError("the run has ended", record.CodeContinuing))
+	}
+	_ = workflow.Await(ctx, func() bool { return workflow.AllHandlersFinished(ctx) })
+}

@@ -1,0 +1,74 @@
+package workflows
+
+import (
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// newRun is what the next run of a case starts from.
+type newRun struct {
+	filing procedure.Filing
+	moves  []Move // none after a checkpoint
+}
+
+// prepareNewRun moves towards continue-as-new when Temporal suggests it, and reports whether it has done anything. The case is first asked
+// for a checkpoint. If it gives none now, the new run replays the journal, and the case gives one when it can.
+func (d *driver) prepareNewRun(ctx workflow.Context) bool {
+	replying := len(d.requests) > 0 && d.requests[0].taken
+	if replying {
+		return false
+	}
+	if next := d.checkpoint(); next != nil {
+		d.requeueSignals()
+		d.endRun(newRun{filing: *next})
+		return true
+	}
+	if !workflow.GetInfo(ctx).GetContinueAsNewSuggested() || !d.progressed || d.tooLong || d.ended || d.kase.over() || !d.ready() {
+		return false
+	}
+	if !d.long {
+		d.input(ctx, Move{Long: true})
+		return true
+	}
+	// The size is recorded, because it depends on the compressor.
+	err := workflow.SideEffect(ctx, func(workflow.Context) any {
+		encoded, err := Script{Journal: true, Moves: d.moves}.Encode()
+		return err != nil || len(encoded) > MaxScript
+	}).Get(&d.tooLong)
+	if err != nil || d.tooLong {
+		return false
+	}
+	d.endRun(newRun{filing: d.filing, moves: d.moves})
+	return true
+}
+
+// endRun takes no more inputs, and has all events recorded.
+func (d *driver) endRun(next newRun) {
+	d.nextRun = &next
+	d.barrier = d.kase.seq
+}
+
+// requeueSignals takes back the signals that the case has not read, since a checkpoint does not hold them.
+func (d *driver) requeueSignals() {
+	var unread []Move
+	for _, name := range caseSignals {
+		for _, payload := range d.inboxes[name] {
+			unread = append(unread, Move{Signal: name, Value: payload})
+		}
+	}
+	d.signals = append(unread, d.signals...)
+}
+
+// continueAsNew returns the error that starts the next run. That run makes the calls again which have not returned.
+func (d *driver) continueAsNew(ctx workflow.Context) error {
+	script, err := Script{Journal: true, Moves: d.nextRun.moves, Pending: d.signals}.Encode()
+	if err != nil {
+		return err
+	}
+	filing := d.nextRun.filing
+	filing.Clock = d.clock
+	ctx = workflow.WithWorkflowTaskTimeout(ctx, record.ScriptTaskTimeout(script))
+	return workflow.NewContinueAsNewError(ctx, record.RecoveredWorkflow, filing, d.kase.seq, script)
+}

@@ -1,0 +1,103 @@
+package workflows
+
+import (
+	"slices"
+
+	"gongzhi/procedure/flow"
+)
+
+// beside are lanes that run side by side. When one of them leaves for a line outside, the others end.
+type beside struct {
+	outer *beside
+	lanes []*lane // that have not ended, with those within them
+	left  *flow.Walk
+}
+
+// moot reports whether the lane has lost its object.
+func (c flowCase) moot() bool {
+	for b := c.beside; b != nil; b = b.outer {
+		if b.left != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// branch is one of the lists that are walked side by side.
+type branch struct {
+	list     []flow.Line
+	began    flow.Values
+	ofUnit   bool   // what it learns stays with it
+	restored *frame // nil: it has not begun
+}
+
+// side walks lists side by side, each with some values of its own. It tells what they have learnt, or where one of them has left for.
+func (c flowCase) side(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
+	f := c.at
+	var branches []branch
+	var lanes []*lane
+	if f.takeRestored() {
+		for _, inner := range c.framesWithin(f) {
+			branches = append(branches, branch{began: f.Walk.Known.With(inner.Own...), ofUnit: f.line().Each != nil, restored: inner})
+			lanes = append(lanes, inner.lane)
+		}
+		return c.walkBranches(branches, lanes)
+	}
+	if c.over() {
+		return flow.Result{}
+	}
+	for i, list := range lists {
+		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0})
+		lanes = append(lanes, c.lane.branch())
+	}
+	return c.walkBranches(branches, lanes)
+}
+
+func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
+	f := c.at
+	b := &beside{outer: c.beside}
+	work := make([]func(Case), len(branches))
+	for i, branch := range branches {
+		work[i] = func(k Case) {
+			one := c
+			one.Case, one.beside = k, b
+			b.join(k.lane)
+			inner := branch.restored
+			if inner == nil {
+				inner = one.push(branch.list, branch.began)
+			}
+			w := one.walk(inner)
+			b.part(k.lane)
+			switch {
+			case b.left != nil:
+			case w.Out != "":
+				b.left = &w
+				f.learnt = w.Known.Since(branch.began)
+				for _, l := range b.lanes { // whoever has answered waits until they have ended too
+					c.move(l)
+				}
+			case !branch.ofUnit:
+				f.learnt = f.learnt.With(w.Known.Since(branch.began)...)
+			}
+		}
+	}
+	c.runLanes(lanes, work)
+	result := flow.Result{Learnt: f.learnt}
+	f.learnt = nil
+	if b.left != nil {
+		result.Go = b.left.Out
+	}
+	return result
+}
+
+func (b *beside) join(l *lane) {
+	for ; b != nil; b = b.outer {
+		b.lanes = append(b.lanes, l)
+	}
+}
+
+func (b *beside) part(l *lane) {
+	for ; b != nil; b = b.outer {
+		b.lanes = slices.DeleteFunc(b.lanes, func(o *lane) bool { return o == l })
+	}
+}

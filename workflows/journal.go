@@ -1,0 +1,260 @@
+package workflows
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"go.temporal.io/sdk/temporal"
+	"go.temporal.io/sdk/workflow"
+
+	"gongzhi/procedure"
+)
+
+// journal gives a case its inputs one at a time, and keeps them. After each input the case runs until all its coroutines are blocked.
+// The case has no other contact with Temporal, so the same inputs always lead to the same state.
+type journal struct {
+	*player
+	carry  Func
+	filing procedure.Filing // with which the case, or its last checkpoint, began
+	ctx    workflow.Context // of the case
+	cancel workflow.CancelFunc
+
+	moves    []Move
+	attached int             // how many moves have gone with an event
+	changes  map[string]bool // whether the case takes the new code path, by change
+
+	replaying bool // the moves were first applied in an earlier run
+	applying  bool // the case is running on a move
+	long      bool // the case was asked for a checkpoint
+
+	barrier int64 // events up to this one are recorded before a later call is made
+	senders int   // commands that wait for a reply, which can carry events
+
+	acting  bool // a command has not had all its effects yet
+	receipt procedure.Receipt
+	refusal error // of the last command
+}
+
+func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *journal {
+	j := &journal{player: newPlayer(), carry: carry, filing: filing, changes: map[string]bool{}}
+	j.player.journal = j
+	j.ctx, j.cancel = workflow.NewDisconnectedContext(workflow.WithValue(ctx, playerKey{}, j.player))
+	return j
+}
+
+// journal returns that of a case. It is nil in a run that an earlier release began, and in a forecast.
+func (f *caseState) journal() *journal {
+	if f.player == nil {
+		return nil
+	}
+	return f.player.journal
+}
+
+// replay applies a move of an earlier run.
+func (j *journal) replay(ctx workflow.Context, m Move) {
+	for _, change := range m.New {
+		j.changes[change] = true
+	}
+	j.replaying = true
+	j.apply(ctx, m)
+	j.replaying = false
+}
+
+// apply runs the case on one move, and attaches the moves so far to the first event that comes of it.
+func (j *journal) apply(ctx workflow.Context, m Move) {
+	before := j.seq()
+	j.moves = append(j.moves, m)
+	j.blocked.Now = m.At
+	j.applying = true
+	switch {
+	case m.Begin:
+		j.startCase()
+	case m.Long:
+		j.long = true
+	case m.Cancel:
+		j.cancel()
+	case m.Command != nil:
+		j.startCommand(*m.Command)
+	default:
+		j.deliver(ctx, m)
+	}
+	j.settle(ctx)
+	j.applying = false
+	if emitted := int(j.seq() - before); emitted > 0 {
+		pending := j.kase.pending
+		pending[len(pending)-emitted].Inputs = j.takeInputs()
+	}
+}
+
+// seq is the number of the last event.
+func (j *journal) seq() int64 {
+	switch {
+	case j.kase.caseState != nil:
+		return j.kase.seq
+	case j.filing.Resume != nil:
+		return j.filing.Resume.Seq
+	}
+	return 0
+}
+
+// startCase gives the case a copy of its filing: it changes the maps in it, and a replay needs them as they were.
+func (j *journal) startCase() {
+	var own procedure.Filing
+	encoded, err := json.Marshal(j.filing)
+	j.err = errors.Join(err, json.Unmarshal(encoded, &own))
+	if j.err == nil {
+		j.begin(j.ctx, j.carry, own)
+	}
+}
+
+func (j *journal) startCommand(cmd procedure.Command) {
+	j.acting = true
+	workflow.Go(j.ctx, func(ctx workflow.Context) {
+		ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
+		defer cancel()
+		handler := j.kase.asHandler(ctx)
+		j.receipt, j.refusal = handler.carryOut(cmd)
+		if j.refusal == nil {
+			j.receipt = handler.complete(j.receipt)
+		}
+		j.acting = false
+		j.step()
+	})
+}
+
+// takeInputs returns the moves that have not gone with an event. The store has the commands and the definition already.
+func (j *journal) takeInputs() *procedure.Inputs {
+	moves := slices.Clone(j.moves[j.attached:])
+	for i, m := range moves {
+		if m.Command != nil {
+			moves[i].CommandID = m.Command.ID
+			moves[i].Command = nil
+		}
+	}
+	encoded, err := json.Marshal(moves)
+	if err != nil {
+		panic(err) // its values have been decoded from JSON
+	}
+	inputs := &procedure.Inputs{Moves: encoded}
+	if j.attached == 0 && j.filing.Resume != nil {
+		inputs.Checkpoint = new(j.filing)
+		inputs.Checkpoint.Text = nil
+	}
+	j.attached = len(j.moves)
+	return inputs
+}
+
+// isNew is workflow.GetVersion for a journalled case. A change that a replayed move does not name was made after that move.
+func (j *journal) isNew(ctx workflow.Context, change string) bool {
+	isNew, asked := j.changes[change]
+	if asked {
+		return isNew
+	}
+	isNew = !j.replaying && workflow.GetVersion(ctx, change, workflow.DefaultVersion, 1) > workflow.DefaultVersion
+	j.changes[change] = isNew
+	if isNew {
+		current := &j.moves[len(j.moves)-1]
+		current.New = append(current.New, change)
+	}
+	return isNew
+}
+
+// checkpoint is the filing with which the case has asked to go on, or nil.
+func (j *journal) checkpoint() *procedure.Filing {
+	if j.kase.caseState == nil {
+		return nil
+	}
+	return j.kase.continued
+}
+
+// fault is why the case cannot go on: a move did not fit, or the workflow has failed.
+func (j *journal) fault() error {
+	switch {
+	case j.err != nil:
+		return j.err
+	case j.checkpoint() != nil:
+		return nil
+	case j.failure != nil:
+		return j.failure
+	case j.kase.caseState == nil:
+		return errors.New("the workflow has not opened its case")
+	case temporal.IsCanceledError(j.kase.err): // the case closes itself
+		return nil
+	}
+	return j.kase.err
+}
+
+// Replayed is what a case has done on the moves of its journal.
+type Replayed struct {
+	Events  []procedure.Event
+	Signals []SentSignal
+}
+
+// SentSignal is a signal from one case to another.
+type SentSignal struct {
+	Outgoing
+	At time.Time
+}
+
+// Replay runs a case on the moves of its journal, with no side effect. The signals include those that the case has sent since its last
+// event, up to the case time now.
+func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []Move, now time.Time) (Replayed, error) {
+	var out Replayed
+	j := newJournal(ctx, carry, filing)
+	noted := 0
+	noteSignals := func() {
+		for _, c := range j.blocked.Calls {
+			if signal, is := c.signal(); is && c.ID > noted {
+				out.Signals = append(out.Signals, SentSignal{Outgoing: signal, At: j.blocked.Now})
+			}
+		}
+		noted = j.calls
+	}
+	for i, m := range moves {
+		j.replay(ctx, m)
+		if err := j.fault(); err != nil {
+			out.Events = j.emitted()
+			return out, fmt.Errorf("move %d: %w", i+1, err)
+		}
+		noteSignals()
+	}
+	out.Events = j.emitted()
+	for head := j.seq(); j.fault() == nil; {
+		m, ok := j.silentMove(now)
+		if !ok {
+			break
+		}
+		j.replay(ctx, m)
+		if j.seq() > head { // it is not on record, so it has not happened yet
+			break
+		}
+		noteSignals()
+	}
+	return out, nil
+}
+
+// emitted returns the events of a case that nobody records.
+func (j *journal) emitted() []procedure.Event {
+	if j.kase.caseState == nil {
+		return nil
+	}
+	return slices.Clone(j.kase.pending)
+}
+
+// silentMove returns a move that may have followed the last event: events are recorded, a signal is sent, or a watched period runs out.
+func (j *journal) silentMove(now time.Time) (Move, bool) {
+	for _, c := range j.blocked.Calls {
+		if c.Activity == nil {
+			return Move{At: j.blocked.Now, Call: c.ID}, true
+		}
+	}
+	for _, t := range j.blocked.Timers {
+		if t.Watches && !t.Until.After(now) {
+			return Move{At: later(j.blocked.Now, t.Until), Timer: t.Lane}, true
+		}
+	}
+	return Move{}, false
+}

@@ -119,7 +119,7 @@ func (c *Case) send(t *Turn) bool {
 	if c.W.Upset(8) {
 		prepared = c.prepareAnswer(t, body)
 	}
-	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", prepared.signed(body))
+	r := c.postAnswer(t, prepared.signed(body))
 	if t.Done != nil {
 		t.Done(r)
 	}

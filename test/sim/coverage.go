@@ -21,11 +21,12 @@ const (
 	filingSigned        = "preparation/filing"
 	answerSigned        = "preparation/answer"
 	preparationReturned = "preparation/returned"
+	overlapped          = "commands/overlap"
 	urgedMany           = "urge/many"
 )
 
 var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged, leaderWrites, filingSigned,
-	answerSigned, preparationReturned, urgedMany, aloneOfficers, aloneCount, aloneResult, aloneSupplier}
+	answerSigned, preparationReturned, urgedMany, overlapped, aloneOfficers, aloneCount, aloneResult, aloneSupplier}
 
 // What is counted of purchases beside their stages and answers.
 const (

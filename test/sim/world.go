@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"maps"
 	"math/rand/v2"
 	"path/filepath"
 	"strings"
@@ -50,8 +49,9 @@ type World struct {
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
 	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.
-	losses *rand.Rand
-	lost   int
+	losses   *rand.Rand
+	overlaps *rand.Rand // draws the commands that come at once
+	lost     int
 	// silence is the task that nobody answers at present; nil: there is none.
 	silence *silence
 }
@@ -74,18 +74,24 @@ var firstDay = calendar.Date{Year: 2026, Month: time.January, Day: 5}
 
 const startDays = 300
 
+// runLengths are after how many commands cases continue as new, by seed. Temporal asks for that after some hundreds.
+var runLengths = []int{0, 7, 25}
+
 // ballotKey is the secret of a simulated installation.
 var ballotKey = strings.Repeat("5a", 32)
 
 // open starts the program on a migrated database, and generates the district.
 func (w *World) open(ctx context.Context, databaseURL, dir string) error {
-	carriers := map[string]any{string(procedure.Interpreter): workflows.Func(workflows.Flow)}
-	for kind, fn := range workflows.Catalog() {
-		carriers[string(kind)] = fn
+	catalog := workflows.Catalog()
+	catalog[procedure.Interpreter] = workflows.Flow
+	find := func(f procedure.Filing) workflows.Func { return catalog[f.Carrier()] }
+	carriers := map[string]any{record.RecoveredWorkflow: workflows.Recovered(find)}
+	for kind, fn := range catalog {
+		carriers[string(kind)] = workflows.Journalled(fn)
 	}
-	found := maps.Clone(carriers)
-	carriers[record.RecoveredWorkflow] = workflows.Recovered(func(f procedure.Filing) workflows.Func { return found[string(f.Carrier())].(workflows.Func) })
 	w.engine = memengine.New(firstDay.AddDays(w.Rand.IntN(startDays)).Start().Add(9*time.Hour), carriers)
+	w.engine.RunLength = runLengths[w.Seed%uint64(len(runLengths))]
+	w.overlaps = rand.New(rand.NewPCG(w.Seed, 3))
 	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.platform = newPlatform(w.Seed)
 	w.config = app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",

@@ -25,12 +25,13 @@ type outbound struct {
 }
 
 func (o *outbound) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
-	return &inbound{interceptor.WorkflowInboundInterceptorBase{Next: next}, o.run}
+	return &inbound{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, run: o.run}
 }
 
 type inbound struct {
 	interceptor.WorkflowInboundInterceptorBase
-	run *run
+	run  *run
+	held bool // an update waits in ExecuteUpdate
 }
 
 func (i *inbound) Init(next interceptor.WorkflowOutboundInterceptor) error {

@@ -31,13 +31,22 @@ func (e *Engine) UpdateWorkflow(_ context.Context, o client.UpdateWorkflowOption
 		return nil, fmt.Errorf("%s waits for an activity that sends it an update", o.WorkflowID)
 	}
 	u := &update{err: errUnfinished}
+	second := e.takeOverlap(r)
+	e.updates[o.WorkflowID]++
 	r.do(func() {
+		if e.RunLength > 0 && e.updates[o.WorkflowID]%e.RunLength == 0 {
+			r.env.SetContinueAsNewSuggested(true)
+		}
 		r.env.UpdateWorkflow(o.UpdateName, o.UpdateID, &testsuite.TestUpdateCallback{
 			OnAccept:   func() {},
 			OnReject:   func(err error) { u.err = err },
 			OnComplete: func(result any, err error) { u.result, u.err = result, err },
 		}, o.Args...)
 	})
+	if second != nil {
+		second()
+		r.releaseUpdate()
+	}
 	return u, nil
 }
 

@@ -30,6 +30,11 @@ type Engine struct {
 	changed    map[string]bool
 	faults     []Fault
 	before     map[string]func() // by activity
+	updates    map[string]int    // how many each workflow has had, over all its runs and losses
+	overlap    *overlap          // nil: the next update comes alone
+
+	// RunLength is after how many updates a workflow is told to continue as new; 0: never.
+	RunLength int
 }
 
 // Fault is a workflow that has failed, or an activity that the server would try again for ever.
@@ -47,7 +52,7 @@ type signal struct {
 // New makes an engine for workflow functions by type name.
 func New(now time.Time, workflows map[string]any) *Engine {
 	return &Engine{now: now, workflows: workflows, activities: map[string]reflect.Value{}, runs: map[string]*run{}, changed: map[string]bool{},
-		before: map[string]func(){}}
+		before: map[string]func(){}, updates: map[string]int{}}
 }
 
 // Register makes the exported methods of values activities.

@@ -30,6 +30,7 @@ type run struct {
 	started bool
 	busy    bool
 	ended   bool
+	holding bool // the handler of an update waits for a second one
 }
 
 // step is something done inside the environment, and the time that passes afterwards.

@@ -4,9 +4,11 @@ package workflows
 
 import (
 	"context"
+	"encoding/json"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -39,11 +41,44 @@ func TestRecord(t *testing.T) {
 		Identity:          "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
 	require.NoError(t, err)
 	defer c.Close()
-	for _, s := range scripts() {
+	for _, s := range append(scripts(), journalScripts()...) {
 		if _, err := os.Stat(historyFile(s.name)); err == nil {
 			continue // a history that is kept is one that runs somewhere: another way of a procedure is recorded under another name
 		}
 		t.Run(s.name, func(t *testing.T) { recordScript(ctx, t, c, s) })
+	}
+}
+
+// journalScripts are scripts whose first histories were recorded without a journal, under another name.
+func journalScripts() (list []script) {
+	for _, s := range scripts() {
+		if slices.Contains([]string{"admission-return", "consent", "flow-verbs"}, s.name) {
+			s.name = "journal-" + s.name
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// TestRecordCheckpoints keeps the journals of scripts that have given a checkpoint halfway.
+func TestRecordCheckpoints(t *testing.T) {
+	for _, s := range scripts() {
+		file := filepath.Join("testdata", "checkpoints", s.name+".json")
+		if _, err := os.Stat(file); err == nil || !slices.Contains([]string{"flow-report-long", "flow-verbs"}, s.name) {
+			continue
+		}
+		c := performBefore(t, s, func(c *harness) {
+			c.SetContinueAsNewSuggested(true)
+			c.at(s.scenes[len(s.scenes)/2+1].at, func() { c.SetContinueAsNewSuggested(false) })
+		})
+		var kept keptJournal
+		var events []procedure.Event
+		kept.Filing, kept.Moves, events = c.recordedMoves(s.filing)
+		require.NotNil(t, kept.Filing.Resume)
+		kept.Events = eventTypes(events)
+		raw, err := json.Marshal(kept)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(file, append(raw, '\n'), 0o644))
 	}
 }
 

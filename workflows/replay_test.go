@@ -3,6 +3,7 @@ package workflows
 import (
 	"encoding/json"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -41,6 +42,38 @@ func TestReplay_EveryRecordedHistory(t *testing.T) {
 			t.Parallel()
 			require.NoError(t, replay(file, carriers()))
 		})
+	}
+}
+
+// keptJournal is a checkpoint as the store has it, with the moves and the events that followed.
+type keptJournal struct {
+	Filing procedure.Filing
+	Moves  []Move
+	Events []procedure.EventType
+}
+
+func eventTypes(events []procedure.Event) (types []procedure.EventType) {
+	for _, e := range events {
+		types = append(types, e.Type)
+	}
+	return types
+}
+
+func TestReplay_EveryRecordedCheckpoint(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob(filepath.Join("testdata", "checkpoints", "*.json"))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		raw, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var kept keptJournal
+		require.NoError(t, json.Unmarshal(raw, &kept))
+
+		replayed, err := replayMoves(Flow, kept.Filing, kept.Moves)
+
+		require.NoError(t, err, file)
+		require.Equal(t, kept.Events, eventTypes(replayed.Events), file)
 	}
 }
 

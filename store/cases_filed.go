@@ -111,7 +111,7 @@ func (r *Reader) listProjected(ctx context.Context, which condition) ([]procedur
 	for i, row := range rows {
 		list[i] = procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), District: row.District, Unit: row.Unit, UnitName: row.UnitName,
 			State: procedure.CaseState(row.State), Form: json.RawMessage(row.Form)}
-		c, err := db.Decode[caseDoc](row.Body)
+		c, err := db.Decode[struct{ Amended []int64 }](row.Body) // of a caseDoc, which takes much longer to decode
 		if err != nil {
 			return nil, err
 		}

@@ -195,25 +195,21 @@ func (i intake) inCases(ctx context.Context, who procedure.Filer) (all []rules.B
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
 	}
-	running, err := i.Running(ctx, who.District, Kind)
-	if err != nil {
-		return nil, nil, err
-	}
-	seen, divided := map[string]bool{who.Case: true}, map[string]bool{}
+	divided := map[string]bool{}
 	for _, unit := range units {
-		ended, err := i.Concerning(ctx, unit, Kind)
+		concerning, err := i.Concerning(ctx, unit, Kind)
 		if err != nil {
 			return nil, nil, err
 		}
-		for _, o := range append(running, ended...) {
+		for _, o := range concerning {
 			old, wrong := Parse(o.Form)
 			if wrong == nil && old.IsLot() {
 				divided[old.Origin.Case] = true
 			}
-			if wrong != nil || seen[o.Number] || o.Unit != unit {
+			if wrong != nil || o.Number == who.Case || o.Unit != unit {
 				continue
 			}
-			if seen[o.Number] = true; o.State.Open() || o.State == procedure.Completed {
+			if o.State.Open() || o.State == procedure.Completed {
 				all = append(all, old.bought(o.Number))
 			}
 		}

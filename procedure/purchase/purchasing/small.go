@@ -113,18 +113,13 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 	if err != nil {
 		return nil, err
 	}
-	running, err := r.Running(ctx, who.District, Small)
-	if err != nil {
-		return nil, err
-	}
-	seen := map[string]bool{who.Case: true}
 	for _, unit := range units {
 		concerning, err := r.Concerning(ctx, unit, Small)
 		if err != nil {
 			return nil, err
 		}
-		for _, c := range slices.Concat(concerning, running) {
-			if seen[c.Number] || c.Kind != Small || c.Unit != unit || !c.State.Open() && c.State != procedure.Completed {
+		for _, c := range concerning {
+			if c.Number == who.Case || c.Kind != Small || c.Unit != unit || !c.State.Open() && c.State != procedure.Completed {
 				continue
 			}
 			form, err := procedure.Decode[SmallForm](c.Form)
@@ -137,7 +132,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 					return nil, err
 				}
 			}
-			seen[c.Number], all = true, append(all, one)
+			all = append(all, one)
 		}
 	}
 	return all, nil

@@ -58,10 +58,10 @@ func (t Tenure) LostSince(since time.Time) []record.Post {
 	return lost
 }
 
-// Unchanged reports whether the person works in a unit, and has lost no post there since a moment.
+// Unchanged reports whether the person works in a unit, and has lost no post since a moment. What he did then came through a post that
+// he still holds, whichever it was.
 func (t Tenure) Unchanged(unit string, since time.Time) bool {
-	inUnit := func(p record.Post) bool { return servesUnit(p, unit, t.units) }
-	return t.WorksIn(unit) && !slices.ContainsFunc(t.LostSince(since), inUnit)
+	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
 
 // servesUnit reports whether a post is in a unit, or in the one into which that was merged.

@@ -58,12 +58,14 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// SeesFile returns an error unless the session may read an attachment of a
-// case.
+// SeesFile returns an error unless the session may read an attachment of a case. Its uploader may, until he loses a post.
 func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	m, err := s.loadForReading(ctx, a.Case)
 	if err != nil {
 		return err
+	}
+	if a.By == m.who.User.ID && m.who.Tenure().Unchanged(a.Unit, a.At) {
+		return nil
 	}
 	if a.Ballot {
 		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {

@@ -77,8 +77,8 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 	return all, nil
 }
 
-// MayReadDraft reports whether the session may still read a draft of its own. After a change of post in the draft's unit, that takes
-// a post that could send it.
+// MayReadDraft reports whether the session may still read a draft of its own. After the loss of a post, that takes one
+// that could send it.
 func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error) {
 	tenure := access.From(ctx).Tenure()
 	if tenure.Unchanged(d.Unit, d.Saved) {

@@ -34,7 +34,7 @@ type downloadInput struct {
 	Inline bool `query:"inline" doc:"a PDF is shown in the browser; any other file is downloaded all the same"`
 }
 
-// readableFile returns an attachment to those who may read it in its case, whoever has uploaded it. Until it is in a case it goes to
+// readableFile returns an attachment to those who may read it in its case. Until it is in a case it goes to
 // its uploader while he works in the unit, and to the signer of its preparation.
 func (s *Service) readableFile(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/backup"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/features/polls"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
 )
@@ -158,14 +159,33 @@ func (c *backupCheck) keysOfFile() []string {
 }
 
 // withoutEngine reports what a backup of the record alone needs.
-func (c *backupCheck) withoutEngine(ctx context.Context, record backup.Tables) {
-	open, err := backup.OpenCases(ctx, record)
+func (c *backupCheck) withoutEngine(ctx context.Context, tables backup.Tables) {
+	open, err := backup.OpenCases(ctx, tables)
 	if err != nil {
 		c.fault("记录读不出来：%w", err)
 		return
 	}
 	c.say("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.remedy())
+	searched, err := backup.CasesWithoutInputs(ctx, tables)
+	if err != nil { // a cluster that has not been migrated yet lacks the table
+		searched = open
+	}
+	if len(searched) > 0 {
+		c.say("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s", len(searched), firstOf(searched), dryRunAdvice)
+	}
+	if err != nil {
+		return
+	}
+	switch long, err := backup.CasesWithManyInputs(ctx, tables, record.ManyInputs); {
+	case err != nil:
+		c.fault("记录读不出来：%w", err)
+	case len(long) > 0:
+		c.say("注意：其中 %d 件的经过很长，不一定能重建：%s。%s", len(long), firstOf(long), dryRunAdvice)
+	}
 }
+
+// dryRunAdvice says how to learn whether cases can be rebuilt. recover passes over those that its engine has.
+const dryRunAdvice = "能不能，请恢复到别处，对空的引擎执行 recover --dry-run；有不能重建的，要连引擎一起备份"
 
 func (c *backupCheck) remedy() string {
 	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"

@@ -38,6 +38,20 @@ func OpenCases(ctx context.Context, record Tables) (numbers []string, _ error) {
 	return numbers, err
 }
 
+// CasesWithoutInputs returns the open cases whose workflows' inputs are not recorded. Rebuilding them may fail.
+func CasesWithoutInputs(ctx context.Context, record Tables) (numbers []string, _ error) {
+	const query = "SELECT number, '' FROM cases WHERE open AND NOT EXISTS (SELECT 1 FROM case_inputs WHERE case_number = number) ORDER BY number"
+	err := eachPair(ctx, record, query, func(number, _ string) { numbers = append(numbers, number) })
+	return numbers, err
+}
+
+// CasesWithManyInputs returns the open cases that have so many recorded inputs that they are near the limit of a rebuild.
+func CasesWithManyInputs(ctx context.Context, record Tables, limit int) (numbers []string, _ error) {
+	const query = "SELECT number, '' FROM cases WHERE open AND (SELECT count(*) FROM case_inputs WHERE case_number = number) > $1 ORDER BY number"
+	err := eachPair(ctx, record, query, func(number, _ string) { numbers = append(numbers, number) }, limit)
+	return numbers, err
+}
+
 // LastEvent returns the number of the last event of a case.
 func LastEvent(ctx context.Context, record Tables, number string) (seq int64, _ error) {
 	err := record.QueryRowContext(ctx, "SELECT coalesce(max(seq), 0) FROM events WHERE case_number = $1", number).Scan(&seq)
@@ -49,8 +63,8 @@ func EachAttachment(ctx context.Context, record Tables, f func(number, sha256 st
 	return eachPair(ctx, record, "SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)
 }
 
-func eachPair(ctx context.Context, t Tables, query string, f func(a, b string)) error {
-	rows, err := t.QueryContext(ctx, query)
+func eachPair(ctx context.Context, t Tables, query string, f func(a, b string), args ...any) error {
+	rows, err := t.QueryContext(ctx, query, args...)
 	if err != nil {
 		return err
 	}

@@ -57,14 +57,15 @@ const (
 	Behind     Drift = "behind"     // the workflow lacks events of the record
 	Ahead      Drift = "ahead"      // the record lacks events that the workflow has recorded
 	Outlived   Drift = "outlived"   // the case is closed, and an older workflow runs
-	Damaged    Drift = "damaged"    // the engine cannot read the history of the workflow
+	Damaged    Drift = "damaged"    // the history of the workflow cannot be read or decrypted
 	Unrecorded Drift = "unrecorded" // the record has no event of the case
+	Long       Drift = "long"       // the workflow is in step, and near a limit of the engine
 )
 
 // Text says it in Chinese.
 func (d Drift) Text() string {
 	return map[Drift]string{InStep: "引擎与记录一致", Missing: "引擎里没有", Ended: "引擎里已经结束", Behind: "引擎比记录旧", Ahead: "引擎比记录新",
-		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏", Unrecorded: "记录里没有"}[d]
+		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏或者解不开", Unrecorded: "记录里没有", Long: "引擎里的历史过长"}[d]
 }
 
 // Running reports whether the workflow is open. One that is paused is.

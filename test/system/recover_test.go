@@ -85,6 +85,9 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
+	require.NotContains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建")
+	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM case_inputs WHERE case_number = ?`, damaged) // as an earlier release left it
+	require.Contains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建："+damaged)
 	p, w = w.restart(t, data)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
 	w.jump(t, w.now(t).Add(time.Hour))
@@ -128,7 +131,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	execOn(t, filepath.Join(data, "temporal.db"), `DELETE FROM history_node WHERE node_id BETWEEN 2 AND 6
 		AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`, procedure.WorkflowID(answered))
 	out, _ = runs(t, "", "recover", "--data", data)
-	require.Contains(t, out, answered+"（引擎里的历史损坏）")
+	require.Contains(t, out, answered+"（引擎里的历史损坏或者解不开）")
 	broken := t.TempDir()
 	copyEngine(t, data, broken)
 	require.NoError(t, os.Truncate(filepath.Join(broken, "temporal.db"), 8192))

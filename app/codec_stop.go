@@ -49,7 +49,7 @@ func (s stopping) stop(err error, payloads ...*commonpb.Payload) error {
 	}
 	for _, p := range payloads {
 		if isSealed(p) {
-			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY：" + err.Error()) // the engine's library fails the task with it
+			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" + err.Error()) // the engine's library fails the task with it
 		}
 	}
 	return err

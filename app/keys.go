@@ -116,7 +116,8 @@ func keyKinds() []keyKind {
 		{"ballot", "表决密钥", ballotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
 			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
 			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", errOtherBallotKey, ballotPrints},
-		{"payload", "引擎密钥", payloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的内容再也读不出，在办的办件只能终止后重新发起。已有的办理记录和附件不受影响。",
+		{"payload", "引擎密钥", payloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
+			"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
 			errOtherPayloadKey, func(c Config) ([]string, error) { return payloadPrints(c.PayloadKey), nil }},
 	}
 }

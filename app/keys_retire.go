@@ -51,8 +51,8 @@ type retirement struct {
 }
 
 // RetireKeys lets programs start without the former keys of a kind, ballot or payload. It encrypts again what the database holds under them,
-// and retires each that no running case needs; the error says if one is left. It can run beside the programs, and be repeated at any time.
-// A dry run changes nothing.
+// or rebuilds the cases whose histories have them, and retires each that no running case needs; the error says if one is left.
+// It can run beside the programs, and be repeated at any time. A dry run changes nothing.
 func RetireKeys(ctx context.Context, out io.Writer, cfg Config, s *store.Store, name string, dry bool) error {
 	kind, err := keyKindNamed(name)
 	if err != nil {

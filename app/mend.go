@@ -32,10 +32,10 @@ func (m repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 	return m.store.DoubtFaults(ctx, number)
 }
 
-// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost or
-// out of step.
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost, out
+// of step, unreadable or near a limit of the engine.
 func (m repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
-	drift, err := m.recovery.Examine(ctx, number)
+	drift, err := m.examine(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -46,18 +46,26 @@ func (m repairer) Reconcile(ctx context.Context, number string, by record.Repair
 		return err
 	}
 	if drift != record.InStep {
-		batch := m.recovery.Batch(by, false)
-		err := batch.Recover(ctx, number)
-		if why := procedure.AsError(err); why != nil {
-			return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。找回引擎的备份，或者「放弃并终止」以后重新发起。", why.Message)
-		}
-		return errors.Join(err, batch.Finish(ctx))
+		return explainFailedRebuild(m.rebuild(ctx, number, drift, by), drift)
 	}
 	kase, err := m.store.Case(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil || kase.State.Open() {
 		return err
 	}
 	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // whoever waits for it is told once more
+}
+
+// explainFailedRebuild adds to a refusal what is left to do.
+func explainFailedRebuild(err error, drift record.Drift) error {
+	why := procedure.AsError(err)
+	if why == nil {
+		return err
+	}
+	advice := "找回引擎的备份，或者「放弃并终止」以后重新发起。"
+	if drift == record.Long {
+		advice = "请通知发起单位尽早办结，余下的另行发起；已经办不动的，「放弃并终止」。"
+	}
+	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
 }
 
 // fileAgain mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
@@ -76,7 +84,7 @@ func (m repairer) fileAgain(ctx context.Context, number string) error {
 
 // MayAbandon refuses a case that is sound, or that Reconcile would mend. One whose workflow has failed may fail again after that.
 func (m repairer) MayAbandon(ctx context.Context, number string) error {
-	drift, err := m.recovery.Examine(ctx, number)
+	drift, err := m.examine(ctx, number)
 	waits, err2 := m.store.Awaited(ctx, number)
 	in, _, err3 := m.Inside(ctx, number)
 	switch err := errors.Join(err, err2, err3); {
@@ -87,7 +95,7 @@ func (m repairer) MayAbandon(ctx context.Context, number string) error {
 	case drift == record.Unrecorded && !waits, drift == record.Ended && in.Status == "Failed":
 		return nil
 	case !waits && drift != record.Outlived:
-		if err := m.recovery.Batch(record.RepairRequest{}, true).Recover(ctx, number); procedure.AsError(err) != nil {
+		if err := m.tryRebuild(ctx, number); procedure.AsError(err) != nil {
 			return nil
 		} else if err != nil {
 			return err

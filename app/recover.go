@@ -31,8 +31,9 @@ type RecoverOptions struct {
 // ErrUnrecovered is wrapped by the error of a recovery that has done all it could, and has named cases that it cannot rebuild.
 var ErrUnrecovered = errors.New("recover.incomplete")
 
-// Recover rebuilds from the record every open case that the engine has lost or has an older state of, and makes the engine the database's.
-// It needs no worker, and may run beside the programs. An interrupted run is continued by the next.
+// Recover rebuilds from the record every open case whose run is lost, older than the record, unreadable or near a limit of the engine,
+// and makes the engine the database's. It needs no worker, and may run beside the programs. An interrupted run is continued
+// by the next.
 func Recover(ctx context.Context, cfg Config, out io.Writer, opt RecoverOptions) (err error) {
 	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
@@ -131,11 +132,10 @@ func (r *recoveryRun) recoverAll(ctx context.Context) error {
 	}
 	r.total, r.shown = len(numbers), time.Now()
 	fmt.Fprintf(r.out, "核对 %d 件办件的记录和流程引擎\n", r.total)
-	by, _ := record.AuditActorOf(ctx)
 	batches := make([]*recovery.Batch, recoverers)
 	g, working := errgroup.WithContext(ctx)
 	for i := range batches {
-		batches[i] = r.machine.recovery.Batch(record.RepairRequest{Actor: by.By, Reason: "按记录重建"}, r.DryRun)
+		batches[i] = r.machine.recovery.Batch(rebuildRequest(ctx), r.DryRun)
 		g.Go(func() (err error) {
 			for n := i; n < len(numbers) && err == nil; n += recoverers {
 				err = r.recoverOne(working, batches[i], numbers[n])
@@ -150,6 +150,12 @@ func (r *recoveryRun) recoverAll(ctx context.Context) error {
 		err = errors.Join(err, b.Finish(finishing))
 	}
 	return err
+}
+
+// rebuildRequest names whoever runs a command.
+func rebuildRequest(ctx context.Context) record.RepairRequest {
+	by, _ := record.AuditActorOf(ctx)
+	return record.RepairRequest{Actor: by.By, Reason: "按记录重建"}
 }
 
 // chosen returns the cases that were named, or all that are open on either side.
@@ -176,8 +182,12 @@ func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
 }
 
 func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
-	drift, err := r.machine.recovery.Examine(ctx, number)
-	if err == nil && drift != record.InStep && drift != record.Unrecorded {
+	drift, err := r.machine.examine(ctx, number)
+	switch {
+	case err != nil, drift == record.InStep, drift == record.Unrecorded:
+	case drift == record.Long && !r.DryRun:
+		err = r.machine.replaceRun(ctx, number, rebuildRequest(ctx))
+	default:
 		err = b.Recover(ctx, number)
 	}
 	waits := false
@@ -265,7 +275,7 @@ func (r *recoveryRun) report() error {
 		fmt.Fprintln(r.out, "程序启动以后这些办件接着办理；这期间到期的提醒随即补发")
 	}
 	if len(r.failed) > 0 {
-		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控的「记录与引擎不一致」里：找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
+		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。历史过长的，尽早办结；其余的，找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
 	}
 	return nil
 }

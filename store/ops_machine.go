@@ -63,6 +63,19 @@ func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
 	return o, err
 }
 
+// CaseSizes returns the open cases that have at least some events.
+func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error) {
+	scan := func(rows *sql.Rows) (size record.CaseSize, err error) {
+		var changed int64
+		err = rows.Scan(&size.Case, &changed, &size.Inputs)
+		size.Since = db.Moment(changed)
+		return size, err
+	}
+	return gatherRows(ctx, r, "the sizes of cases", scan,
+		`SELECT number, changed_at, (SELECT count(*) FROM case_inputs WHERE case_number = number) FROM cases
+		WHERE open = ? AND (SELECT head FROM chains WHERE case_number = number) >= ? ORDER BY number`, true, leastEvents)
+}
+
 // Standing returns the recorded state of a case, or "".
 func (r *Reader) Standing(ctx context.Context, number string) (procedure.CaseState, error) {
 	var states []string

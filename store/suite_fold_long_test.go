@@ -85,6 +85,13 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	require.Len(t, whole.Superseded, len(whole.Tasks)-6)
 	require.Equal(t, first, whole.Tasks[whole.Superseded[0]].ID)
 
+	sizes, err := b.CaseSizes(t.Context(), int64(stored))
+	require.NoError(t, err)
+	require.Equal(t, []record.CaseSize{{Opened: record.Opened{Case: s.Number, Since: s.Events[stored-1].At.UTC()}}}, sizes)
+	sizes, err = b.CaseSizes(t.Context(), int64(stored+1))
+	require.NoError(t, err)
+	require.Empty(t, sizes)
+
 	// Events may name rows that are not current.
 	s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: first})
 	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: "1.2#2"})

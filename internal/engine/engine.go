@@ -48,7 +48,7 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 	for {
 		receipt, err := e.sendOnce(ctx, c)
 		app, is := errors.AsType[*temporal.ApplicationError](err)
-		if !is || app.Type() != record.CodeContinuing {
+		if !errors.Is(err, errBetweenRuns) && (!is || app.Type() != record.CodeContinuing) {
 			return receipt, err
 		}
 		select {
@@ -63,20 +63,15 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 const nextRunDelay = 50 * time.Millisecond
 
 func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Receipt, error) {
+	var r procedure.Reply
 	handle, err := e.deliver(ctx, c)
-	if errors.As(err, new(*serviceerror.NotFound)) { // a workflow records the end of its case before it ends
-		switch state, err := e.record.Standing(ctx, c.Case); {
-		case err != nil:
-			return procedure.Receipt{}, err
-		case state.Open():
-			return procedure.Receipt{}, record.ErrEngineLost()
-		}
+	if err == nil {
+		err = handle.Get(ctx, &r)
+	}
+	if errors.As(err, new(*serviceerror.NotFound)) {
+		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {
-		return procedure.Receipt{}, translate(err)
-	}
-	var r procedure.Reply
-	if err := handle.Get(ctx, &r); err != nil {
 		return procedure.Receipt{}, translate(err)
 	}
 	if len(r.Events) > 0 {

@@ -9,6 +9,7 @@ import (
 
 	commonpb "go.temporal.io/api/common/v1"
 	enumspb "go.temporal.io/api/enums/v1"
+	failurepb "go.temporal.io/api/failure/v1"
 	historypb "go.temporal.io/api/history/v1"
 	"go.temporal.io/api/serviceerror"
 	workflowpb "go.temporal.io/api/workflow/v1"
@@ -137,7 +138,7 @@ func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside
 	}
 	for _, a := range r.GetPendingActivities() {
 		u := record.Unfinished{ID: a.GetActivityId(), Type: a.GetActivityType().GetName(), Attempt: a.GetAttempt(),
-			State: strings.ToLower(a.GetState().String()), Error: a.GetLastFailure().GetMessage(), Since: a.GetScheduledTime().AsTime()}
+			State: strings.ToLower(a.GetState().String()), Error: m.messageOf(a.GetLastFailure()), Since: a.GetScheduledTime().AsTime()}
 		if next := a.GetNextAttemptScheduleTime(); next != nil {
 			at := next.AsTime()
 			u.Next = &at
@@ -153,7 +154,15 @@ func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, er
 	if err != nil || e == nil {
 		return "", err
 	}
-	return e.GetWorkflowTaskFailedEventAttributes().GetFailure().GetMessage(), nil
+	return m.messageOf(e.GetWorkflowTaskFailedEventAttributes().GetFailure()), nil
+}
+
+// messageOf returns the text of a failure, which is encrypted where payloads are.
+func (m *Inspector) messageOf(f *failurepb.Failure) string {
+	if f.GetEncodedAttributes() != nil {
+		converter.DecodeCommonFailureAttributes(m.data, f)
+	}
+	return f.GetMessage()
 }
 
 // lastEvent looks for an event of some kinds from the end of a history.

@@ -24,16 +24,24 @@ func (m *Inspector) Decoding(data converter.DataConverter) *Inspector {
 	return &Inspector{client: m.client, namespace: m.namespace, data: data}
 }
 
-// progressPage is how many events of a history are read at a time. What is looked for is nearly always among the last few.
-const progressPage = 32
+// How many events of a history are read at a time. What is looked for is nearly always among the last few.
+const (
+	progressPage = 32
+	wholePage    = 256
+)
 
 // Progress looks for an event of a case in the history of its workflow, from the end. It needs no worker: events leave a workflow only in
 // the reply to an update or as the input of the activity Record. With whole it reads on to the start, to find any damage.
+// A payload that cannot be decoded is damage too: a program starts only with every key that has not been given up or retired.
 func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
+	size := int32(progressPage)
+	if whole {
+		size = wholePage
+	}
 	for token, more := []byte(nil), true; more; more = len(token) > 0 {
-		r, err := m.pageBack(ctx, in, token)
+		r, err := m.pageBack(ctx, in, size, token)
 		if r == nil {
 			return record.Progress{Damaged: err == nil}, err
 		}
@@ -41,12 +49,16 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 			if next != 0 && e.GetEventId() != next {
 				return record.Progress{Damaged: true}, nil
 			}
-			if next = e.GetEventId() - 1; p.Reached {
+			next = e.GetEventId() - 1
+			if ok, err := readable(ctx, m.data, e); err != nil || !ok {
+				return record.Progress{Damaged: err == nil}, err
+			}
+			if p.Reached {
 				continue
 			}
 			events, recorded, err := carried(m.data, e, written)
-			if err != nil {
-				return p, fmt.Errorf("event %d of %s: %w", e.GetEventId(), in.Workflow, err)
+			if err != nil { // a payload is not what its place requires
+				return record.Progress{Damaged: true}, nil
 			}
 			p.Recorded = max(p.Recorded, recorded)
 			for _, e := range slices.Backward(events) {
@@ -73,11 +85,11 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 const pageLimit = 5 * time.Second
 
 // pageBack reads a page of a history from its end. Both results are nil if the engine cannot read it, and answers otherwise.
-func (m *Inspector) pageBack(ctx context.Context, in record.Inside, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
+func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
 	for range 2 { // an engine that has just come back is not taken for damaged
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
 		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: progressPage, NextPageToken: token})
+			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: size, NextPageToken: token})
 		if cancel(); err == nil {
 			return r, nil
 		}

@@ -20,7 +20,7 @@ const (
 )
 
 // outOfStep says what the engine shows of a workflow that runs and differs from its record.
-var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史损坏"}
+var outOfStep = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
 
 // sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
 // more comparisons would delay the reminders, and make the detector run out of time.
@@ -49,13 +49,48 @@ func (d Differing) behind(ctx context.Context, now, lastOK time.Time, suspected 
 	return found, err
 }
 
+// unreadable returns the cases whose workflow task fails because their history cannot be read. The damage may lie anywhere in it, and
+// behind reads only its end.
+func (d Differing) unreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
+	if d.Examine == nil {
+		return nil, nil
+	}
+	problems, err := d.Inspector.Problems(ctx)
+	if err != nil {
+		return nil, err
+	}
+	sample, cancel := context.WithTimeout(ctx, sampleTime)
+	defer cancel()
+	for _, p := range problems {
+		if sample.Err() != nil { // a fault of the code may stop thousands
+			break
+		}
+		if slices.ContainsFunc(listed, func(f Finding) bool { return f.Cause == p.Case }) {
+			continue
+		}
+		drift, err := d.Examine(ctx, p.Case)
+		if err != nil {
+			return nil, err
+		}
+		if drift == record.Damaged {
+			numbers = append(numbers, p.Case)
+		}
+	}
+	return numbers, nil
+}
+
 // lastOK is when this detector last ran to its end; zero: never.
 func (d Differing) lastOK(ctx context.Context) (time.Time, error) {
 	runs, err := d.Record.Runs(ctx)
-	if i := slices.IndexFunc(runs, func(r Run) bool { return r.Kind == Disagree && r.LastOK != nil }); i >= 0 {
-		return *runs[i].LastOK, err
+	return lastSuccess(runs, Disagree), err
+}
+
+// lastSuccess returns when the detector of a kind last ran to its end, or the zero time.
+func lastSuccess(runs []Run, kind Kind) time.Time {
+	if i := slices.IndexFunc(runs, func(r Run) bool { return r.Kind == kind && r.LastOK != nil }); i >= 0 {
+		return *runs[i].LastOK
 	}
-	return time.Time{}, err
+	return time.Time{}
 }
 
 // causeRest is the cause of the incident that holds the differing cases when there are more than maxDiffering.
@@ -68,7 +103,7 @@ func (d Differing) rest(ctx context.Context, listed int, numbers []string, since
 	if listed > 0 {
 		text += fmt.Sprintf("，其中 %d 件另列", listed)
 	}
-	text += "。多半是引擎的数据丢了或者恢复过较早的备份：请运维执行 recover 命令，或者成批「校正」。"
+	text += "。多半是引擎的数据丢了、恢复过较早的备份，或者放弃过引擎密钥：请运维执行 recover 命令，或者成批「校正」。"
 	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneRed)}, err
 }
 

@@ -28,6 +28,7 @@ func restored(behind func(n int) bool, compared *int) (*world, Differing) {
 	}
 	return w, Differing{Inspector: w, Record: w, Titles: w, Case: same,
 		LastChanged: func(context.Context, int) ([]record.Opened, error) { return recent, nil },
+		Examine:     func(_ context.Context, number string) (record.Drift, error) { return drifts[number], nil },
 		Compare: func(_ context.Context, number string) (record.Drift, error) {
 			*compared++
 			return drifts[number], nil
@@ -98,4 +99,16 @@ func TestDiffering_ListsCasesWithoutARowOneByOne(t *testing.T) {
 	require.Len(t, found, maxDiffering+1)
 	require.Equal(t, "000", found[0].Facts[FactCase])
 	require.Contains(t, found[maxDiffering].Sentence.Text, "还有 8 件办件只在引擎里")
+}
+
+func TestDiffering_ReadsTheWholeHistoryOfAFailingCase(t *testing.T) {
+	t.Parallel()
+	w, d := restored(func(int) bool { return false }, new(int))
+	w.problems = []record.Problem{{Case: "250"}, {Case: "251"}}
+	d.Examine = func(_ context.Context, number string) (record.Drift, error) {
+		return map[string]record.Drift{"250": record.Damaged}[number], nil
+	}
+	found := detect(t, d, morning.Add(time.Minute))
+	require.Len(t, found, 1)
+	require.Equal(t, "办件 250：记录显示仍在办理，引擎显示它的历史读不出来（已损坏，或者密钥已经放弃）。", found[0].Sentence.Text)
 }

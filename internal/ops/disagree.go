@@ -20,6 +20,7 @@ type Differing struct {
 		Open(ctx context.Context) (int64, error)
 		EachOpen(ctx context.Context, f func(record.Opened)) error
 		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
+		Problems(ctx context.Context) ([]record.Problem, error)
 	}
 	Record interface {
 		CountOpen(ctx context.Context) (int64, error)
@@ -35,7 +36,9 @@ type Differing struct {
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
 	// Awaited reports whether a case's filing still waits for a worker. It may be nil.
 	Awaited func(ctx context.Context, number string) (bool, error)
-	// Compare compares the last event of a case on both sides, and LastChanged lists the open cases that changed last. Both may be nil.
+	// Compare compares the last event of a case on both sides, Examine reads its whole history too, and LastChanged lists the open cases
+	// that changed last. All three are set, or none.
+	Examine     func(ctx context.Context, number string) (record.Drift, error)
 	Compare     func(ctx context.Context, number string) (record.Drift, error)
 	LastChanged func(ctx context.Context, limit int) ([]record.Opened, error)
 	Titles      Titles
@@ -70,6 +73,13 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	lastOK, err := d.lastOK(ctx)
 	if err != nil {
 		return nil, err
+	}
+	unreadable, err := d.unreadable(ctx, found)
+	if err != nil {
+		return nil, err
+	}
+	for _, number := range unreadable {
+		doubts[number] = now.Add(-time.Minute)
 	}
 	shared := slices.Contains(known, causeRest)
 	behind, err := d.behind(ctx, now, lastOK, len(doubts) > 0 || shared)
@@ -213,8 +223,8 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	}
 	says, does, who := "没有这件办件", "办理中", onlyEngine
 	switch {
-	case state.Open() && in.Running() && d.Compare != nil:
-		drift, err := d.Compare(ctx, number)
+	case state.Open() && in.Running() && d.Examine != nil:
+		drift, err := d.Examine(ctx, number)
 		does = outOfStep[drift]
 		if says, who = "仍在办理", agreed; err != nil || does == "" {
 			return nil, agreed, err

@@ -32,17 +32,18 @@ const (
 	Undelivered Kind = "undelivered"  // a notice did not reach its person
 	Workplace   Kind = "workplace"    // 企业微信 or 钉钉 refuses, or its quota runs out
 	Systems     Kind = "systems"      // a service account has no token or no responsible person, or its events do not arrive
+	Oversized   Kind = "oversized"    // a case is near a limit of the engine
 )
 
 // Kinds lists all kinds in the order of the list.
 func Kinds() []Kind {
-	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems}
+	return []Kind{NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}
 }
 
 var titles = map[Kind]string{
 	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
 	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "久无回音", Circling: "反复退回", Undelivered: "提醒未送达",
-	Workplace: "企业微信或钉钉", Systems: "对接系统",
+	Workplace: "企业微信或钉钉", Systems: "对接系统", Oversized: "办件过长",
 }
 
 // Title returns the display name of the kind.
@@ -50,7 +51,7 @@ func (k Kind) Title() string { return titles[k] }
 
 // OfMachine reports whether the kind is a technical failure, as opposed to a delay by people.
 func (k Kind) OfMachine() bool {
-	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying
+	return k == NoEngine || k == Code || k == NoWorker || k == Disagree || k == Sweeping || k == Retrying || k == Oversized
 }
 
 // debounce is how long a problem must last before it opens an incident, and how long it must be absent before the

@@ -61,7 +61,7 @@ var remedies = map[Remedy]remedy{
 	Retry:     {"立即重试", "失败的动作马上再做一次；更正数据以后也用它。", "", false, "重试要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
 	Hold:      {"暂停重试", "失败的动作不再自动重试，直到「立即重试」。", "", false, "已不再自动重试；更正以后请「立即重试」。"},
 	Rewind:    {"修复后重试", "让现在的程序重做出错的那一步，之前的记录不变。", "", true, "重做要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
-	Reconcile: {"校正", "按记录重新生成页面数据；引擎里丢了或者旧了的办件按记录重建，待办和期限不变。不会结束办件。", "", false, ""},
+	Reconcile: {"校正", "按记录重新生成页面数据；引擎里丢了、旧了、读不出或者历史过长的办件按记录重建，待办和期限不变。不会结束办件。", "", false, ""},
 	Abandon:   {"放弃并终止", "用于校正不了的办件：办件立即结束，不能恢复；进行中的表决作废，要办须重新发起。", "", true, ""},
 	Redeliver: {"重新发送", "没有送达的通知再发一次；地址或渠道要先更正。", "", false, "重发要过十几秒才有结果，请看下一次检测（每分钟一次）。"},
 }
@@ -80,6 +80,7 @@ var remediesByKind = map[Kind][]Remedy{
 
 	ChildFailed: {Urge, Reassign, Escalate},
 	Undelivered: {Redeliver},
+	Oversized:   {Reconcile, Abandon},
 }
 
 // Remedies returns the remedies for a kind of incident. If there are none, only the responsible person can resolve

@@ -29,7 +29,7 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	_, listed, _ := strings.Cut(out, "二、清单（")
 	listed, mended, _ := strings.Cut(listed, "三、处置")
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
-		if k == ops.Workplace || k == ops.Systems { // the demonstration has no app and no service account
+		if k == ops.Workplace || k == ops.Systems || k == ops.Oversized { // the demonstration has no app, no service account and no long case
 			continue
 		}
 		require.Contains(t, listed, "【"+k.Title()+"】", "found")

@@ -2,14 +2,23 @@ package system
 
 import (
 	"bytes"
+	"errors"
+	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+	historypb "go.temporal.io/api/history/v1"
 
+	"gongzhi/internal/apiclient"
+	"gongzhi/internal/demo"
+	"gongzhi/internal/ops"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/server/opsapi"
 	"gongzhi/test/filetest"
 )
 
@@ -53,6 +62,121 @@ func TestPayloadKey(t *testing.T) {
 			w.answer(t, "sq0101.tao", number, "community-hearing", procedure.Agree, "")
 		})
 	}
+}
+
+// withKeys runs gongzhi with some payload keys, and returns its output and exit code.
+func withKeys(t *testing.T, keys string, args ...string) (string, int) {
+	t.Helper()
+	p := launch(t, []string{"GONGZHI_PAYLOAD_KEY=" + keys}, "gongzhi", args...)
+	code := p.ends(t)
+	return p.out.String(), code
+}
+
+// TestUnreadableHistoriesAreRebuilt gives up a key, and later corrupts a payload. The cases go on in the same engine.
+func TestUnreadableHistoriesAreRebuilt(t *testing.T) {
+	t.Parallel()
+	lost, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
+	p, w := startDemo(t, []string{"GONGZHI_PAYLOAD_KEY=" + lost}, data)
+	mended := w.file(t, "tjj.sun", admission.Kind, application("在运行监控里校正", "0101"))
+	recovered := w.file(t, "tjj.sun", admission.Kind, application("用命令重建", "0101"))
+	for _, number := range []string{mended, recovered} {
+		w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+		w.task(t, number, "street-hearing", "jd01.jin")
+	}
+	p.stopCleanly(t)
+	out, code := withKeys(t, next, "key", "give-up", "payload", "--data", data, "--yes")
+	require.Zero(t, code, out)
+	require.Contains(t, out, "执行 recover")
+
+	p = up(t, []string{"GONGZHI_PAYLOAD_KEY=" + next}, data, "--demo")
+	w = w.moved(p.url)
+	w.task(t, w.file(t, "tjj.sun", admission.Kind, application("新的办件", "0101")), "formal-review", "office.qian")
+	w.jump(t, w.now(t).Add(time.Hour))
+	var listed []opsapi.IncidentView
+	eventually(t, "both cases are listed", settleLimit, func() bool {
+		listed = w.stuck(t, ops.Disagree)
+		return len(listed) == 2
+	})
+	incident := listed[slices.IndexFunc(listed, func(i opsapi.IncidentView) bool { return i.Cause == mended })]
+	require.Contains(t, incident.Sentence.Text, "历史读不出来")
+	require.True(t, w.remedy(t, incident, fields{"remedy": "reconcile"}).Results[0].Done)
+	w.answer(t, "jd01.jin", mended, "street-hearing", procedure.Agree, "")
+	p.stop(t)
+	out, code = withKeys(t, next, "recover", "--data", data)
+	require.Zero(t, code, out)
+	require.Contains(t, out, recovered+"（引擎里的历史损坏或者解不开）")
+	require.Contains(t, out, "2 件本来就一致，1 件已按记录重建")
+
+	p = up(t, []string{"GONGZHI_PAYLOAD_KEY=" + next}, data, "--demo")
+	w.moved(p.url).answer(t, "jd01.jin", recovered, "street-hearing", procedure.Agree, "")
+	p.stop(t)
+	corruptFirstPayload(t, data, mended)
+	out, code = withKeys(t, next, "recover", "--data", data)
+	require.Zero(t, code, out)
+	require.Contains(t, out, mended+"（引擎里的历史损坏或者解不开）")
+}
+
+// corruptFirstPayload changes one byte of the input with which the run of a case has started.
+func corruptFirstPayload(t *testing.T, data, number string) {
+	t.Helper()
+	const first = ` WHERE node_id = 1 AND tree_id = (SELECT run_id FROM current_executions WHERE workflow_id = ?)`
+	file, id := filepath.Join(data, "temporal.db"), procedure.WorkflowID(number)
+	db := openFile(t, file)
+	var stored []byte
+	require.NoError(t, errors.Join(db.QueryRowContext(t.Context(), `SELECT data FROM history_node`+first, id).Scan(&stored), db.Close()))
+	var history historypb.History
+	require.NoError(t, history.Unmarshal(stored))
+	history.GetEvents()[0].GetWorkflowExecutionStartedEventAttributes().GetInput().GetPayloads()[0].GetData()[20]++
+	stored, err := history.Marshal()
+	require.NoError(t, err)
+	execOn(t, file, `UPDATE history_node SET data = ?`+first, stored, id)
+}
+
+// TestRetiringAPayloadKeyRebuildsOpenCases retires a key while commands arrive. None is refused, lost or recorded twice.
+func TestRetiringAPayloadKeyRebuildsOpenCases(t *testing.T) {
+	t.Parallel()
+	former, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
+	p, w := startDemo(t, []string{"GONGZHI_PAYLOAD_KEY=" + former}, data)
+	busy := w.file(t, "tjj.sun", admission.Kind, application("一直有人操作", "0101"))
+	broken := w.file(t, "tjj.sun", admission.Kind, application("不能重建", "0101"))
+	w.answer(t, "office.qian", broken, "formal-review", procedure.Accept, "")
+	w.task(t, broken, "street-hearing", "jd01.jin")
+	p.stopCleanly(t)
+	loseAnswers(t, data, broken)
+	keys := next + "," + former
+	p = up(t, []string{"GONGZHI_PAYLOAD_KEY=" + keys}, data, "--demo")
+	w = w.moved(p.url)
+	out, code := withKeys(t, keys, "key", "retire", "payload", "--data", data, "--dry-run")
+	require.Zero(t, code, out)
+	require.Contains(t, out, "其中 1 件可以按记录重建")
+	require.NotContains(t, out, busy)
+
+	sender := apiclient.New(p.url)
+	require.NoError(t, sender.SignIn(t.Context(), "tjj.sun", demo.Password))
+	retire := launch(t, []string{"GONGZHI_PAYLOAD_KEY=" + keys}, "gongzhi", "key", "retire", "payload", "--data", data)
+	sent := 0
+	for running := true; running; sent++ {
+		select {
+		case <-retire.exited:
+			running = false
+		default:
+		}
+		require.NoError(t, sender.ActOnCase(t.Context(), busy, fields{"action": "copy", "target": fields{"unit": "XW-DC", "role": "supervision"}}))
+	}
+	require.Equal(t, 1, retire.ends(t), retire.out.String())
+	require.Contains(t, retire.out.String(), "其中 1 件已按记录重建")
+	require.Regexp(t, broken+"：.*不能重建", retire.out.String())
+	copies := slices.DeleteFunc(w.events(t, busy), func(e procedure.Event) bool { return e.Type != procedure.CaseCopied || e.Actor.System() })
+	require.Len(t, copies, sent)
+
+	w.onCase(t, "tjj.sun", broken, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
+	eventually(t, "the key is retired", settleLimit, func() bool {
+		_, code := withKeys(t, keys, "key", "retire", "payload", "--data", data)
+		return code == 0
+	})
+	p.stop(t)
+	p = up(t, []string{"GONGZHI_PAYLOAD_KEY=" + next}, data, "--demo")
+	w.moved(p.url).answer(t, "office.qian", busy, "formal-review", procedure.Accept, "")
 }
 
 // contains searches every file of the engine, its backups and logs included.

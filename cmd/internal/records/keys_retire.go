@@ -26,6 +26,9 @@ func retireCommand(url string) *cobra.Command {
 				address, credential, _ := strings.Cut(string(text), "\n")
 				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", app.SharedCredential(credential)
 			}
+			if cfg.DatabaseURL, err = d.address(); err != nil {
+				return err
+			}
 			s, err := d.open(c)
 			if err != nil {
 				return err

@@ -1,0 +1,72 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gongzhi/internal/engine"
+	"gongzhi/internal/record"
+	"gongzhi/internal/recovery"
+)
+
+// examine says why a case needs a new run, or InStep. It reads the whole history.
+func (m repairer) examine(ctx context.Context, number string) (record.Drift, error) {
+	drift, err := m.recovery.Examine(ctx, number)
+	if err != nil || drift != record.InStep {
+		return drift, err
+	}
+	in, _, err := m.Inside(ctx, number)
+	if err != nil || !in.Long() {
+		return record.InStep, err
+	}
+	state, err := m.store.Standing(ctx, number)
+	if err != nil || !state.Open() {
+		return record.InStep, err
+	}
+	return record.Long, nil
+}
+
+// rebuild gives a case a new run, whatever its drift. If it cannot be rebuilt, the error is a *procedure.Error.
+func (m repairer) rebuild(ctx context.Context, number string, drift record.Drift, by record.RepairRequest) error {
+	if drift == record.InStep || drift == record.Long {
+		return m.replaceRun(ctx, number, by)
+	}
+	return recoverCase(ctx, m.recovery.Batch(by, false), number)
+}
+
+// tryRebuild returns the error that rebuild would return, and changes nothing.
+func (m repairer) tryRebuild(ctx context.Context, number string) error {
+	return m.recovery.Batch(record.RepairRequest{}, true).Recover(ctx, number)
+}
+
+// replaceRun rebuilds a case whose run is sound, and may be taking commands. The run is stopped and its last events are recorded before
+// the record is read, so that each command is either in the record or still pending. Pending ones are sent to the new run.
+func (m repairer) replaceRun(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.tryRebuild(ctx, number); err != nil {
+		return err
+	}
+	last, err := m.store.LastEvent(ctx, number)
+	if err != nil {
+		return err
+	}
+	// From here on the case has no run, so an interrupt must not stop the work.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), engine.RebuildLimit)
+	defer cancel()
+	events, err := m.StopForRebuild(ctx, number, last.Seq, by)
+	if err == nil && len(events) > 0 {
+		_, err = m.store.Append(ctx, number, events)
+	}
+	if err == nil {
+		err = recoverCase(ctx, m.recovery.Batch(by, false), number)
+	}
+	if err != nil { // not wrapped: a refusal would say that nothing has changed
+		return fmt.Errorf("%s 在引擎里可能已经停下，还没有重建好。记录都在，请再执行 recover，或者在运行监控里「校正」：%v", number, err)
+	}
+	return nil
+}
+
+func recoverCase(ctx context.Context, batch *recovery.Batch, number string) error {
+	err := batch.Recover(ctx, number)
+	return errors.Join(err, batch.Finish(ctx))
+}

@@ -1,0 +1,101 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	enumspb "go.temporal.io/api/enums/v1"
+	"go.temporal.io/api/serviceerror"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// stoppedForRebuild is the reason with which StopForRebuild terminates a run.
+const stoppedForRebuild = "按记录重建，随即由新的一次运行接着办理"
+
+// RebuildLimit is how long a case may be without a run after StopForRebuild. Commands wait meanwhile; afterwards the case counts as lost.
+const RebuildLimit = 3 * time.Minute
+
+// StopForRebuild terminates the run of a case, and returns the events after head that have left it. The caller must record them
+// before it reads the record: their senders may do so at any later time.
+func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
+	id := procedure.WorkflowID(number)
+	by.Reason = stoppedForRebuild
+	if err := m.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
+		return nil, fmt.Errorf("stop %s: %w", number, err)
+	}
+	later := map[int64]procedure.Event{}
+	history := m.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+	for history.HasNext() {
+		entry, err := history.Next()
+		if err != nil {
+			return nil, fmt.Errorf("read the history of %s: %w", number, err)
+		}
+		events, _, err := carried(m.data, entry, map[int64]bool{})
+		if err != nil {
+			return nil, fmt.Errorf("event %d of %s: %w", entry.GetEventId(), id, err)
+		}
+		for _, e := range events {
+			if e.Seq > head {
+				later[e.Seq] = e
+			}
+		}
+	}
+	var events []procedure.Event
+	for seq := head + 1; later[seq].Seq == seq; seq++ { // what follows a gap was never confirmed to anybody
+		events = append(events, later[seq])
+	}
+	return events, nil
+}
+
+// errBetweenRuns is no refusal: the command stays pending, and is sent to the next run.
+var errBetweenRuns = errors.New("the case is being rebuilt")
+
+// explainMissingRun returns the error for a command that has found no running workflow.
+func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
+	state, err := e.record.Standing(ctx, number) // a workflow records the end of its case before it ends
+	if err != nil {
+		return err
+	}
+	if !state.Open() {
+		return procedure.CaseOver()
+	}
+	switch rebuilt, err := e.beingRebuilt(ctx, number); {
+	case err != nil:
+		return err
+	case rebuilt:
+		return errBetweenRuns
+	}
+	return record.ErrEngineLost()
+}
+
+// beingRebuilt reports whether a case, whose run a command has not found, has a new one or is about to.
+func (e *Engine) beingRebuilt(ctx context.Context, number string) (bool, error) {
+	id := procedure.WorkflowID(number)
+	described, err := e.client.DescribeWorkflowExecution(ctx, id, "")
+	if errors.As(err, new(*serviceerror.NotFound)) {
+		return false, nil
+	}
+	if err != nil {
+		return false, fmt.Errorf("describe %s: %w", number, err)
+	}
+	run := described.GetWorkflowExecutionInfo()
+	if run.GetStatus() != enumspb.WORKFLOW_EXECUTION_STATUS_TERMINATED {
+		return run.GetStatus() == enumspb.WORKFLOW_EXECUTION_STATUS_RUNNING, nil
+	}
+	if time.Since(run.GetCloseTime().AsTime()) > RebuildLimit {
+		return false, nil
+	}
+	history := e.client.GetWorkflowHistory(ctx, id, run.GetExecution().GetRunId(), false, enumspb.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)
+	if !history.HasNext() {
+		return false, nil
+	}
+	last, err := history.Next()
+	if err != nil {
+		return false, fmt.Errorf("read the end of %s: %w", number, err)
+	}
+	return last.GetWorkflowExecutionTerminatedEventAttributes().GetReason() == stoppedForRebuild, nil
+}

@@ -1,0 +1,83 @@
+package ops
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// OversizedDetector finds cases that are near a limit of the engine (办件过长), while they still work.
+type OversizedDetector struct {
+	Inspector interface {
+		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
+	}
+	Record interface {
+		// CaseSizes returns the open cases that have at least some events.
+		CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error)
+		StandingCauses(ctx context.Context, kind Kind) ([]string, error)
+		Runs(ctx context.Context) ([]Run, error)
+	}
+	Titles Titles
+}
+
+// Kind implements Detector.
+func (OversizedDetector) Kind() Kind { return Oversized }
+
+// leastEvents is the length of the record from which the engine is asked about a case. An event adds up to a dozen to the history.
+const leastEvents = 300
+
+// Detect implements Detector. It asks the engine about the cases that have changed or are listed, and twice an hour about all.
+func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
+	sizes, err := d.Record.CaseSizes(ctx, leastEvents)
+	if err != nil || len(sizes) == 0 {
+		return nil, err
+	}
+	listed, err := d.Record.StandingCauses(ctx, Oversized)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := d.Record.Runs(ctx)
+	if err != nil {
+		return nil, err
+	}
+	last := lastSuccess(runs, Oversized)
+	var found []Finding
+	add := func(cause, number, text string) error {
+		cases, err := affected(ctx, d.Titles, []string{number})
+		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Sentence: words(text, procedure.ToneYellow)})
+		return err
+	}
+	for _, size := range sizes {
+		if size.Inputs > record.ManyInputs {
+			if err := add(size.Case+"/inputs", size.Case, describeManyInputs(size)); err != nil {
+				return nil, err
+			}
+		}
+		changed := !size.Since.Before(last.Add(-time.Minute))
+		if !changed && !thoroughDue(now, last) && !slices.Contains(listed, size.Case) {
+			continue
+		}
+		in, _, err := d.Inspector.Inside(ctx, size.Case)
+		if err == nil && in.Long() {
+			err = add(size.Case, size.Case, describeLongRun(size.Case, in))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
+}
+
+func describeLongRun(number string, in record.Inside) string {
+	return fmt.Sprintf("办件 %s 在流程引擎里的历史已有 %d 条、%d MB，到了引擎的上限就不能再办。请「校正」：历史从头算起，待办和期限不变。",
+		number, in.Events, in.Bytes>>20)
+}
+
+func describeManyInputs(size record.CaseSize) string {
+	return fmt.Sprintf("办件 %s 重建时要重演的步骤已有 %d 步，到 8000 步左右就不能重建，随后也不能再办。「校正」减少不了这个数。"+
+		"请通知发起单位尽早办结，余下的另行发起。", size.Case, size.Inputs)
+}

@@ -52,3 +52,12 @@ func TestDrillBench_RehearsalsRun(t *testing.T) {
 	require.Positive(t, shapes)
 	require.Equal(t, shapes*len(rehearsals), strings.Count(out.String(), "meets"))
 }
+
+// TestDrillBench_LongCaseIsRebuiltAndCompletes needs Temporal's command line. The figure fails by itself if a rebuilt case does not go on.
+func TestDrillBench_LongCaseIsRebuiltAndCompletes(t *testing.T) {
+	t.Parallel()
+	var out bytes.Buffer
+	require.NoError(t, run(t.Context(), []string{"-quick", "-only", "long"}, &out))
+	require.Contains(t, out.String(), "The case completed in")
+	require.Regexp(t, `(?m)^2 +24 `, out.String())
+}

@@ -25,29 +25,31 @@ import (
 
 // options are the command line.
 type options struct {
-	only      string
-	database  string
-	cases     int
-	decisions int
-	clients   int
-	seconds   int
-	open      int
-	starts    int
-	casts     int
-	ballots   int
-	stuck     int
-	closed    int
-	deadlines int
-	faults    int
-	reports   int
-	lost      int
-	people    int
-	day       time.Duration
-	rest      time.Duration
-	seed      uint64
-	binary    string
-	profile   string
-	quick     bool
+	only        string
+	database    string
+	cases       int
+	decisions   int
+	clients     int
+	seconds     int
+	open        int
+	starts      int
+	casts       int
+	ballots     int
+	stuck       int
+	closed      int
+	deadlines   int
+	faults      int
+	reports     int
+	lost        int
+	people      int
+	communities int
+	months      int
+	day         time.Duration
+	rest        time.Duration
+	seed        uint64
+	binary      string
+	profile     string
+	quick       bool
 }
 
 func parse(args []string) (options, error) {
@@ -70,6 +72,8 @@ func parse(args []string) (options, error) {
 	f.IntVar(&o.reports, "reports", 5_000, "reports of residents")
 	f.IntVar(&o.lost, "lost", 10_000, "running cases to rebuild from the record")
 	f.IntVar(&o.people, "people", districtAccounts, "people at work in a district, at least 80")
+	f.IntVar(&o.communities, "communities", 130, "communities that report in the long case, at most 200")
+	f.IntVar(&o.months, "months", 60, "months for which they report, at most 60")
 	f.DurationVar(&o.day, "day", 20*time.Minute, "how long they work")
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
@@ -84,7 +88,7 @@ func parse(args []string) (options, error) {
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 		for name, value := range map[string]string{"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s",
 			"casts": "320", "ballots": "2000", "stuck": "400", "closed": "100", "deadlines": "24", "faults": "1", "reports": "4", "lost": "20",
-			"people": "80", "day": "12s"} {
+			"people": "80", "day": "12s", "communities": "6", "months": "2"} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
 					return o, err
@@ -96,6 +100,9 @@ func parse(args []string) (options, error) {
 		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.faults < 1 || o.reports < 1 || o.lost < 1 ||
 		o.people < 80 || o.day < time.Second {
 		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10, -people 80, -day 1s", rounds)
+	}
+	if o.communities < 1 || o.communities > 200 || o.months < 1 || o.months > 60 {
+		return o, errors.New("-communities must be 1 to 200, and -months 1 to 60")
 	}
 	if !slices.Contains([]string{"", "sqlite", "postgresql"}, o.database) {
 		return o, fmt.Errorf("no database is called %q: there are sqlite and postgresql", o.database)
@@ -140,6 +147,7 @@ func figures() []figure {
 		{"faults", "How long an injected fault stays unseen", faults},
 		{"scale", "What one more server, worker or shard brings to a cluster", scale},
 		{"recover", "Rebuilding the running cases after the loss of the engine", recovery},
+		{"long", "One case of monthly reports over five years, on Temporal's own server", long},
 		{"up", "gongzhi up on an existing folder", ups},
 		{"files", "Memory for a large archive and large pictures", files},
 	}

@@ -36,6 +36,7 @@ type Engine struct {
 	client   client.Client
 	record   Recorder
 	searched bool // see Search
+	limiter  caseLimiter
 }
 
 // New returns an Engine that uses a connected client.
@@ -64,10 +65,13 @@ const nextRunDelay = 50 * time.Millisecond
 
 func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	var r procedure.Reply
-	handle, err := e.deliver(ctx, c)
-	if err == nil {
-		err = handle.Get(ctx, &r)
-	}
+	err := e.limiter.do(ctx, c.Case, func() error {
+		handle, err := e.deliver(ctx, c)
+		if err != nil {
+			return err
+		}
+		return handle.Get(ctx, &r)
+	})
 	if errors.As(err, new(*serviceerror.NotFound)) {
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}

@@ -79,7 +79,7 @@ func long(ctx context.Context, b *bench) (err error) {
 		"a tenth of each stage is late. %d clients act at once, but the first task of each batch is done alone.\n", b.communities, b.months, b.clients)
 	for month := 1; month <= b.months; month++ {
 		if err := l.playMonth(ctx, month); err != nil {
-			return fmt.Errorf("month %d: %w", month, err)
+			return fmt.Errorf("month %d: %w; %s", month, err, b.log)
 		}
 	}
 	return l.report(ctx)

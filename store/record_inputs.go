@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -50,6 +51,19 @@ func storeInputs(c *db.Script, parts []part) error {
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// inputsDays is how long the inputs of a closed case are kept. A recovery replays them to find the signals that the case has sent.
+const inputsDays = 365
+
+// eraseInputs deletes the inputs of the cases that closed long ago.
+func (s *Store) eraseInputs(ctx context.Context, now time.Time) error {
+	err := s.db.Write(ctx).Exec("DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
+		db.Micros(now.AddDate(0, 0, -inputsDays))).Error
+	if err != nil {
+		return fmt.Errorf("erase the inputs of closed cases: %w", err)
 	}
 	return nil
 }

@@ -18,7 +18,7 @@ import (
 // one transaction with its audit entry. It also erases old drafts. now is case time. Several processes may run it at once.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
-	errs := []error{s.eraseUnsent(ctx, periods, now)}
+	errs := []error{s.eraseUnsent(ctx, periods, now), s.eraseInputs(ctx, now)}
 	for _, part := range rollParts {
 		var ended int64 // the period of a case that ended before is over
 		if days := periods.Days(part); days > 0 {

@@ -6,12 +6,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/storetest"
 )
 
-// testInputs: inputs are stored with their events, once and outside the log, and a checkpoint replaces the earlier ones.
+// testInputs: inputs are stored with their events, once and outside the log, a checkpoint replaces the earlier ones, and the
+// rest go a year after the case has closed.
 func testInputs(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	const number = "XW-ZR-2026-001"
@@ -41,4 +43,16 @@ func testInputs(t *testing.T, b storetest.Bundle) {
 	require.Len(t, stored, 1)
 	require.Equal(t, last.Seq, stored[0].Seq)
 	require.Equal(t, number, stored[0].Checkpoint.Case)
+
+	left := func(days int) int {
+		require.NoError(t, b.EraseExpired(ctx, personal.Periods{}, s.Next.AddDate(0, 0, days)))
+		stored, err := b.Inputs(ctx, number)
+		require.NoError(t, err)
+		return len(stored)
+	}
+	require.Equal(t, 1, left(400), "the case is open")
+	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+	storetest.AppendAll(t, b, s)
+	require.Equal(t, 1, left(364))
+	require.Zero(t, left(366))
 }

@@ -61,6 +61,9 @@ func drive(root workflow.Context, carry Func, filing procedure.Filing, head int6
 	if len(script.Moves) == 0 {
 		d.apply(ctx, Move{At: d.now(ctx), Begin: true})
 	}
+	if script.Exact && (d.seq() != head || d.fault() != nil) { // an error would end the case; a worker with the right code can go on
+		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v", filing.Case, d.seq(), head, d.fault()))
+	}
 	if err := d.fault(); err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -72,7 +75,7 @@ func drive(root workflow.Context, carry Func, filing procedure.Filing, head int6
 		return procedure.Outcome{}, err
 	}
 	err := d.run(ctx)
-	d.handBackRequests(ctx)
+	d.handBackRequests(ctx, workflow.IsContinueAsNewError(err))
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -94,7 +97,7 @@ func (d *driver) run(ctx workflow.Context) error {
 		if d.advance(ctx) {
 			continue
 		}
-		d.record(ctx)
+		d.startRecording(ctx)
 		recorded := d.kase.recorded >= d.barrier
 		switch {
 		case d.nextRun != nil && recorded:

@@ -64,8 +64,8 @@ func (d *driver) startCalls() {
 	}
 }
 
-// record starts to write the next batch of events, if the case waits for that or no reply will carry them.
-func (d *driver) record(ctx workflow.Context) {
+// startRecording starts to write the next batch of events, if the case waits for that or no reply will carry them.
+func (d *driver) startRecording(ctx workflow.Context) {
 	d.senders = len(d.requests)
 	if d.kase.idle() {
 		d.kase.flush(ctx)

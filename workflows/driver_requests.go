@@ -1,6 +1,8 @@
 package workflows
 
 import (
+	"slices"
+
 	"go.temporal.io/sdk/temporal"
 	"go.temporal.io/sdk/workflow"
 
@@ -8,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// request is an update that waits for its turn or its reply. The case takes them in the order of arrival, each when it is idle.
+// request is an update that waits for its turn or its reply. The case takes them in the order in which the API accepted them, each when it is idle.
 type request struct {
 	command procedure.Command
 	taken   bool
@@ -33,7 +35,11 @@ func (d *driver) validateRequest(cmd procedure.Command) error {
 
 func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	r := &request{command: cmd}
-	d.requests = append(d.requests, r)
+	place := len(d.requests)
+	for place > 0 && !d.requests[place-1].taken && d.requests[place-1].command.At.After(cmd.At) {
+		place--
+	}
+	d.requests = slices.Insert(d.requests, place, r)
 	d.woken = true
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
@@ -42,7 +48,7 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 }
 
 // ready reports whether every earlier input has had its effects.
-func (d *driver) ready() bool { return !d.acting && !d.applying && d.kase.idle() }
+func (d *driver) ready() bool { return !d.acting && d.kase.idle() }
 
 // takeRequest gives the case the next command, if it is ready for one.
 func (d *driver) takeRequest(ctx workflow.Context) bool {
@@ -92,10 +98,14 @@ func (d *driver) finishRequest(reply procedure.Reply, err error) {
 	r.done = true
 }
 
-// handBackRequests ends the updates that this run will not answer. That is no refusal: their senders try again.
-func (d *driver) handBackRequests(ctx workflow.Context) {
+// handBackRequests ends the updates that this run will not answer. That is no refusal: their commands stay pending.
+func (d *driver) handBackRequests(ctx workflow.Context, continues bool) {
+	code := record.CodeRunFailed
+	if continues {
+		code = record.CodeContinuing
+	}
 	for len(d.requests) > 0 {
-		d.finishRequest(procedure.Reply{}, temporal.NewApplicationError("the run has ended", record.CodeContinuing))
+		d.finishRequest(procedure.Reply{}, temporal.NewApplicationError("the run has ended", code))
 	}
 	_ = workflow.Await(ctx, func() bool { return workflow.AllHandlersFinished(ctx) })
 }

@@ -63,7 +63,8 @@ func (d *driver) requeueSignals() {
 
 // continueAsNew returns the error that starts the next run. That run makes the calls again which have not returned.
 func (d *driver) continueAsNew(ctx workflow.Context) error {
-	script, err := Script{Journal: true, Moves: d.nextRun.moves, Pending: d.signals}.Encode()
+	moves := d.nextRun.moves
+	script, err := Script{Journal: true, Moves: moves, Exact: len(moves) > 0, Pending: d.signals}.Encode()
 	if err != nil {
 		return err
 	}

@@ -131,7 +131,8 @@ func (c flowCase) walk(f *frame) flow.Walk {
 				asked = c.stage(line, values, f.last.round, again)
 			}
 			f.round = nil
-			if again = nil; asked == nil || c.moot() {
+			again = nil
+			if asked == nil || c.moot() {
 				return f.Walk
 			}
 			result = asked.result()

@@ -113,8 +113,10 @@ func playSteps(t judge, d *flow.Definition, form flow.Values, step func(c *harne
 	}
 	c.RegisterDelayedCallback(func() { tick(0) }, time.Minute)
 	c.RegisterWorkflowWithOptions(Journalled(Flow), workflow.RegisterOptions{Name: "flow"})
-	c.ExecuteWorkflow("flow", flowFiling(d, street("XW-01"), form))
+	filing := flowFiling(d, street("XW-01"), form)
+	c.ExecuteWorkflow("flow", filing)
 	require.NoError(t, c.GetWorkflowError())
+	c.requireReplay(Flow, filing)
 	require.Empty(t, c.broken)
 	require.Empty(t, c.ledger().faults)
 	return c

@@ -60,7 +60,8 @@ func (c flowCase) walkBranches(branches []branch, lanes []*lane) flow.Result {
 	for i, branch := range branches {
 		work[i] = func(k Case) {
 			one := c
-			one.Case, one.beside = k, b
+			one.Case = k
+			one.beside = b
 			b.join(k.lane)
 			inner := branch.restored
 			if inner == nil {

@@ -28,6 +28,7 @@ type journal struct {
 
 	replaying bool // the moves were first applied in an earlier run
 	applying  bool // the case is running on a move
+	decisions int  // how many the case has made in this move
 	long      bool // the case was asked for a checkpoint
 
 	barrier int64 // events up to this one are recorded before a later call is made
@@ -69,6 +70,7 @@ func (j *journal) apply(ctx workflow.Context, m Move) {
 	j.moves = append(j.moves, m)
 	j.blocked.Now = m.At
 	j.applying = true
+	j.decisions = 0
 	switch {
 	case m.Begin:
 		j.startCase()
@@ -160,6 +162,30 @@ func (j *journal) isNew(ctx workflow.Context, change string) bool {
 		current.New = append(current.New, change)
 	}
 	return isNew
+}
+
+// decide computes a value once and records it, so that the computation can change without breaking a replay.
+func (c Case) decide(compute func() any, into any) error {
+	record := func(into any) error {
+		return workflow.SideEffect(c.ctx, func(workflow.Context) any { return compute() }).Get(into)
+	}
+	j := c.journal()
+	if j == nil {
+		return record(into)
+	}
+	current := &j.moves[len(j.moves)-1]
+	if !j.replaying {
+		var value json.RawMessage
+		if err := record(&value); err != nil {
+			return err
+		}
+		current.Decided = append(current.Decided, value)
+	}
+	if j.decisions == len(current.Decided) {
+		return errors.New("the journal lacks a decision")
+	}
+	j.decisions++
+	return json.Unmarshal(current.Decided[j.decisions-1], into)
 }
 
 // checkpoint is the filing with which the case has asked to go on, or nil.

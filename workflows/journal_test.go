@@ -209,3 +209,34 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "first", payload[procedure.Closed](firstOf(replayed.Events, procedure.CaseClosed)).Outcome.Result)
 }
+
+// A decision is read from the journal, so the rule that made it can change.
+func TestJournal_KeepsADecision(t *testing.T) {
+	release := func(rule string) Func {
+		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
+			c := openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{Title: "试办"})
+			var result string
+			c.fail(c.decide(func() any { return rule }, &result))
+			return c.Close(procedure.Completed, result)
+		}
+	}
+	c := trialHarness(t)
+	require.Equal(t, "first", c.play(release("first"), e6()).Result)
+
+	c.requireReplay(release("second"), e6())
+}
+
+// A new run whose code makes more of the journal than was recorded must not append that to the record.
+func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
+	c := trialHarness(t)
+	script, err := Script{Journal: true, Exact: true, Moves: []Move{{At: at(monday), Begin: true}}}.Encode()
+	require.NoError(t, err)
+	closing := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
+		return openCase(ctx, procedure.Procedure{Kind: "trial"}, f, Facts{}).Close(procedure.Completed, "")
+	}
+
+	c.ExecuteWorkflow(Recovered(func(procedure.Filing) Func { return closing }), e6(), int64(1), script)
+
+	require.ErrorContains(t, c.GetWorkflowError(), "leads to event 2, not 1")
+	require.Empty(t, c.events)
+}

@@ -1,6 +1,7 @@
 package workflows
 
 import (
+	"cmp"
 	"slices"
 
 	"go.temporal.io/sdk/workflow"
@@ -40,12 +41,16 @@ func (c Case) ContinueAsNew(period int, resumable ...*resumableRound) (procedure
 	idle := func() bool {
 		return c.handlersFinished() && (c.over() || !slices.ContainsFunc(resumable, (*resumableRound).betweenRounds))
 	}
-	for again := true; again && !c.over(); again = c.journal() == nil && c.recorded < c.seq || c.hasNews() {
+	for !c.over() {
 		c.move(c.lane)
 		c.takeNews()
 		c.record(c.ctx)
 		c.rest(c.lane)
 		c.fail(workflow.Await(c.ctx, idle))
+		unrecorded := c.journal() == nil && c.recorded < c.seq // a driver records them itself
+		if !unrecorded && !c.hasNews() {
+			break
+		}
 	}
 	if c.over() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")
@@ -99,6 +104,8 @@ func (f *caseState) restore(r procedure.Resume) {
 	f.seq, f.recorded, f.safe, f.executing, f.complaints = r.Seq, r.Seq, r.Seq, r.Executing, r.Complaints
 	f.state, f.approved, f.published = procedure.Executing, true, r.Published
 	f.rounds, f.seen, f.suspended = r.Rounds, r.Seen, r.Suspended
+	f.sent = workflow.DeterministicKeys(r.Seen)
+	slices.SortStableFunc(f.sent, func(a, b string) int { return cmp.Compare(r.Seen[a].Seq, r.Seen[b].Seq) })
 	for _, unread := range r.Copies {
 		f.remember(unread.ID, unread.To)
 	}

@@ -20,6 +20,8 @@ type Script struct {
 	// Journal: the moves were recorded by the case. Otherwise a search has found them for a case of an earlier release.
 	Journal bool   `json:"journal,omitempty"`
 	Moves   []Move `json:"moves,omitempty"`
+	// Exact: the previous run has recorded every event that the moves lead to.
+	Exact bool `json:"exact,omitempty"`
 	// Pending are signals to a journalled case that it has not had yet.
 	Pending []Move `json:"pending,omitempty"`
 
@@ -45,11 +47,12 @@ type Move struct {
 	More bool `json:"more,omitempty"`
 
 	// Only in a journal:
-	Begin     bool     `json:"begin,omitempty"`      // the case starts, from its filing or a checkpoint
-	Long      bool     `json:"long,omitempty"`       // the history is long
-	Cancel    bool     `json:"cancel,omitempty"`     // the workflow is cancelled in Temporal
-	CommandID string   `json:"command_id,omitempty"` // stands for Command in the store
-	New       []string `json:"new,omitempty"`        // the changes whose new code path the case first took in this move
+	Begin     bool              `json:"begin,omitempty"`      // the case starts, from its filing or a checkpoint
+	Long      bool              `json:"long,omitempty"`       // the history is long
+	Cancel    bool              `json:"cancel,omitempty"`     // the workflow is cancelled in Temporal
+	CommandID string            `json:"command_id,omitempty"` // stands for Command in the store
+	New       []string          `json:"new,omitempty"`        // the changes whose new code path the case first took in this move
+	Decided   []json.RawMessage `json:"decided,omitempty"`    // the results of decide in this move
 }
 
 // Encode compresses a script, so that a case with thousands of commands fits into one payload.

@@ -48,8 +48,7 @@ func New(c client.Client, r Recorder) *Engine { return &Engine{client: c, record
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	for {
 		receipt, err := e.sendOnce(ctx, c)
-		app, is := errors.AsType[*temporal.ApplicationError](err)
-		if !errors.Is(err, errBetweenRuns) && (!is || app.Type() != record.CodeContinuing) {
+		if !errors.Is(err, errBetweenRuns) && !hasType(err, record.CodeContinuing) {
 			return receipt, err
 		}
 		select {
@@ -58,6 +57,12 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 		case <-time.After(nextRunDelay):
 		}
 	}
+}
+
+// hasType reports whether a workflow has returned an error of some type.
+func hasType(err error, kind string) bool {
+	app, is := errors.AsType[*temporal.ApplicationError](err)
+	return is && app.Type() == kind
 }
 
 // nextRunDelay is how long a command waits for the next run of a workflow that has handed it back.
@@ -72,7 +77,7 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if errors.As(err, new(*serviceerror.NotFound)) {
+	if errors.As(err, new(*serviceerror.NotFound)) || hasType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {

@@ -21,8 +21,11 @@ func ScriptTaskTimeout(script []byte) time.Duration {
 // CodeEngineBehind is the code of ErrEngineBehind.
 const CodeEngineBehind = "engine.behind"
 
-// CodeContinuing is the type of the error with which a workflow hands back a command while it continues as new. The sender tries again.
-const CodeContinuing = "engine.continuing"
+// The types of the errors with which a workflow hands back a command when its run ends.
+const (
+	CodeContinuing = "engine.continuing" // it continues as new, and the sender tries again
+	CodeRunFailed  = "engine.run_failed" // the case waits to be rebuilt
+)
 
 // RecordedInputs are the inputs of a workflow that were stored with the event Seq.
 type RecordedInputs struct {

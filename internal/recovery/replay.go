@@ -107,7 +107,10 @@ func (out *replayed) solve(s *search) error {
 	if err != nil {
 		return err
 	}
-	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head }) // the case may have gone on
+	if len(inputs) > 0 && inputs[0].Seq > out.head {
+		return unrecoverable("这件办件正在办理，读取记录时又有了进展，请再试一次")
+	}
+	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head })
 	if len(inputs) > 0 {
 		return out.replayJournal(s, inputs)
 	}

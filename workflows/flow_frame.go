@@ -1,0 +1,75 @@
+package workflows
+
+import (
+	"slices"
+
+	"gongzhi/procedure/flow"
+)
+
+// frame is a walk in progress. A migration replaces its list and its track while its coroutine is parked.
+type frame struct {
+	*flow.Track
+	list  []flow.Line
+	form  flow.Values // as the current line found it
+	last  step        // the answer that can be taken back
+	lane  *lane
+	round *round // of the current line, while it is open
+
+	learnt     flow.Values // by the lanes of the current line that have ended
+	repetition repetition  // of the current line, if that is one
+	restored   bool        // the current line was under way at a checkpoint, and has not been taken up yet
+}
+
+// takeRestored reports whether the current line is to be continued, not begun.
+func (f *frame) takeRestored() bool {
+	restored := f.restored
+	f.restored = false
+	return restored
+}
+
+// framesWithin returns the walks in progress within the current line of a frame.
+func (c flowCase) framesWithin(f *frame) []*frame {
+	var within []*frame
+	for _, t := range f.Done[len(f.Done)-1].Inner {
+		if inner := c.frameOf(t); inner != nil {
+			within = append(within, inner)
+		}
+	}
+	return within
+}
+
+func (f *frame) line() flow.Line     { return f.list[f.Walk.At] }
+func (f *frame) values() flow.Values { return f.form.With(f.Walk.Known...) }
+
+// frames are the walks in progress. The first is that of the whole order.
+type frames struct {
+	active []*frame
+	begun  int
+}
+
+// push starts a walk within the current line of c.at.
+func (c flowCase) push(list []flow.Line, known flow.Values) *frame {
+	c.frames.begun++
+	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.lane}
+	if outer := c.at; outer != nil {
+		done := &outer.Done[len(outer.Done)-1]
+		if outer.line().Every != nil {
+			done.Inner = nil
+		}
+		f.Own, done.Inner = known.Since(outer.Walk.Known), append(done.Inner, f.Track)
+	}
+	c.frames.active = append(c.frames.active, f)
+	return f
+}
+
+func (c flowCase) pop(f *frame) {
+	f.ID = 0
+	c.frames.active = slices.DeleteFunc(c.frames.active, func(o *frame) bool { return o == f })
+}
+
+func (c flowCase) frameOf(t *flow.Track) *frame {
+	if i := slices.IndexFunc(c.frames.active, func(f *frame) bool { return f.ID == t.ID }); i >= 0 {
+		return c.frames.active[i]
+	}
+	return nil
+}

@@ -78,5 +78,8 @@ func (w *World) StockMessages() {
 	w.T.Helper()
 	w.Chooses("member", notify.Webhook)
 	w.Urged("member", "XW-ZR-2026-014", "urged")
+	const rename = "UPDATE deliveries SET id = ? WHERE user_id = 'member' AND channel = ?" // the store's ids are random
+	w.Exec(rename, InPlatform, notify.InApp)
+	w.Exec(rename, OverRobot, notify.Webhook)
 	w.Exec("UPDATE deliveries SET attempts = 9, reason = '机器人拒收（关键词不符）' WHERE id = ?", OverRobot)
 }

@@ -121,7 +121,8 @@ func (d Snapshot) onCase(c Command) *Error {
 }
 
 // mayWithdraw: the person who filed the case, whoever acts for him, and the post in which he did. For a service account, that is any
-// post of its unit that could have filed it. The server decides which residents may.
+// post of its unit that could have filed it. The server decides which residents may, and refuses the person once he has
+// left the post.
 func (d Snapshot) mayWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.System() && i.Name == SystemSchedule.Name {

@@ -58,9 +58,9 @@ func (t Tenure) LostSince(since time.Time) []record.Post {
 	return lost
 }
 
-// Unchanged reports whether the person works in a unit, and has lost no post since a moment. What he did then came through a post that
-// he still holds, whichever it was.
-func (t Tenure) Unchanged(unit string, since time.Time) bool {
+// KeptAllPostsSince reports whether the person works in a unit, and has lost no post since a moment. What he did then came through a
+// post that he still holds, whichever it was.
+func (t Tenure) KeptAllPostsSince(unit string, since time.Time) bool {
 	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
 
@@ -108,7 +108,8 @@ func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedur
 	if h.User != "" && h.Role == "" {
 		roles = append(roles, procedure.UnitReader, procedure.DistrictReader)
 	}
-	for _, h.Role = range roles {
+	for _, role := range roles {
+		h.Role = role
 		if a, ok := p.ActorFor(h, kind); ok {
 			return a, true
 		}

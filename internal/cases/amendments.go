@@ -73,11 +73,12 @@ func (m Loaded) amendments() (actions []Action) {
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
 		seat, snapshot := stage.Decider(m.windows.figures), *m.snapshot
 		snapshot.Units = m.windows.deciding(seat)
-		no := snapshot.May(procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)})
+		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: m.decider(stage.Name)}
+		no := snapshot.May(c)
 		if street := m.windows.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
-		actions = append(actions, o.refuse(no))
+		actions = append(actions, o.refuse(no).refuse(m.requirePost(c)))
 	}
 	return actions
 }

@@ -64,7 +64,7 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	if err != nil {
 		return err
 	}
-	if a.By == m.who.User.ID && m.who.Tenure().Unchanged(a.Unit, a.At) {
+	if a.By == m.who.User.ID && m.who.Tenure().KeptAllPostsSince(a.Unit, a.At) {
 		return nil
 	}
 	if a.Ballot {

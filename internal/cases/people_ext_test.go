@@ -27,7 +27,7 @@ func TestAnUnmannedTaskNamesItsCause(t *testing.T) {
 		{post, shut, ofPost, "槐荫社区的社区主任账号已停用。", "「社区主任」账号已停用，"},
 		{post, left, ofPost, "槐荫社区的社区主任岗位空缺。", "「社区主任」岗位空缺，"},
 		{person, shut, ofPerson, person.Title() + "的账号已停用。", "的账号已停用，"},
-		{person, left, ofPerson, person.Title() + "已没有岗位。", " 已没有岗位，"},
+		{person, left, ofPerson, person.Title() + "已不在原岗位。", " 已不在原岗位，"},
 		{post, func(*servertest.World, string) {}, ofPost, ofPost + "。", "无人可办"}, // he is back: either may have been the cause
 	} {
 		w := servertest.NewVote(t)

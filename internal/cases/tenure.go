@@ -17,11 +17,17 @@ import (
 var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, procedure.ActTransfer, procedure.ActDelegate,
 	procedure.ActAddBefore, procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActRead}
 
-// requirePost refuses a command whose actor no longer holds the post of the filer or of the task's holder.
+// requirePost refuses a command whose actor no longer holds the post of the filer, of the agent or of the task's holder.
 func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
 		if _, filer := m.initiator(); !filer {
 			return procedure.NotInitiator(m.Case.UnitName)
+		}
+		return nil
+	}
+	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
+		if !slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.Unfinished() && m.mine(t) }) {
+			return procedure.Errorf(procedure.Forbidden, "amend.not_decider", "您已不在%s的原岗位，不能再代理这件采购。", m.Case.UnitName)
 		}
 		return nil
 	}
@@ -77,11 +83,19 @@ func (s *Service) withFormerStaff(ctx context.Context, number string, parties []
 	return all, nil
 }
 
+// MayReadUpload reports whether the session may still read a file of its own that is in no case. After the loss of a post, that takes
+// one in the same unit that does more than read.
+func MayReadUpload(who *access.Principal, a record.Attachment) bool {
+	tenure := who.Tenure()
+	acts := func(r procedure.Role) bool { return !r.ReadOnly() }
+	return a.By == who.User.ID && (tenure.KeptAllPostsSince(a.Unit, a.At) || tenure.Holds(a.Unit, acts))
+}
+
 // MayReadDraft reports whether the session may still read a draft of its own. After the loss of a post, that takes one
 // that could send it.
 func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error) {
 	tenure := access.From(ctx).Tenure()
-	if tenure.Unchanged(d.Unit, d.Saved) {
+	if tenure.KeptAllPostsSince(d.Unit, d.Saved) {
 		return true, nil
 	}
 	task, answer := d.AnsweredTask()

@@ -79,6 +79,18 @@ func TestTheFilersRightsEndWithHisPost(t *testing.T) {
 	}
 }
 
+func TestAnUnsentFileEndsWithThePost(t *testing.T) {
+	t.Parallel()
+	for role, status := range map[procedure.Role]int{procedure.UnitReader: 404, procedure.DepartmentHead: 200} {
+		w := servertest.New(t)
+		w.Uploaded(record.Attachment{ID: "paper", Name: "病历.txt", SHA256: "sha", By: "clerk", At: w.App.Clock.Now()})
+		servertest.Expect(t, 200, w.As("clerk").Do(http.MethodGet, "/attachments/paper/about", nil))
+		w.Leaves("clerk")
+		w.AlsoHolds("clerk", "XW-TJ", role)
+		servertest.Expect(t, status, w.As("clerk").Do(http.MethodGet, "/attachments/paper/about", nil))
+	}
+}
+
 func TestTheFilersRightsOutlastAMerge(t *testing.T) {
 	t.Parallel()
 	w := withPrivatePhone(t)

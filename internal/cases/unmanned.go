@@ -55,7 +55,7 @@ func (s *Service) withCause(ctx context.Context, m Loaded, e procedure.Event, te
 	for _, h := range []procedure.Holder{m.Tasks[i].Holder, m.Tasks[i].Post()} { // it may have moved since
 		who, either, vacant, disabled := h.UnitName+"的"+h.RoleName, "岗位空缺或账号停用", "岗位空缺", "账号已停用"
 		if h.User != "" {
-			who, either, vacant, disabled = h.Title(), "的账号已停用或已没有岗位", "已没有岗位", "的账号已停用"
+			who, either, vacant, disabled = h.Title(), "的账号已停用或已没有岗位", "已不在原岗位", "的账号已停用"
 		}
 		if p.Text != who+either {
 			continue

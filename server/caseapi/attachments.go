@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -35,7 +36,7 @@ type downloadInput struct {
 }
 
 // readableFile returns an attachment to those who may read it in its case. Until it is in a case it goes to
-// its uploader while he works in the unit, and to the signer of its preparation.
+// its uploader while he keeps his post, and to the signer of its preparation.
 func (s *Service) readableFile(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, id)
@@ -52,7 +53,7 @@ func (s *Service) readableFile(ctx context.Context, id string) (record.Attachmen
 		}
 		return a, err
 	}
-	if who := access.From(ctx); a.By == who.User.ID && who.Tenure().WorksIn(a.Unit) {
+	if cases.MayReadUpload(access.From(ctx), a) {
 		return a, nil
 	}
 	if handed, err := s.Cases.HandedFile(ctx, a.ID); !handed {

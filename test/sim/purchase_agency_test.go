@@ -64,6 +64,30 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 	})
 }
 
+func TestAgencyEndsWithThePostInThatStreet(t *testing.T) {
+	playClaims(t, "", func(s claimScript) {
+		form := Object{"lots": twoLots()}
+		agent := s.w.mandate(form, s.street)
+		s.answerOwnTasks(agent)
+		s.announce(form)
+		_, lots := s.lots()
+		s.c = lots[0]
+		firm := s.w.online(&supplier{name: supplierNames[0], code: creditCode(0)})
+		firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"documents"}, "points": {"资格条件过高。"}}).mustPage()
+		s.w.Observe()
+		bidders := []Object{{"name": "示例-甲", "passed": true}, {"name": "示例-乙", "passed": true}, {"name": "示例-丙", "passed": true}}
+		s.answer(s.c, "open", "submit", Object{"bidders": bidders}).Must()
+		path := "/cases/" + s.c.Number
+		require.Contains(t, string(agent.Get(path+"/letters").Must().Body), "资格条件过高")
+
+		s.exec("UPDATE posts SET unit = ? WHERE id = ?", s.w.Streets[1].Code, agent.PostID)
+		s.w.Appoint(s.street, procedure.PurchaseAgent) // his successor; this also drops the server's cached posts
+		s.clerk().Post(path+"/actions", Object{"action": "copy", "target": Object{"unit": s.w.Streets[1].Code, "user": agent.User}}).Must()
+		require.NotContains(t, string(agent.Get(path+"/letters").Must().Body), "资格条件过高")
+		s.refused(agent.Post(path+"/actions", Object{"action": "amend", "stage": "final_prices"}), "amend.not_decider")
+	})
+}
+
 func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		form := Object{"lots": twoLots()}

@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -18,15 +17,10 @@ func (s *Service) conductor(ctx context.Context, c record.Case) (by procedure.Ac
 	if err != nil {
 		return by, false, err
 	}
-	seats := access.From(ctx).Seats(c.Kind)
-	if by, may = access.Acting(seats, access.Buyers, c.Unit, units); may {
+	who := access.From(ctx)
+	if by, may = access.Acting(who.Seats(c.Kind), access.Buyers, c.Unit, units); may {
 		return by, true, nil
 	}
-	at := slices.IndexFunc(seats, func(seat access.Seat) bool { return seat.Post.Role == procedure.PurchaseAgent })
-	if at < 0 {
-		return by, false, nil
-	}
-	by = seats[at].Actor
 	raw, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return by, false, err
@@ -36,5 +30,16 @@ func (s *Service) conductor(ctx context.Context, c record.Case) (by procedure.Ac
 		return by, false, err
 	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
-	return by, slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Post().Role == procedure.PurchaseAgent && t.Post().Competent(by) }), err
+	if err != nil {
+		return by, false, err
+	}
+	for _, t := range desk.Tasks {
+		if t.Post().Role != procedure.PurchaseAgent {
+			continue
+		}
+		if agent, ok := who.ActorFor(t.Post(), c.Kind); ok {
+			return agent, true, nil
+		}
+	}
+	return by, false, nil
 }

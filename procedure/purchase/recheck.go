@@ -1,13 +1,16 @@
 package purchase
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -70,7 +73,7 @@ func (i intake) recheckTotal(ctx context.Context, filed procedure.Filed, own rul
 		return procedure.Findings{finding}, nil
 	}
 	finding.Message += "，达到采购限额 " + pack.Figures[rules.PurchaseLimit].Text()
-	before, err := i.listPreceding(ctx, who, all.With)
+	before, err := i.listPreceding(ctx, who, started[0].At, all.With)
 	if err != nil {
 		return nil, err
 	}
@@ -93,8 +96,8 @@ type unmerged struct{ reads }
 func (unmerged) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
 
 // listPreceding returns those of some purchases that the filer's own unit makes below the limit and that take precedence over the filer's
-// case: contracts, cases with a lower number, and cases to which somebody has agreed.
-func (i intake) listPreceding(ctx context.Context, who procedure.Filer, numbers []string) ([]rules.Bought, error) {
+// case: contracts, cases that were filed earlier, and cases that have had their last approval.
+func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed time.Time, numbers []string) ([]rules.Bought, error) {
 	all, err := intake{unmerged{i.reads}}.earlier(ctx, who)
 	if err != nil {
 		return nil, err
@@ -108,16 +111,37 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, numbers 
 		if err != nil {
 			return nil, err
 		}
-		if len(events) == 0 || b.Number < who.Case || slices.ContainsFunc(events, isAgreement) {
+		if len(events) == 0 || cmp.Or(events[0].At.Compare(filed), cmp.Compare(b.Number, who.Case)) < 0 || isApproved(events) {
 			preceding = append(preceding, b)
 		}
 	}
 	return preceding, nil
 }
 
-func isAgreement(e procedure.Event) bool {
-	var left procedure.Left
-	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Answer == procedure.Agree
+// isApproved reports whether a purchase has had its last approval. Which that is in a small purchase depends on its tier, so it is known
+// by what follows: the display, the signing or the acceptance.
+func isApproved(events []procedure.Event) bool {
+	agreed := false // at the stage that was left last
+	for _, e := range events {
+		var step procedure.Left
+		switch e.Type {
+		case procedure.StageLeft:
+			agreed = json.Unmarshal(e.Data, &step) == nil && step.Answer == procedure.Agree
+			if agreed && (step.Stage == Focused.Name || step.Stage == RenewalFunding.Name) {
+				return true
+			}
+		case procedure.StageEntered:
+			agreed = false
+			if json.Unmarshal(e.Data, &step) == nil && (step.Stage == purchasing.SmallSigning || step.Stage == purchasing.SmallAcceptance) {
+				return true
+			}
+		case procedure.NoticePosted:
+			if agreed {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // ListNumbers lists the numbers of purchases, the last few of a long list.

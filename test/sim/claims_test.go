@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -202,9 +203,7 @@ func TestClaims_StoredPurchasesOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 	t.Parallel()
 	playClaims(t, "", func(s claimScript) {
 		first := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
-		s.exec("UPDATE cases SET kind = 'hidden'") // the second is checked without the first
-		second := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
-		s.exec("UPDATE cases SET kind = 'small-purchase'")
+		second := s.fileUnchecked(s.largeForm("保洁", 200_000))
 
 		out, err := s.verifyAll()
 		require.Equal(t, app.WrongResults(2), err)
@@ -216,6 +215,49 @@ func TestClaims_StoredPurchasesOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 		out, err = s.verifyAll()
 		require.NoError(t, err, out)
 	})
+}
+
+// fileUnchecked files a purchase that is checked without the earlier ones.
+func (s claimScript) fileUnchecked(form Object) *Case {
+	s.exec("UPDATE cases SET kind = 'hidden'")
+	defer s.exec("UPDATE cases SET kind = 'small-purchase'")
+	return mustFile(s.clerk(), "small-purchase", form)
+}
+
+func TestClaims_TheEarlierPurchaseGoesFirstWhateverItsNumber(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		s.file(100, nil)
+		s.exec("UPDATE counters SET n = 998")
+		first := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
+		s.w.Advance(s.w.Now().Add(time.Minute))
+		second := s.fileUnchecked(s.largeForm("保洁", 200_000))
+		require.Less(t, second.Number, first.Number)
+		s.refused(s.answer(second, "approval", "agree", nil), "rules.purchase_split")
+		s.answer(first, "approval", "agree", nil).Must()
+	})
+}
+
+func TestClaims_OnlyTheLastApprovalPutsALaterPurchaseFirst(t *testing.T) {
+	t.Parallel()
+	for _, approvals := range [][]string{{"approval"}, {"approval", "meeting"}} {
+		playClaims(t, "", func(s claimScript) {
+			first := mustFile(s.clerk(), "small-purchase", s.largeForm("保洁", 200_000))
+			second := s.fileUnchecked(s.largeForm("保洁", 200_000))
+			s.exec("UPDATE cases SET kind = 'hidden' WHERE number = ?", first.Number)
+			for _, stage := range approvals {
+				s.answer(second, stage, "agree", nil).Must()
+			}
+			s.exec("UPDATE cases SET kind = 'small-purchase'")
+			if len(approvals) == 2 {
+				s.refused(s.answer(first, "approval", "agree", nil), "rules.purchase_split")
+				return
+			}
+			s.answer(first, "approval", "agree", nil).Must()
+			s.refused(s.answer(second, "meeting", "agree", nil), "rules.purchase_split")
+			s.answer(first, "meeting", "agree", nil).Must()
+		})
+	}
 }
 
 func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 // The request is then checked again, and so gets the answer that it would have got in turn.
 //
 // A claim only orders requests. Whether a case stands in the way is read from the case, so a claim never has to be released.
+// Only the claim of a draft is also read for its command, to find the case that the draft has become.
 
 // Claim is the subject of a rule across cases, with its state at one moment.
 type Claim struct {

@@ -12,11 +12,12 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
 
 // eraseUnsent deletes the drafts and preparations that nobody has saved for as long as private fields are kept, with the files that
-// never reached a case.
+// never reached a case, and the claims of the drafts that were filed as long ago.
 func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
@@ -31,6 +32,8 @@ func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now t
 	if err != nil {
 		return fmt.Errorf("look for old drafts: %w", err)
 	}
+	err = s.db.Write(ctx).Exec("DELETE FROM claims WHERE subject LIKE ? AND (SELECT stored FROM commands WHERE id = claims.command) < ?",
+		record.DraftClaimPrefix+"%", before).Error
 	for _, row := range drafts {
 		err = errors.Join(err, s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.eraseDraft(tx, row) }))
 	}

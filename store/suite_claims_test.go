@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/storetest"
@@ -69,6 +70,18 @@ func testStartClaims(t *testing.T, b storetest.Bundle) {
 	})
 	require.NoError(t, err)
 	require.Equal(t, 2, attempts, "an answer locks its claims too")
+
+	const draft = record.DraftClaimPrefix + "filed"
+	storetest.Exec(t, b, "INSERT INTO claims VALUES ('"+draft+"', 1, 'first')")
+	isKept := func(subject string, days int) bool {
+		require.NoError(t, b.EraseExpired(t.Context(), personal.Periods{Private: 30}, first.Stored.AddDate(0, 0, days)))
+		claim, err := b.Claim(t.Context(), subject)
+		require.NoError(t, err)
+		return claim.Version > 0
+	}
+	require.True(t, isKept(draft, 1))
+	require.False(t, isKept(draft, 400), "the claim of a draft is kept only as long as drafts are")
+	require.True(t, isKept("alone", 400))
 }
 
 // testPendingCounts: the lists of intakes have a filing and a correction from the moment they are stored until they are refused.

@@ -14,15 +14,17 @@ import (
 // StoreFiling stores a validated application. The form of a definition gets its computed fields here, whatever was sent for them.
 func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
-		if p, _ := s.Procedure(in.Kind); p.Definition == "" {
-			return s.storeFiling(ctx, intake, in, who, parent, procedure.Check{})
-		}
-		return s.computeAndStore(ctx, intake, in, who, parent)
+		return s.computeAndStore(ctx, intake, in, who, parent, procedure.Check{})
 	})
 }
 
-// computeAndStore stores the application of a definition with its computed fields.
-func (s *Service) computeAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+// computeAndStore stores an application. That of a definition is checked again, which gives it its computed fields.
+func (s *Service) computeAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent,
+	check procedure.Check,
+) (*record.Command, error) {
+	if p, _ := s.Procedure(in.Kind); p.Definition == "" {
+		return s.storeFiling(ctx, intake, in, who, parent, check)
+	}
 	check, err := intake.Check(ctx, in.Form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err

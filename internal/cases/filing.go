@@ -96,10 +96,7 @@ func (s *Service) checkAndStore(ctx context.Context, intake procedure.Intake, in
 	if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
 		return nil, err
 	}
-	if p.Definition != "" {
-		return s.computeAndStore(ctx, intake, in, who, parent)
-	}
-	return s.storeFiling(ctx, intake, in, who, parent, check)
+	return s.computeAndStore(ctx, intake, in, who, parent, check)
 }
 
 // storeFiling stores an application with the warnings and the identity numbers of its check.

@@ -2,7 +2,6 @@ package cases
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 
 	"gongzhi/internal/access"
@@ -13,16 +12,15 @@ import (
 
 // fileDraftOnce calls file, unless the same draft has been filed with the same content, under whatever key: then it returns that filing.
 func (s *Service) fileDraftOnce(ctx context.Context, in CaseInput, file func() (*record.Command, error)) (*record.Command, error) {
-	var form any
-	if in.Draft == "" || json.Unmarshal(in.Form, &form) != nil {
+	if in.Draft == "" {
 		return file()
 	}
-	canonical, err := json.Marshal(form)
-	if err != nil {
-		return nil, err
+	canonical, err := rest.Strict(in.Form)
+	if err != nil { // the check says what is wrong
+		return file()
 	}
 	// The draft's random id keeps the digest from confirming a guess of private fields.
-	subject := "draft/" + rest.Digest(rest.CallOf(ctx).User, in.Draft, in.Kind, canonical, in.Files)
+	subject := record.DraftClaimPrefix + rest.Digest(rest.CallOf(ctx).User, in.Draft, in.Kind, canonical, in.Files)
 	if err := procedure.DeclareClaim(ctx, subject); err != nil {
 		return nil, err
 	}

@@ -35,6 +35,9 @@ type FormVersion struct {
 	Command string `json:"-"`
 }
 
+// DraftClaimPrefix begins the subject of the claim under which a draft is filed.
+const DraftClaimPrefix = "draft/"
+
 // Draft is a form somebody has not sent yet, or the opinion of a task not yet decided.
 type Draft struct {
 	ID      string          `json:"id"`

@@ -32,9 +32,8 @@ const restoreCheckEvery = 10 * time.Second
 // watchRestores does what the command restore does for a database that was restored with PostgreSQL's own tools. The first check ends
 // before the program gives out anything.
 func (a *App) watchRestores(ctx context.Context, s *store.Store) {
-	detector := &store.RestoreDetector{Store: s}
 	check := func(ctx context.Context) error {
-		restore, err := detector.Check(ctx, time.Now())
+		restore, err := s.DetectRestore(ctx, time.Now())
 		if restore != nil {
 			a.log.WarnContext(ctx, "database was restored: numbers are skipped", "skipped", restore.Skipped, "kept_until", restore.KeptUntil)
 		}

@@ -97,14 +97,14 @@ func TestARestoreWithPostgresToolsIsDetected(t *testing.T) {
 	server, err := filepath.EvalSymlinks(filepath.Join(tools, "postgres")) // the tools of its own version lie beside it
 	require.NoError(t, err)
 	tools = filepath.Dir(server)
-	detects := func(d *store.RestoreDetector) bool {
-		restore, err := d.Check(ctx, time.Now())
+	detects := func(s *store.Store) bool {
+		restore, err := s.DetectRestore(ctx, time.Now())
 		require.NoError(t, err)
 		return restore != nil
 	}
 	live := storetest.OpenURL(t, url)
-	require.False(t, detects(&store.RestoreDetector{Store: live}), "the first start")
-	require.False(t, detects(&store.RestoreDetector{Store: live}), "a later start")
+	require.False(t, detects(live), "the first start")
+	require.False(t, detects(live), "a later start")
 	fileWithPrefix(t, live, "kept", "ZR", 2026)
 	dump, err := exec.CommandContext(ctx, filepath.Join(tools, "pg_dump"), "--format=custom", url).Output()
 	require.NoError(t, err)
@@ -115,22 +115,17 @@ func TestARestoreWithPostgresToolsIsDetected(t *testing.T) {
 	out, err := load.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	restored := storetest.Bundle{Store: storetest.OpenURL(t, restoredURL), URL: restoredURL}
-	running := &store.RestoreDetector{Store: restored.Store}
-	require.True(t, detects(running))
-	require.False(t, detects(&store.RestoreDetector{Store: restored.Store}), "the second server")
+	require.True(t, detects(restored.Store))
+	require.False(t, detects(restored.Store), "the second server")
 	require.NotEqual(t, lost, fileWithPrefix(t, restored.Store, "new", "ZR", 2026))
 
 	const replace = "UPDATE settings SET value = 'another' WHERE id = 'database.instance'"
 	storetest.Exec(t, restored, replace)
-	require.False(t, detects(running), "a standby that has everything takes over")
-	require.False(t, detects(&store.RestoreDetector{Store: restored.Store}), "the next start")
-	storetest.Exec(t, restored, replace)
-	storetest.Exec(t, restored, "UPDATE feed SET last = last - 1")
-	storetest.Exec(t, restored, "DELETE FROM changes")
-	require.True(t, detects(running), "an older state appears under a running program")
+	require.True(t, detects(restored.Store), "a standby takes over, which has all that the last check saw and may lack the rest")
+	require.False(t, detects(restored.Store), "the next check")
 
 	storetest.Exec(t, restored, replace)
 	_, err = restored.RecordRestore(ctx, time.Now(), time.Now())
 	require.NoError(t, err)
-	require.False(t, detects(&store.RestoreDetector{Store: restored.Store}), "the command restore has recorded it")
+	require.False(t, detects(restored.Store), "the command restore has recorded it")
 }

@@ -40,15 +40,16 @@ func (s Step) refuses(shared []record.Control) bool {
 // earlier act, and asks the officers to verify the accounts. The step passes with a mark if its strictness allows that, or if the three
 // officers have not been appointed, because then nobody could verify. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
-	shared, err := dir.checkStep(ctx, step, earlier...)
+	shared, err := dir.CheckStep(ctx, step, earlier...)
 	if err != nil {
 		return err
 	}
-	return dir.markStep(ctx, step, shared)
+	return dir.MarkStep(ctx, step, shared)
 }
 
-// checkStep returns the refusal of a step, or else the controls through which one person could have used two of its accounts.
-func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
+// CheckStep returns the refusal of a step, or else the controls through which one person could have used two of its accounts.
+// Pass them to MarkStep once the step is done.
+func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
 	if len(earlier) == 0 {
 		return nil, nil
 	}
@@ -85,8 +86,9 @@ func (dir *Directory) checkStep(ctx context.Context, step Step, earlier ...recor
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
-// markStep notes in the audit log that a step passed with accounts under common control. Resets among them are also marked on its case.
-func (dir *Directory) markStep(ctx context.Context, step Step, shared []record.Control) error {
+// MarkStep notes in the audit log that a step passed with accounts under common control. It also marks the case, unless
+// the accounts are new and the step admits those.
+func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.Control) error {
 	if len(shared) == 0 {
 		return nil
 	}
@@ -101,7 +103,7 @@ func (dir *Directory) markStep(ctx context.Context, step Step, shared []record.C
 	}
 	var marks []record.ControlMark
 	for _, c := range shared {
-		if !c.Initial {
+		if !c.Initial || step.Strictness == RefuseAlways {
 			marks = append(marks, record.ControlMark{Step: step.Title, Control: c})
 		}
 	}
@@ -119,13 +121,13 @@ func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(c
 	for {
 		err := write(record.WithChecked(ctx, checked))
 		if err == nil { // also if the client has gone
-			return dir.markStep(context.WithoutCancel(ctx), step, DistinctControls(shared))
+			return dir.MarkStep(context.WithoutCancel(ctx), step, DistinctControls(shared))
 		}
 		var unchecked *record.UncheckedError
 		if !errors.As(err, &unchecked) {
 			return err
 		}
-		more, err := dir.checkStep(ctx, step, unchecked.First)
+		more, err := dir.CheckStep(ctx, step, unchecked.First)
 		if err != nil {
 			return err
 		}

@@ -46,8 +46,9 @@ func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (
 // attemptOnTask is one attempt of ActOnTask.
 func (s *Service) attemptOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
+	var shared []record.Control
 	if err == nil {
-		err = s.Access.RequireTwoPeople(ctx, a.pairing.step, a.pairing.earlier...)
+		shared, err = s.Access.CheckStep(ctx, a.pairing.step, a.pairing.earlier...)
 	}
 	var prepared record.Preparation
 	if err == nil && action.Preparation != nil {
@@ -57,13 +58,16 @@ func (s *Service) attemptOnTask(ctx context.Context, id string, action TaskActio
 		return s.refuseOrReplay(ctx, a, err)
 	}
 	out, err := s.submit(ctx, a.Case, a.Task, a.Command, a.Input)
-	if err == nil && action.Preparation != nil {
+	if err != nil {
+		return nil, err
+	}
+	if action.Preparation != nil {
 		s.markSubmitted(ctx, prepared, a.Case.Number)
 	}
-	if err == nil && out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
+	if out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
 		s.dropDraft(ctx, record.OpinionDraftID(access.From(ctx).User.ID, a.Task.ID))
 	}
-	return out, err
+	return out, s.Access.MarkStep(context.WithoutCancel(ctx), a.pairing.step, shared) // also if the client has gone
 }
 
 // PrepareOnTask validates an action on a task and returns its command. Nothing is stored.

@@ -64,8 +64,8 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 	return access.RefuseAlways
 }
 
-// accountNotes returns the warning about ballots still to be entered, and one about steps that passed with reset accounts which nobody
-// has verified since. New accounts are noted in the audit log only.
+// accountNotes returns the warning about ballots still to be entered, and one about steps that passed with accounts which nobody
+// has verified since.
 func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
 	notes, err := s.warnOfEnterers(ctx, m)
 	if err != nil {
@@ -75,18 +75,26 @@ func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, er
 	if err != nil {
 		return nil, err
 	}
-	var steps, resets []string
+	var steps, controls []string
 	for _, mark := range marks {
-		if c := mark.Control; !c.Initial && c.Cleared.IsZero() {
-			steps, resets = append(steps, mark.Step), append(resets, c.Sentence())
+		if c := mark.Control; c.Cleared.IsZero() && (!c.Initial || !m.admitsNewAccounts(mark.Step)) {
+			steps, controls = append(steps, mark.Step), append(controls, c.Sentence())
 		}
 	}
 	if len(steps) == 0 {
 		return notes, nil
 	}
 	slices.Sort(steps)
-	text := "办理「" + strings.Join(slices.Compact(steps), "」「") + "」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(resets), "；") + "。"
+	text := "办理「" + strings.Join(slices.Compact(steps), "」「") + "」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(controls), "；") + "。"
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
+}
+
+// admitsNewAccounts reports whether the step with a title is a joint signing or an approval. A stored case may have marks of new
+// accounts for those, which are not shown.
+func (m Loaded) admitsNewAccounts(title string) bool {
+	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
+		return t.Title == title && m.pairingOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
+	})
 }
 
 // warnOfEnterers warns, while a vote or an election runs, that those who will enter its ballots do not count as two people yet.

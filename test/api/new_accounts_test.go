@@ -71,6 +71,10 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 			require.Equal(t, servertest.SampleNumber, marks[0].Thing)
 			require.Equal(t, "member", marks[0].By.User)
 			require.Empty(t, sampleAccountNotes(w))
+			task := servertest.Read[cases.TaskDetail](t, w.As("member").Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Task
+			stored := record.ControlMark{Step: task.Title, Control: record.Control{ID: string(record.ControlCreated) + "-member"}}
+			require.NoError(t, w.MarkControls(t.Context(), servertest.SampleNumber, []record.ControlMark{stored}))
+			require.Empty(t, sampleAccountNotes(w), "nor is a stored mark shown")
 
 			for _, reset := range []record.ControlKind{record.ControlPassword, record.ControlFactor, record.ControlIdentity} {
 				w = begin(t)
@@ -98,6 +102,28 @@ func TestAnApprovalShowsOnlyAnUnverifiedReset(t *testing.T) {
 	require.Len(t, sampleAccountNotes(w), 1)
 	servertest.Expect(t, 204, w.Verifies("auditor", "member"))
 	require.Empty(t, sampleAccountNotes(w))
+}
+
+func TestARefusedAnswerLeavesNoMark(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	controlledByAdmin(w, record.ControlPassword, "clerk", "member")
+	w.OnSend = func(record.Command) error { return procedure.CaseOver() }
+	servertest.Expect(t, 409, agreeAs(w, "member"))
+	require.Empty(t, markedSteps(w))
+	require.Empty(t, sampleAccountNotes(w))
+}
+
+func TestNewAccountsOfASingleOfficeCountAndAreMarked(t *testing.T) {
+	t.Parallel()
+	w := electionstest.Electing(t)
+	w.Exec("DELETE FROM posts WHERE id = 'p-operator'")
+	controlledByAdmin(w, record.ControlCreated, "street", "witness")
+	servertest.Expect(t, 200, entersCount(w, "street"))
+	servertest.Expect(t, 200, entersCount(w, "witness"))
+	notes := electionAccountNotes(w)
+	require.Len(t, notes, 1)
+	require.Contains(t, notes[0].Text, "可能在同一个人手里")
 }
 
 func TestNewAccountsDoNotCountAndTheFirstDayPageSaysSo(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/record"
 	"gongzhi/internal/recovery"
+	"gongzhi/procedure"
 )
 
 // examine says why a case needs a new run, or InStep. It reads the whole history.
@@ -29,10 +30,19 @@ func (m repairer) examine(ctx context.Context, number string) (record.Drift, err
 
 // rebuild gives a case a new run, whatever its drift. If it cannot be rebuilt, the error is a *procedure.Error.
 func (m repairer) rebuild(ctx context.Context, number string, drift record.Drift, by record.RepairRequest) error {
+	batch := m.recovery.Batch(by, false)
+	err := m.rebuildInBatch(ctx, batch, number, drift, by)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), engine.RebuildLimit) // nothing sends the signals later
+	defer cancel()
+	return errors.Join(err, batch.Finish(ctx))
+}
+
+// rebuildInBatch is rebuild in a batch that is not dry, and that the caller finishes.
+func (m repairer) rebuildInBatch(ctx context.Context, batch *recovery.Batch, number string, drift record.Drift, by record.RepairRequest) error {
 	if drift == record.InStep || drift == record.Long {
-		return m.replaceRun(ctx, number, by)
+		return m.replaceRun(ctx, batch, number, by)
 	}
-	return recoverCase(ctx, m.recovery.Batch(by, false), number)
+	return batch.Recover(ctx, number)
 }
 
 // tryRebuild returns the error that rebuild would return, and changes nothing.
@@ -42,23 +52,20 @@ func (m repairer) tryRebuild(ctx context.Context, number string) error {
 
 // replaceRun rebuilds a case whose run is sound, and may be taking commands. The run is stopped and its last events are recorded before
 // the record is read, so that each command is either in the record or still pending. Pending ones are sent to the new run.
-func (m repairer) replaceRun(ctx context.Context, number string, by record.RepairRequest) error {
-	if err := m.tryRebuild(ctx, number); err != nil {
-		return err
-	}
-	last, err := m.store.LastEvent(ctx, number)
+func (m repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number string, by record.RepairRequest) error {
+	head, err := m.prepareScript(ctx, batch, number)
 	if err != nil {
 		return err
 	}
 	// From here on the case has no run, so an interrupt must not stop the work.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), engine.RebuildLimit)
 	defer cancel()
-	events, err := m.StopForRebuild(ctx, number, last.Seq, by)
+	events, err := m.StopForRebuild(ctx, number, head, by)
 	if err == nil && len(events) > 0 {
 		_, err = m.store.Append(ctx, number, events)
 	}
 	if err == nil {
-		err = recoverCase(ctx, m.recovery.Batch(by, false), number)
+		err = batch.Recover(ctx, number)
 	}
 	if err != nil { // not wrapped: a refusal would say that nothing has changed
 		return fmt.Errorf("%s 在引擎里可能已经停下，还没有重建好。记录都在，请再执行 recover，或者在运行监控里「校正」：%v", number, err)
@@ -66,7 +73,25 @@ func (m repairer) replaceRun(ctx context.Context, number string, by record.Repai
 	return nil
 }
 
-func recoverCase(ctx context.Context, batch *recovery.Batch, number string) error {
-	err := batch.Recover(ctx, number)
-	return errors.Join(err, batch.Finish(ctx))
+// prepareScript finds the script of a case and returns the number of its last event. The batch keeps the script for as long as no event
+// is added. A case without a journal that has gone on meanwhile is refused: it would need a second search, which may fail.
+func (m repairer) prepareScript(ctx context.Context, batch *recovery.Batch, number string) (int64, error) {
+	before, err := m.store.LastEvent(ctx, number)
+	if err != nil {
+		return 0, err
+	}
+	batch.SetDry(true)
+	defer batch.SetDry(false)
+	if err := batch.Recover(ctx, number); err != nil {
+		return 0, err
+	}
+	after, err := m.store.LastEvent(ctx, number)
+	if err != nil || after.Seq == before.Seq {
+		return after.Seq, err
+	}
+	journal, err := m.store.Inputs(ctx, number)
+	if err == nil && len(journal) == 0 {
+		err = procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable, "这件办件刚才有人办理，这次没有重建。请稍后再执行一次")
+	}
+	return after.Seq, err
 }

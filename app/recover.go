@@ -185,10 +185,10 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	drift, err := r.machine.examine(ctx, number)
 	switch {
 	case err != nil, drift == record.InStep, drift == record.Unrecorded:
-	case drift == record.Long && !r.DryRun:
-		err = r.machine.replaceRun(ctx, number, rebuildRequest(ctx))
-	default:
+	case r.DryRun:
 		err = b.Recover(ctx, number)
+	default:
+		err = r.machine.rebuildInBatch(ctx, b, number, drift, rebuildRequest(ctx))
 	}
 	waits := false
 	if err == nil && drift == record.Unrecorded {

@@ -126,6 +126,9 @@ func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
 	return &Batch{replayer: replayer{Service: s, known: map[string]*replayed{}}, by: by, dry: dry}
 }
 
+// SetDry makes the batch dry or not. It keeps the scripts that it has found.
+func (b *Batch) SetDry(dry bool) { b.dry = dry }
+
 // Recover gives an open case a new workflow that continues after its last event, and terminates that of a closed case. The record does not
 // change. If the case cannot be rebuilt, the error is a *procedure.Error that says why, and its workflow is left as it is.
 func (b *Batch) Recover(ctx context.Context, number string) error {

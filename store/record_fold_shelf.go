@@ -209,7 +209,8 @@ func (s *shelf[V]) change(key string) (*V, error) {
 }
 
 func (it *item[V]) touch() *V {
-	if it.dirty = true; it.stored == nil {
+	it.dirty = true
+	if it.stored == nil {
 		it.stored = new(it.value)
 	}
 	return &it.value

@@ -1,7 +1,6 @@
 package cases
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -76,7 +75,7 @@ func (s *Service) opener(ctx context.Context, by procedure.Actor) (*access.Princ
 	if err != nil {
 		return nil, err
 	}
-	unit := cmp.Or(units[by.Unit].MergedInto, by.Unit)
+	unit := record.Tree(units).Successor(by.Unit)
 	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool { return p.Unit == unit && p.Role == by.Role })
 	if who == nil && err == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())

@@ -1,14 +1,10 @@
 package record
 
 import (
-	"cmp"
 	"time"
 
 	"gongzhi/calendar"
 )
-
-// Successor returns the code of the unit into which a unit was merged, or its own.
-func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
 // Ended reports whether the post's last day is before a civil day.
 func (p Post) Ended(today string) bool { return p.To != "" && p.To < today }

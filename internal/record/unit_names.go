@@ -88,7 +88,7 @@ func (t Tree) PresentNames(district string) map[string]string {
 		if u.District != district {
 			continue
 		}
-		now := t[cmp.Or(u.MergedInto, u.Code)].Name
+		now := t[t.Successor(u.Code)].Name
 		for _, f := range append([]FormerUnit{{Name: u.Name}}, u.Former...) {
 			if other, taken := names[f.Name]; taken && other != now {
 				names[f.Name] = f.Name

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,6 +19,9 @@ func TreeOf(units []Unit) Tree {
 	}
 	return t
 }
+
+// Successor returns the code of the unit into which a unit was merged, or its own.
+func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
 // Successors returns the codes with that of its successor in the place of each merged unit, each once.
 func (t Tree) Successors(codes []string) (present []string) {

@@ -173,7 +173,7 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 		only += fmt.Sprintf("等 %d 个社区", len(bound))
 	}
 	if own := units[access.From(ctx).Active.Unit]; own.Level == procedure.Community {
-		if slices.Contains(bound, cmp.Or(own.MergedInto, own.Code)) {
+		if slices.Contains(bound, record.Tree(units).Successor(own.Code)) {
 			return yes, nil
 		}
 		return ListAnswer{Is: "ask", Title: "没有对本社区准入", Text: "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。"}, nil

@@ -238,8 +238,8 @@ func importer(ctx context.Context) string {
 // importsOf lists the imports of the units for which a target imports, and of those that were merged into them.
 func (s *Service) importsOf(ctx context.Context, r registers.Register) ([]record.RegisterImport, error) {
 	var codes []string
-	for code, u := range r.Units {
-		if registers.Covers(r.Units[r.Unit], r.Units[cmp.Or(u.MergedInto, code)]) {
+	for code := range r.Units {
+		if registers.Covers(r.Units[r.Unit], r.Units[record.Tree(r.Units).Successor(code)]) {
 			codes = append(codes, code)
 		}
 	}

@@ -3,15 +3,34 @@ package procedure
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
-// NormalizeText returns incoming text as it is validated and stored. Lines end in LF, a leading byte order mark is removed, and a text
-// of invisible characters is empty. A text of nothing but ordinary white space stays, for the checks that trim it.
+// NormalizeText returns incoming text as it is validated and stored. Lines end in LF, the invisible marks that come with pasted text
+// are removed, and a text of invisible characters is empty. A text of nothing but ordinary white space stays, for the checks that trim it.
+// It is not for passwords and tokens.
 func NormalizeText(text string) string {
 	if IsBlank(text) && strings.TrimSpace(text) != "" {
 		return ""
 	}
+	if utf8.ValidString(text) { // Map would repair broken text, which its reader must refuse
+		text = strings.Map(normalizeRune, text)
+	}
 	return NormalizeLines(text)
+}
+
+// normalizeRune is a mapping for strings.Map. It keeps the joiners and variation selectors, which emoji and some scripts need.
+func normalizeRune(r rune) rune {
+	switch r {
+	case '\v', '\f', '\u0085', '\u2028', '\u2029':
+		return '\n'
+	case '\u00ad', '\u200b', '\u2060', '\ufeff': // soft hyphen, zero-width spaces, byte order mark
+		return -1
+	}
+	if unicode.Is(unicode.Bidi_Control, r) {
+		return -1
+	}
+	return r
 }
 
 // NormalizeLines converts CR LF and CR to LF, and removes a leading byte order mark.

@@ -9,13 +9,18 @@ import (
 func TestNormalizeText(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"一\r\n二\r三\n四\r\r\n":       "一\n二\n三\n四\n\n",
-		"\ufeff{}":                 "{}",
-		"\u200b":                   "",
-		" \u2060\r\n\u3164\u2800　": "",
-		"\ufe0f\u00ad\U000e0020":   "",
-		" 　":                       " 　",
-		"👨\u200d👩\u200d👧":          "👨\u200d👩\u200d👧",
+		"一\r\n二\r三\n四\r\r\n":                             "一\n二\n三\n四\n\n",
+		"\ufeff{}":                                       "{}",
+		"\u202d138 0000 1111\u202c":                      "138 0000 1111",
+		"\u200e1\u200b2\u00ad3\ufeff4\u2060\u2066\u2069": "1234",
+		"一\v二\f三\u0085四\u2028五\u2029六":                   "一\n二\n三\n四\n五\n六",
+		"ا\u200cب ᠠ\u180eᠠ ❤\ufe0f":                      "ا\u200cب ᠠ\u180eᠠ ❤\ufe0f",
+		"\xff":                                           "\xff",
+		"\u200b":                                         "",
+		" \u2060\r\n\u3164\u2800　":                       "",
+		"\ufe0f\u00ad\U000e0020":                         "",
+		" 　":                                             " 　",
+		"👨\u200d👩\u200d👧":                                "👨\u200d👩\u200d👧",
 	} {
 		require.Equal(t, want, NormalizeText(text), "%q", text)
 	}
@@ -32,4 +37,10 @@ func FuzzNormalizeText(f *testing.F) {
 		require.Equal(t, once, NormalizeText(once))
 		require.Equal(t, IsBlank(text), IsBlank(once))
 	})
+}
+
+func TestAStoredTextIsUnchangedWithoutItsMarks(t *testing.T) {
+	t.Parallel()
+	require.True(t, formField{}.same([]byte(`["1\u200b2"]`), []byte(`["12"]`)))
+	require.False(t, formField{}.same([]byte(`["1 2"]`), []byte(`["12"]`)))
 }

@@ -159,8 +159,13 @@ func pruned(v any) any {
 			items[i] = pruned(inner)
 		}
 		return items
+	case string:
+		if text := NormalizeText(v); text != "" { // a stored text may have marks that are removed from it when it is sent back
+			return text
+		}
+		return nil
 	}
-	if v == false || v == "" || v == json.Number("0") {
+	if v == false || v == json.Number("0") {
 		return nil
 	}
 	return v

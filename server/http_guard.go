@@ -1,7 +1,9 @@
 package server
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"net/http"
 	"strings"
 
@@ -11,6 +13,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -86,11 +89,23 @@ func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *a
 	}
 	canonical, err := rest.ReadBody(g, op, s.Clock.Wall())
 	if err != nil {
-		return who, c, err
+		return who, c, rest.NameFormField(err, func() procedure.Procedure { return s.findFormProcedure(g, who) })
 	}
 	if r.SecretBody {
 		canonical = nil
 	}
 	c.Digest = rest.Digest(g.Request.Method, g.Request.URL.EscapedPath(), post, canonical)
 	return who, c, nil
+}
+
+// findFormProcedure returns the procedure of the form in a request's body. It is empty if the caller may not know it.
+func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) procedure.Procedure {
+	if who == nil {
+		return procedure.Procedure{}
+	}
+	var body struct {
+		Kind procedure.Kind `json:"kind"`
+	}
+	_ = json.NewDecoder(g.Request.Body).Decode(&body) // without a kind, the path names the case
+	return s.Cases.FindProcedure(access.NewContext(g.Request.Context(), who), body.Kind, cmp.Or(g.Param("number"), g.Param("id")))
 }

@@ -34,8 +34,8 @@ func TestStrictInput(t *testing.T) {
 		{"NUL", `{"kind":"admission","title":"a\u0000b","form":{}}`, "input.control", 400},
 		{"line break in a title", `{"kind":"admission","title":"a\nb","form":{}}`, "input.control", 422},
 		{"carriage return in a title", `{"kind":"admission","title":"a\rb","form":{}}`, "input.control", 422},
-		{"line separator", `{"kind":"admission","title":"a\u2028b","form":{}}`, "input.control", 400},
-		{"direction override", `{"kind":"admission","title":"a\u202eb","form":{}}`, "input.control", 400},
+		{"line separator", `{"kind":"admission","title":"a\u2028b","form":{}}`, "input.control", 422},
+		{"direction override", `{"kind":"admission","title":"a\u202eb","form":{}}`, "", 200},
 		{"control character in a name", `{"kind":"admission","title":"a","form":{"a\u0007":1}}`, "input.control", 400},
 		{"too deep", `{"kind":"admission","title":"a","form":` + deep + `}`, "input.depth", 400},
 		{"not JSON", `kind=admission`, "input.malformed", 400},
@@ -87,6 +87,36 @@ func TestLineEndsAreNormalised(t *testing.T) {
 	require.Contains(t, r.Body.String(), `{"exit":"","need":"一\n二"}`)
 }
 
+func TestPastedMarksAreRemovedExceptFromPasswords(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	r := w.As("clerk").Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"a","form":{"need":"一\u000b二","new":"\u202d138\u200b0\u202c"}}`)
+	require.Contains(t, r.Body.String(), `{"need":"一\n二","new":"1380"}`)
+
+	const password = "Nine-Rivers\u00ad-2026"
+	servertest.Expect(t, 200, w.As("admin").Do(http.MethodPost, "/users", map[string]any{"id": "pasted", "name": "示例-甲", "password": password}))
+	signIn := func(typed string) int {
+		return w.Client().Do(http.MethodPost, "/session", map[string]any{"login": "pasted", "password": typed}).Code
+	}
+	require.Equal(t, 403, signIn(password), "the password is right, and the account has no post")
+	require.Equal(t, 401, signIn("Nine-Rivers-2026"))
+}
+
+func TestARefusedCharacterNamesTheFormsField(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Kind.Schema = []byte(`{"type":"object","properties":{"phones":{"title":"联系电话"}}}`)
+	const form = `"form":{"phones":["1\u0007"]}}`
+	for path, body := range map[string]string{
+		"/drafts":                         `{"kind":"admission",` + form,
+		w.TaskPath(w.TaskID) + "/actions": `{"action":"answer",` + form,
+	} {
+		p := servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, path, body), 400, "input.control")
+		require.Equal(t, "「联系电话」含有不可见的控制字符，请删除后重试。", p.Detail, path)
+		require.Equal(t, "form.phones[0]", p.Errors[0].Path)
+	}
+}
+
 func TestTheNoticePreviewTakesAnOpinionOfSeveralLines(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -110,7 +140,7 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 		{"POST", "/tasks/x.1/actions", `{"action":"transfer","target":{}}`, "「交给谁」的「单位」没有填写。", "target.unit"},
 		{"POST", "/drafts", `{"kind":"\u200b","form":{}}`, "「标题」没有填写；「事项」不能是空的。", "title"},
 		{"POST", "/drafts", `{"kind":"admission","title":"a\nb","form":{}}`, "「标题」只能写一行，请删去换行。", "title"},
-		{"POST", "/drafts", `{"kind":"admission","title":"a","form":{"need":"a\u0007"}}`, "「表格」含有不可见的控制字符，请删除后重试。", "form.need"},
+		{"POST", "/drafts", `{"kind":"admission","title":"a","form":{"other":"a\u0007"}}`, "「表格」含有不可见的控制字符，请删除后重试。", "form.other"},
 	} {
 		var p rest.Problem
 		require.NoError(t, json.Unmarshal(clerk.Do(c.method, c.path, c.body).Body.Bytes(), &p))

@@ -158,3 +158,16 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 	}
 	return Loaded{}, record.Task{}, procedure.NoTask()
 }
+
+// FindProcedure returns the procedure of a case or of a task that the session sees, or else that of a kind in its district. It is empty
+// if there is none.
+func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOrTask string) procedure.Procedure {
+	number, _, _ := strings.Cut(caseOrTask, ".")
+	if m, err := s.loadForReading(ctx, number); err == nil {
+		return m.proc
+	}
+	if p, _ := s.Procedure(kind); p.District == "" || p.District == access.From(ctx).District {
+		return p
+	}
+	return procedure.Procedure{}
+}

@@ -75,7 +75,7 @@ func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.Stat
 	if err != nil {
 		return nil, err
 	}
-	canonical, err := rest.Strict(in.Form)
+	canonical, err := rest.Comparable(in.Form)
 	if err != nil {
 		return nil, err
 	}

@@ -25,7 +25,7 @@ func TestTheAdministratorBindsALogin(t *testing.T) {
 	c, former := w.Client(), w.As("clerk")
 	servertest.RefusedWith(t, vouched(c, "1,a,office@example.cn", ""), 403, "sso.login")
 	servertest.RefusedWith(t, bind(w, "clerk", " "), 409, "identity.none")
-	servertest.RefusedWith(t, bind(w, "clerk", "a\u200bb"), 422, "identity.login")
+	servertest.RefusedWith(t, bind(w, "clerk", "a\u200db"), 422, "identity.login")
 	require.False(t, servertest.Read[admin.Person](t, bind(w, "clerk", " Office＠example.cn　")).Waits)
 	require.Equal(t, 401, former.Do(http.MethodGet, "/session", nil).Code)
 	servertest.RefusedWith(t, bind(w, "street2", "office@example.cn"), 409, "identity.taken")

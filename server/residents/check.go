@@ -39,7 +39,7 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	d.Form = d.ResidentFields()
 	own := *version
 	own.Definition = &d
-	form, err := rest.Strict([]byte(in.Body.Form))
+	form, err := s.parseForm(version.Procedure.Kind, in.Body.Form)
 	if err != nil {
 		return nil, err
 	}

@@ -158,7 +158,7 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 	if err != nil {
 		return nil, err
 	}
-	form, err := rest.Strict([]byte(sent.Form))
+	form, err := s.parseForm(filed.Filing.Kind, sent.Form)
 	if err != nil {
 		return nil, err
 	}

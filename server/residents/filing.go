@@ -193,7 +193,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	form, err := rest.Strict([]byte(sent.Form))
+	form, err := s.parseForm(p.Kind, sent.Form)
 	if err != nil {
 		return nil, err
 	}
@@ -267,4 +267,13 @@ func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
 	}
 	return err
+}
+
+// parseForm returns the canonical JSON of a resident's form. A refusal names the field.
+func (s *Service) parseForm(kind procedure.Kind, sent string) ([]byte, error) {
+	form, err := rest.Strict([]byte(sent))
+	return form, rest.NameFormField(err, func() procedure.Procedure {
+		p, _ := s.Cases.Procedure(kind)
+		return p
+	})
 }

@@ -5,8 +5,6 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
-
-	"gongzhi/procedure"
 )
 
 // maxFields limits the text fields of an upload together. net/http alone would hold 10 MiB of them in memory.
@@ -60,7 +58,7 @@ func copyParts(to *multipart.Writer, from *multipart.Reader) error {
 }
 
 // copyField copies a text field in its normalised form, and subtracts its size from the bytes that are left for fields.
-func copyField(to io.Writer, field io.Reader, left *int64) error {
+func copyField(to io.Writer, field *multipart.Part, left *int64) error {
 	text, err := io.ReadAll(io.LimitReader(field, *left+1))
 	*left -= int64(len(text))
 	if *left < 0 {
@@ -69,6 +67,6 @@ func copyField(to io.Writer, field io.Reader, left *int64) error {
 	if err != nil {
 		return err
 	}
-	_, err = io.WriteString(to, procedure.NormalizeText(string(text)))
+	_, err = io.WriteString(to, normalizeField(field.FormName(), string(text)))
 	return err
 }

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/gin-gonic/gin"
-
-	"gongzhi/procedure"
 )
 
 // Form is a form submitted by a server-rendered page. Its texts are normalised. Its files are held in memory and never written to disk.
@@ -59,9 +57,9 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 func readForm(r *http.Request) (f Form, err error) {
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
 		err := r.ParseForm()
-		for _, values := range r.PostForm {
+		for name, values := range r.PostForm {
 			for i, value := range values {
-				values[i] = procedure.NormalizeText(value)
+				values[i] = normalizeField(name, value)
 			}
 		}
 		return Form{Values: r.PostForm}, err
@@ -93,7 +91,7 @@ func (f *Form) add(part *multipart.Part) error {
 	case part.FileName() != "":
 		f.Files = append(f.Files, FormFile{Field: part.FormName(), Name: part.FileName(), Content: content})
 	case !strings.Contains(part.Header.Get("Content-Disposition"), "filename="): // a file that nobody has chosen has an empty one
-		f.Add(part.FormName(), procedure.NormalizeText(string(content)))
+		f.Add(part.FormName(), normalizeField(part.FormName(), string(content)))
 	}
 	return nil
 }

@@ -3,10 +3,13 @@ package rest
 import (
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 	"sync"
+
+	"gongzhi/procedure"
 )
 
 //go:embed labels.json
@@ -67,4 +70,27 @@ func describeError(operation string, e ProblemError) string {
 		return "「" + e.Path + "」" + e.Message
 	}
 	return describePath(operation, e.Path) + e.Message
+}
+
+// NameFormField puts the title of a form's field into the refusal of a text in it, and returns any other error unchanged. A body is parsed
+// before its procedure is known, so find is called only for such a refusal.
+func NameFormField(err error, find func() procedure.Procedure) error {
+	var p *Problem
+	if !errors.As(err, &p) || p.Code != "input.control" || len(p.Errors) != 1 {
+		return err
+	}
+	refused := &p.Errors[0]
+	field, inForm := strings.CutPrefix(refused.Path, "form.")
+	if !inForm {
+		return err
+	}
+	if end := strings.IndexAny(field, ".["); end >= 0 {
+		field = field[:end]
+	}
+	titles, _ := find().Fields()
+	if title := titles[field]; title != "" {
+		refused.Message = "「" + title + "」" + strings.TrimPrefix(refused.Message, "「"+labels()["form"]+"」")
+		p.Detail = refused.Message + "。"
+	}
+	return p
 }

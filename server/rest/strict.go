@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -111,6 +112,7 @@ func malformed(operation string, err error) error {
 type parser struct {
 	body       bool   // the value is a request body, whose member "file" may be the text of a file
 	root       string // the path of the value
+	trim       bool   // texts lose the white space around them
 	normalized bool   // some text differs from what was sent
 
 	d     *json.Decoder
@@ -161,11 +163,26 @@ func (p *parser) value(path string, depth int) (any, error) {
 		if p.body && path == "file" { // checkShape decides
 			return t, nil
 		}
-		text := procedure.NormalizeText(t)
+		text := normalizeField(path, t)
+		if p.trim {
+			text = strings.TrimSpace(text)
+		}
 		p.normalized = p.normalized || text != t
 		return text, cleanText(path, text, true)
 	}
 	return t, nil
+}
+
+// secretFields are the names of the inputs that hold passwords and tokens.
+var secretFields = []string{"password", "old", "new", "again", "secret", "token"}
+
+// normalizeField normalises the text at a path of the input. A password or a token stays as it was sent; a form has none.
+func normalizeField(path, text string) string {
+	members := strings.Split(path, ".")
+	if slices.Contains(secretFields, members[len(members)-1]) && !slices.Contains(members, "form") {
+		return text
+	}
+	return procedure.NormalizeText(text)
 }
 
 func (p *parser) list(path string, depth int) (any, error) {

@@ -179,7 +179,7 @@ func TestRollImport(t *testing.T) {
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", content, map[string]string{"why": "更正"}), 422, "roll.accept")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", content, map[string]string{"accept": "true"}), 422, "roll.why")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", content, correct()), 422, "roll.bad_lines")
-	servertest.RefusedWith(t, c.Roll(n, "清册.csv", content, correct("why", "更\u202e正", "skip_bad", "true")), 400, "input.control")
+	servertest.RefusedWith(t, c.Roll(n, "清册.csv", content, correct("why", "更\a正", "skip_bad", "true")), 400, "input.control")
 	servertest.RefusedWith(t, c.Roll(n, "清册.pdf", content, correct()), 422, "file.type")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", nil, correct()), 422, "file.empty")
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", bytes.Repeat([]byte("a"), 10<<20+1), correct()), 413, "file.too_large")

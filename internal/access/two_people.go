@@ -150,10 +150,16 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	if err != nil {
 		return err
 	}
-	var users, names []string
+	unverified := slices.DeleteFunc(slices.Clone(shared), func(c record.Control) bool { return !c.Cleared.IsZero() })
+	if step.Strictness == RefuseResets && record.AnyReset(unverified) { // the step admits the new accounts
+		unverified = slices.DeleteFunc(unverified, func(c record.Control) bool { return c.Initial })
+	}
 	for _, c := range shared {
 		officers = slices.DeleteFunc(officers, func(p record.Post) bool { return p.User == c.By })
-		if c.Cleared.IsZero() && !slices.Contains(users, c.User) {
+	}
+	var users, names []string
+	for _, c := range unverified {
+		if !slices.Contains(users, c.User) {
 			users, names = append(users, c.User), append(names, c.Name)
 		}
 	}

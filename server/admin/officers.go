@@ -24,7 +24,8 @@ const singleOffice = "现在任命、停用和重置密码马上生效，没有�
 	"系统不拦，只记入管理记录。"
 
 // verifyFirst says which steps wait until accounts are verified.
-const verifyFirst = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；重置过的账号，会签以前也要核实。" +
+const verifyFirst = "新建和导入的账号可以直接审批、会签。计票、监票、录入表决票、回访和各种复核，要先核实本人；" +
+	"重置过的账号，要同重置的人或者他新建、重置的另一个账号会签的，也要先核实。" +
 	"请本人修改密码，再请审计或者运行监控在「运行监控」→「核实本人」里确认。"
 
 // savePost stores a post that needs no approval. The first officers of an area are trusted, one for each role, unless they would stand

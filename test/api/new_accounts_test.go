@@ -79,9 +79,12 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 			for _, reset := range []record.ControlKind{record.ControlPassword, record.ControlFactor, record.ControlIdentity} {
 				w = begin(t)
 				controlledByAdmin(w, record.ControlCreated, "street", "member")
-				controlledByAdmin(w, reset, "street")
-				servertest.RefusedWith(t, agreeAs(w, "member"), 409, access.CodeSamePerson)
+				controlledByAdmin(w, reset, "member")
+				p := servertest.RefusedWith(t, agreeAs(w, "member"), 409, access.CodeSamePerson)
+				require.Regexp(t, "里确认[^、]+的账号在本人手里", p.Detail, "only the reset account")
 				require.Empty(t, markedSteps(w))
+				servertest.Expect(t, 204, w.Verifies("auditor", "member"))
+				servertest.Expect(t, 200, agreeAs(w, "member"))
 			}
 		})
 	}

@@ -57,7 +57,7 @@ func (p Pending) unmanned(w words) words {
 	case p.Holder.User != "" && p.Disabled:
 		return w.strong(p.Holder.Title()).plain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
-		return w.strong(p.Holder.Title()).plain(" 已不在原岗位，请系统管理员办理交接，或由运行监控改派")
+		return w.strong(p.Holder.Title()).plain(" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接")
 	case p.Disabled:
 		return w.strong(p.Holder.Title()).plain(" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派")
 	}

@@ -91,7 +91,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	columns := joined(", ", []condition{
 		where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
 		count(rowsOfEach("id", tasksTable, []condition{overdue(s)})),
-		count(rowsOfEach("number", casesTable, eachOf(peopleIn(s, "initiator"), casesTable, where("open = TRUE"), seen(s, casesTable, "number")))),
+		count(rowsOfEach("number", casesTable, eachOf(filersOf(s), casesTable, where("open = TRUE"), seen(s, casesTable, "number")))),
 		storedCount(actorsOf(s), tasksTable, where("state = 'done'")),
 		storedCount(holdersOf(s, anyRole), copiesTable, where("unread = TRUE")),
 	})

@@ -161,7 +161,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 		add(where("state = ?", string(f.State)))
 	}
 	if f.Mine {
-		add(where("initiator IN ?", everybody(s)))
+		add(anyOf(filersOf(s), casesTable))
 	}
 	if f.Unit != "" {
 		add(where("unit IN (?)", below(tx, f.Unit)))
@@ -216,7 +216,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		q = q.Where("card = ?", f.Card)
 	}
 	if f.Mine {
-		mine := anyOf(peopleIn(s, "initiator"), casesTable)
+		mine := anyOf(filersOf(s), casesTable)
 		q = q.Where(mine.sql, mine.args...)
 	}
 	if f.Unit != "" {

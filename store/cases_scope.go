@@ -193,14 +193,6 @@ func people(g record.Grant) []string {
 	return slices.DeleteFunc(slices.Clone(g.Users), func(user string) bool { return user == "" })
 }
 
-// everybody lists the people of all grants.
-func everybody(s record.Scope) (users []string) {
-	for _, g := range s {
-		users = append(users, people(g)...)
-	}
-	return users
-}
-
 // owner is one post or person of a grant, as a condition on the columns that name it. An index finds its rows in the order of a list.
 type owner struct {
 	is    condition
@@ -220,6 +212,23 @@ func peopleIn(s record.Scope, column string) (owners []owner) {
 // actorsOf returns the people of a scope as those who answered a task, or for whom it was answered.
 func actorsOf(s record.Scope) []owner {
 	return append(peopleIn(s, "actor_user"), peopleIn(s, "actor_for")...)
+}
+
+// filersOf returns the posts of a scope's people as those in which cases were filed. A case whose post is not on record stays with its
+// filer while he works in the unit. A service account has what it has filed itself.
+func filersOf(s record.Scope) (owners []owner) {
+	for _, g := range s {
+		for _, h := range groupHolders(g.Holders, func(procedure.Role) bool { return false }) {
+			switch {
+			case h.units == nil:
+				owners = append(owners, owner{where("initiator = ?", h.user), g})
+			case h.user != "":
+				is := where("initiator_role IN (?, '') AND unit IN ? AND (initiator_role <> '' OR initiator = ?)", h.role, h.units, h.user)
+				owners = append(owners, owner{is, g})
+			}
+		}
+	}
+	return owners
 }
 
 // holdersOf returns the holders of a scope's tasks or copies: its posts, and its people by name. For withoutRole see groupHolders.

@@ -75,6 +75,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		switch i.Kind {
 		case ops.Unmanned:
 			roles = append(roles, procedure.Admin)
+			open.ByName = i.Facts["user"] != "" && i.Facts["role"] != string(procedure.Service)
 			if number != "" {
 				open.Text += "在等的办件有 " + number + "。"
 			}

@@ -12,35 +12,36 @@ import (
 // The rows folded from events. Body is the JSON that a reader gets; the other columns are what lists filter and sort by.
 
 type caseRow struct {
-	Number    string `gorm:"primaryKey"`
-	Kind      string
-	State     string
-	Open      bool
-	District  string
-	Unit      string
-	Initiator string
-	Card      string
-	StartedAt int64
-	ChangedAt int64
-	NextDue   int64
-	Returned  int
-	Search    string
-	Body      string
+	Number        string `gorm:"primaryKey"`
+	Kind          string
+	State         string
+	Open          bool
+	District      string
+	Unit          string
+	Initiator     string
+	InitiatorRole string
+	Card          string
+	StartedAt     int64
+	ChangedAt     int64
+	NextDue       int64
+	Returned      int
+	Search        string
+	Body          string
 }
 
 func (caseRow) TableName() string { return "cases" }
 
-const upsertCases = `INSERT INTO cases (number, kind, state, open, district, unit, initiator, card, started_at,
+const upsertCases = `INSERT INTO cases (number, kind, state, open, district, unit, initiator, initiator_role, card, started_at,
 	changed_at, next_due, returned, search, body) VALUES ?
 	ON CONFLICT (number) DO UPDATE SET kind = excluded.kind, state = excluded.state, open = excluded.open,
-		district = excluded.district, unit = excluded.unit, initiator = excluded.initiator, card = excluded.card,
-		started_at = excluded.started_at, changed_at = excluded.changed_at, next_due = excluded.next_due,
+		district = excluded.district, unit = excluded.unit, initiator = excluded.initiator, initiator_role = excluded.initiator_role,
+		card = excluded.card, started_at = excluded.started_at, changed_at = excluded.changed_at, next_due = excluded.next_due,
 		returned = excluded.returned, search = excluded.search, body = excluded.body`
 
 func (r caseRow) values() []any {
 	return []any{
-		r.Number, r.Kind, r.State, r.Open, r.District, r.Unit, r.Initiator, r.Card, r.StartedAt, r.ChangedAt, r.NextDue, r.Returned,
-		r.Search, r.Body,
+		r.Number, r.Kind, r.State, r.Open, r.District, r.Unit, r.Initiator, r.InitiatorRole, r.Card, r.StartedAt, r.ChangedAt, r.NextDue,
+		r.Returned, r.Search, r.Body,
 	}
 }
 
@@ -194,7 +195,7 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 	}
 	return caseRow{
 		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
-		District: c.District, Unit: c.Unit, Initiator: c.Initiator, Card: c.Card,
+		District: c.District, Unit: c.Unit, Initiator: c.Initiator, InitiatorRole: string(c.InitiatorRole), Card: c.Card,
 		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
 		Returned: c.maxReturned(), Search: folded(words...), Body: body,
 	}, err

@@ -435,3 +435,13 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("far", notify.Incident))
 	require.Empty(t, m.days("far", notify.Weekly))
 }
+
+func testAdviceForATaskByName(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	left := ops.Finding{Cause: "user/sun", Unit: "0201", Facts: map[string]string{"user": "sun"}, Sentence: procedure.Sentence{Text: "已不在原岗位。"}}
+	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{left}})
+	m.runDays(1, 1)
+	told, _ := m.received("root", notify.Incident)
+	require.Contains(t, told[0].Text, "已不在原岗位。请运行监控改派；")
+	require.NotContains(t, told[0].Text, "任命")
+}

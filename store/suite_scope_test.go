@@ -298,7 +298,7 @@ func testPageFilter(t *testing.T, b storetest.Bundle) {
 		"quote":             {record.CaseFilter{Text: `' OR '1'='1`}, 0},
 		"together":          {record.CaseFilter{Text: "统计表", Unit: "XW", Open: &yes, Card: "red", Mine: true}, 1},
 	} {
-		s := record.Scope{{Everything: true, Users: []string{"sun"}}}
+		s := record.Scope{{Everything: true, Holders: []procedure.Holder{{User: "sun"}}}}
 		page, err := b.Cases(t.Context(), s, c.f)
 		require.NoError(t, err, name)
 		require.Len(t, page.Items, c.want, name)

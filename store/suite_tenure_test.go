@@ -216,3 +216,27 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []int{2, 1, 5}, leftAfter(1095, 1095+personal.Grace))
 	require.Equal(t, []int{1, 0, 2}, leftAfter(1095, 1095+personal.Grace+1))
 }
+
+func testFilingsFollowThePost(t *testing.T, b storetest.Bundle) {
+	ctx := t.Context()
+	storetest.SaveTree(t, b)
+	storetest.SaveUsers(t, b, "former", "successor")
+	appoint(t, b, "former", "0101", procedure.CommunityDirector)
+	fileComplaint(t, b, procedure.Actor{User: "former", Unit: "0101", Role: procedure.CommunityDirector}, "")
+	lists := func(user string) bool {
+		page, err := b.Cases(ctx, scopeOf(t, b, user), record.CaseFilter{Mine: true})
+		require.NoError(t, err)
+		counts, err := b.Counts(ctx, scopeOf(t, b, user), "2026-09-01")
+		require.NoError(t, err)
+		require.Len(t, page.Items, counts.Started, user)
+		return counts.Started == 1
+	}
+	require.True(t, lists("former"))
+
+	require.NoError(t, b.EndPost(ctx, "former/0101", "2026-08-31"))
+	require.NoError(t, b.SavePost(ctx, record.Post{ID: "next", User: "former", Unit: "0101", Role: procedure.GridWorker, From: "2026-01-01"}))
+	appoint(t, b, "successor", "0101", procedure.CommunityDirector)
+	require.True(t, seesCase(t, b, "former"))
+	require.False(t, lists("former"))
+	require.True(t, lists("successor"))
+}

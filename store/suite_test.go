@@ -64,6 +64,8 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Start/PendingCounts":       testPendingCounts,
 		"Start/Reapply":             testStartReapply,
 		"Tenure/Exclusions":         testExclusionsLast,
+		"Tenure/Filings":            testFilingsFollowThePost,
+		"Tenure/Advice":             testAdviceForATaskByName,
 		"Tenure/Entered":            testWhoEnteredAComplaint,
 		"Tenure/Messages":           testMessagesFollowThePost,
 		"Tenure/ManyPosts":          testManyPosts,

@@ -3,6 +3,7 @@ package cases
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
@@ -40,14 +41,43 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 }
 
 // MayIssueSlip returns why the session may not give the applicant a lookup code, or nil. The code opens the whole application, so only
-// the post that has filed it may. A resident who has filed it himself has a code that no official can replace.
-func (m Loaded) MayIssueSlip() error {
-	_, filer := m.initiator()
-	switch {
-	case !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "":
+// the post that has filed it may; when nobody has that right, a post that handles the case and reads all of it. A resident who has filed
+// it himself has a code that no official can replace.
+func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
+	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
 		return rest.Conflict("slip.none", "替居民登记的办件才有查询单。")
-	case !filer || m.party():
-		return procedure.Errorf(procedure.Forbidden, "slip.not_filer", "查询单由登记这件事的岗位打印。")
+	}
+	_, may := m.initiator()
+	if !may {
+		var err error
+		if may, err = s.replacesFiler(ctx, m); err != nil {
+			return err
+		}
+	}
+	if !may || m.party() {
+		return procedure.Errorf(procedure.Forbidden, "slip.not_filer", "查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
 	}
 	return nil
+}
+
+// replacesFiler reports whether the session handles a case and reads its whole form, while nobody has the filer's rights.
+func (s *Service) replacesFiler(ctx context.Context, m Loaded) (bool, error) {
+	filer := procedure.Holder{Unit: m.Case.Unit, Role: m.Case.InitiatorRole}
+	handles := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return m.inPostOf(t) && m.recusedFrom(t) == nil })
+	if !handles || filer.Role == "" || filer.Role == procedure.Service { // several posts have the rights of these
+		return false, nil
+	}
+	hidden, err := m.hidden()
+	if err != nil || len(hidden) > 0 {
+		return false, err
+	}
+	filing, err := s.Filed(ctx, m.Case.Number)
+	if err != nil {
+		return false, err
+	}
+	if level := filer.Role.Level(); filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
+		filer.User = m.Case.Initiator // a complaint is kept from his colleagues
+	}
+	holders, err := s.holdersOn(ctx, filer, s.Clock.Today())
+	return len(holders) == 0 || allDisabled(holders), err
 }

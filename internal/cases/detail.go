@@ -31,7 +31,7 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 	m.Case.StateName = m.proc.StateName(m.Case.State)
 	current := m.withoutSuperseded()
 	d := CaseDetail{
-		Case: m.Case, Procedure: s.procedureHead(m),
+		Case: m.Case, Procedure: s.procedureHead(ctx, m),
 		Stages: m.stages, Actions: views(shown(current.allActions(), m.who)), Tasks: []TaskView{}, ReadsOnly: m.who.ReadsOnly(),
 	}
 	if d.Replies, err = s.replies(ctx, m); err != nil {
@@ -119,11 +119,11 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 }
 
 // procedureHead is what the page of a case must know of its procedure.
-func (s *Service) procedureHead(m Loaded) ProcedureHead {
+func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
 	_, lists := s.Intakes[m.Case.Kind].(procedure.Publisher)
 	_, compares := s.Intakes[m.Case.Kind].(procedure.Comparer)
 	planned := PlansDays(s.Intakes[m.Case.Kind])
-	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board, Lists: lists, Slip: m.MayIssueSlip() == nil,
+	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board, Lists: lists, Slip: s.MayIssueSlip(ctx, m) == nil,
 		Compares: compares || countsCases(m.proc),
 		Refuses:  m.proc.Refuses, Planned: planned && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }

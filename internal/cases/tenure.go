@@ -45,7 +45,7 @@ func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 		}
 	}
 	no := procedure.NotHolder(t.Holder)
-	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，不能再办理这件待办。请系统管理员交接，或者请运行监控改派。"
+	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，不能再办理这件待办。请运行监控改派。"
 	return no
 }
 

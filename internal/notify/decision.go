@@ -195,7 +195,7 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 
 func (s CaseState) toApplicantAndObjectors(m Message) []Message {
 	own := m
-	own.Subject = "您发起"
+	own.Subject = "您的岗位发起"
 	return append(toApplicant(own, s.Case), s.toObjectors(m)...)
 }
 

@@ -13,6 +13,7 @@ type OpenIncident struct {
 	Title        string // of its kind: 无人可办
 	Text         string // what is wrong
 	Acknowledged bool   // an operator has taken note of it, or it is assigned to one
+	ByName       bool   // its tasks were given to a person, so that no appointment resolves it
 	Opened       time.Time
 	Recipients   []Officer
 }
@@ -32,6 +33,9 @@ func (i OpenIncident) line(o Officer) Line {
 	l := Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text, Does: "打开「运行监控」查看处置办法", Page: "/ops/" + url.PathEscape(i.ID)}
 	if o.Admin {
 		l.Does = "在「管理」的「账号与岗位」里任命人员"
+		if i.ByName { // a handover ends all of a person's posts
+			l.Does = "运行监控改派；他已没有任何岗位或者账号已停用的，也可以在「管理」的「账号与岗位」里办理交接"
+		}
 		l.Page = "/admin/users"
 	}
 	return l

@@ -103,7 +103,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	require.Empty(t, s.decide(admission.FormalReview, "准入办", 1, procedure.Supplement), "the applicant gets a task")
-	require.Equal(t, []string{"统计局，您发起的 N「摸底」：已通过「形式审查」（受理）。有了结果会再告诉您。"},
+	require.Equal(t, []string{"统计局，您的岗位发起的 N「摸底」：已通过「形式审查」（受理）。有了结果会再告诉您。"},
 		s.decide(admission.FormalReview, "准入办", 2, procedure.Accept))
 	s.answer(admission.CommunityHearing, "甲社区", 1, procedure.Object)
 	s.answer(admission.CommunityHearing, "乙社区", 1, procedure.Agree)
@@ -112,7 +112,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	require.Empty(t, s.decide(admission.JointReview, "财政局", 1, procedure.AgreeIf), "co-signers only advise")
 
 	result := "N「摸底」已有结果：附条件同意（联席会议审定）。条件和理由见办件。"
-	require.Equal(t, []string{"统计局，您发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result},
+	require.Equal(t, []string{"统计局，您的岗位发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result},
 		s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
 	require.Empty(t, s.execute("进入执行"), "they have heard the decision")
 
@@ -233,7 +233,7 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 		texts = append(texts, s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})...)
 	}
 	require.Len(t, texts, 32)
-	require.Equal(t, "统计局，您发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
+	require.Equal(t, "统计局，您的岗位发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
 		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。", texts[0])
 	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，不用再办。", texts[1])
 	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))

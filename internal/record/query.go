@@ -25,7 +25,7 @@ type Grant struct {
 	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that post: it has what was
 	// given to him by name there. With a User alone it has what was given to him in any post, as a service account does.
 	Holders  []procedure.Holder
-	Users    []string    // whose answers and filings are listed as the reader's own; that shows no case
+	Users    []string    // whose answers are listed as the reader's own; that shows no case
 	KeptFrom []Exclusion // these cases are left out
 }
 

@@ -25,7 +25,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 	if err != nil {
 		return nil, err
 	}
-	if err := m.MayIssueSlip(); err != nil {
+	if err := s.Cases.MayIssueSlip(ctx, m); err != nil {
 		return nil, err
 	}
 	filing, err := s.Cases.Filed(ctx, in.Number)

@@ -85,6 +85,7 @@ func TestTheTaskOfASignerWhoHasLeftIsReportedAndGivenAway(t *testing.T) {
 		c.checkFormerHolder(w.moveTo(signers[0], w.Streets[1].Code, procedure.UnitReader))
 		w.Observe()
 		require.True(t, c.task(task.ID).Unmanned)
+		requireWords(t, string(w.Operator.Get("/cases/"+c.Number).Must().Body), "请运行监控改派；他已没有任何岗位的")
 
 		w.runPeriodicWork()
 		var incidents record.Page[opsapi.IncidentView]
@@ -114,4 +115,20 @@ func TestAFormerHolderWhoKeepsHisRightsIsReported(t *testing.T) {
 		c.checkFormerHolder(formerHolder{director, w.leader()})
 	})
 	require.Subset(t, rulesOf(r.Violations), []string{"former.reads", "former.acts"})
+}
+
+func TestTheHotlinePrintsTheSlipOfAComplaintWhoseClerkHasLeft(t *testing.T) {
+	story(t, func(w *World) {
+		community := w.Communities[0].Code
+		clerk, hotline := only(w, community, procedure.CommunityDirector), only(w, w.unitsFor(procedure.Hotline)[0], procedure.Hotline)
+		form := Object{"topic": "投诉单位或工作人员", "what": "态度差", "community": community, "place": "大厅", "phone": "\u202d139 0000\u200b 0731\u202c"}
+		c := mustFile(clerk, w.publishTemplate("report").Kind, form)
+		slip := "/cases/" + c.Number + "/slip"
+		require.True(t, hotline.Post(slip, Object{}).Says("slip.not_filer"))
+
+		successor := w.handOver(clerk)
+		require.Equal(t, 404, successor.Post(slip, Object{}).Status)
+		require.Equal(t, 403, w.Operator.Post(slip, Object{}).Status)
+		w.issueSlip(hotline, c.Number)
+	})
 }

@@ -7,7 +7,7 @@ import { DueTag, StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { useStarted } from "./api";
 
-/** What I started, and where it is. */
+/** What was filed in my posts, and where it is. */
 export function StartedList({ text }: { text?: string }) {
   const me = useMe();
   const pages = useStarted(text);
@@ -17,7 +17,7 @@ export function StartedList({ text }: { text?: string }) {
         rows.length === 0 ? (
           <EmptyState
             title={text ? `没有找到「${text}」` : "您还没有发起过办件"}
-            hint="您发起的办件会列在这里，可以看到现在等谁、还剩多久。"
+            hint="您的岗位发起的办件会列在这里，可以看到现在等谁、还剩多久。"
             action={
               me.menu.includes("launch") ? (
                 <Link to="/launch">

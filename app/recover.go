@@ -275,7 +275,7 @@ func (r *recoveryRun) report() error {
 		fmt.Fprintln(r.out, "程序启动以后这些办件接着办理；这期间到期的提醒随即补发")
 	}
 	if len(r.failed) > 0 {
-		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。历史过长的，尽早办结；其余的，找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
+		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
 	}
 	return nil
 }

@@ -16,11 +16,14 @@ import (
 func Journalled(carry Func) Func {
 	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 		if workflow.GetVersion(ctx, "journal", workflow.DefaultVersion, 1) == workflow.DefaultVersion {
-			return carry(ctx, filing)
+			return carry(workflow.WithValue(ctx, earlierRunKey{}, true), filing)
 		}
 		return drive(ctx, carry, filing, 0, Script{})
 	}
 }
+
+// earlierRunKey marks the context of a run in Temporal that has no journal.
+type earlierRunKey struct{}
 
 // driver connects a journalled case with Temporal. It makes the case's calls, sets its timer and records its events, and turns all that
 // arrives into moves.
@@ -42,6 +45,7 @@ type driver struct {
 	missing bool  // the recorder lacks events that replies have carried
 	failed  error // of the recorder
 
+	first      bool    // the run has not started from a script
 	progressed bool    // this run has had an input
 	tooLong    bool    // the journal does not fit into a new run
 	nextRun    *newRun // nil until the run is ending
@@ -51,7 +55,7 @@ type driver struct {
 func drive(root workflow.Context, carry Func, filing procedure.Filing, head int64, script Script) (procedure.Outcome, error) {
 	ctx, cancel := workflow.NewDisconnectedContext(root) // a cancellation reaches the case as a move
 	defer cancel()
-	d := &driver{journal: newJournal(ctx, carry, filing), root: root, clock: filing.Clock, signals: script.Pending}
+	d := &driver{journal: newJournal(ctx, carry, filing), root: root, clock: filing.Clock, signals: script.Pending, first: !script.Journal}
 	if d.clock.Speed == 0 {
 		d.clock = procedure.RealClock()
 	}

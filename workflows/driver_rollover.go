@@ -13,7 +13,7 @@ type newRun struct {
 	moves  []Move // none after a checkpoint
 }
 
-// prepareNewRun moves towards continue-as-new when Temporal suggests it, and reports whether it has done anything. The case is first asked
+// prepareNewRun moves towards continue-as-new when that is wanted, and reports whether it has done anything. The case is first asked
 // for a checkpoint. If it gives none now, the new run replays the journal, and the case gives one when it can.
 func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	replying := len(d.requests) > 0 && d.requests[0].taken
@@ -25,7 +25,7 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 		d.endRun(newRun{filing: *next})
 		return true
 	}
-	if !workflow.GetInfo(ctx).GetContinueAsNewSuggested() || !d.progressed || d.tooLong || d.ended || d.kase.over() || !d.ready() {
+	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.over() || !d.ready() {
 		return false
 	}
 	if !d.long {
@@ -42,6 +42,14 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	}
 	d.endRun(newRun{filing: d.filing, moves: d.moves})
 	return true
+}
+
+// manyLanes is from how many lanes a run may not replay within Temporal's default time for a task. Each move visits every lane.
+const manyLanes = 30
+
+// wantsNewRun reports whether Temporal suggests continue-as-new, or the case needs the longer task timeout that later runs have.
+func (d *driver) wantsNewRun(ctx workflow.Context) bool {
+	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || d.first && len(d.kase.parked) >= manyLanes
 }
 
 // endRun takes no more inputs, and has all events recorded.
@@ -70,6 +78,6 @@ func (d *driver) continueAsNew(ctx workflow.Context) error {
 	}
 	filing := d.nextRun.filing
 	filing.Clock = d.clock
-	ctx = workflow.WithWorkflowTaskTimeout(ctx, record.ScriptTaskTimeout(script))
+	ctx = workflow.WithWorkflowTaskTimeout(ctx, record.LongTaskTimeout)
 	return workflow.NewContinueAsNewError(ctx, record.RecoveredWorkflow, filing, d.kase.seq, script)
 }

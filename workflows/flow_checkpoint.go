@@ -61,10 +61,10 @@ type savedFlowRound struct {
 	Answers []procedure.Answer `json:"answers"`
 }
 
-// checkpointWhenLong continues the case in a new run at the first moment at which its history is long and its state can be saved.
+// checkpointWhenLong continues the case in a new run at the first moment at which it should, and its state can be saved.
 func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 	c.Case = Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
-	for workflow.Await(ctx, func() bool { return c.long() && c.canSave() }) == nil {
+	for workflow.Await(ctx, func() bool { return (c.long() || c.outgrowsSearch()) && c.canSave() }) == nil {
 		if c.journal() == nil && !c.readyWithoutJournal() {
 			continue
 		}
@@ -75,6 +75,14 @@ func (c flowCase) checkpointWhenLong(ctx workflow.Context) {
 		c.fail(err) // every lane ends, and records nothing
 		return
 	}
+}
+
+// searchedWalks is up to how many walks in progress the search for a script can be relied on. It has failed at twenty communities.
+const searchedWalks = 8
+
+// outgrowsSearch reports whether the case has no journal, and too many lanes to be rebuilt without one.
+func (c flowCase) outgrowsSearch() bool {
+	return len(c.frames.active) > searchedWalks && !c.player.playing() && c.ctx.Value(earlierRunKey{}) != nil
 }
 
 // readyWithoutJournal records the events of a run that an earlier release began, and reports whether the run can end now.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
@@ -239,4 +241,32 @@ func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
 
 	require.ErrorContains(t, c.GetWorkflowError(), "leads to event 2, not 1")
 	require.Empty(t, c.events)
+}
+
+func TestJournal_AnEarlierRunWithManyLanesChangesOverAtOnce(t *testing.T) {
+	c := trialHarness(t)
+	earlier := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
+		return Flow(workflow.WithValue(ctx, earlierRunKey{}, true), f)
+	}
+	units := []string{"01", "02", "03", "04", "05", "06", "07", "08", "09"}
+
+	c.ExecuteWorkflow(earlier, flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
+
+	require.True(t, workflow.IsContinueAsNewError(c.GetWorkflowError()))
+	require.Equal(t, len(units), c.count(procedure.WaitOpened))
+	require.Zero(t, c.count(procedure.WaitClosed))
+}
+
+func TestJournal_ManyLanesGetARunWithALongerTimeout(t *testing.T) {
+	c := trialHarness(t)
+	var units []string
+	for n := range manyLanes {
+		units = append(units, strconv.Itoa(n))
+	}
+
+	c.ExecuteWorkflow(Journalled(Flow), flowFiling(monthly(2), street("XW-01"), flow.Values{unitsValue("places", units...)}))
+
+	var next *workflow.ContinueAsNewError
+	require.ErrorAs(t, c.GetWorkflowError(), &next)
+	require.Equal(t, record.LongTaskTimeout, next.WorkflowTaskTimeout)
 }

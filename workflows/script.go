@@ -88,7 +88,7 @@ func Recovered(find func(procedure.Filing) Func) func(workflow.Context, procedur
 		if script.Journal {
 			return drive(ctx, carry, filing, head, script)
 		}
-		p := play(ctx, carry, filing, script.Start, &script)
+		p := play(workflow.WithValue(ctx, earlierRunKey{}, true), carry, filing, script.Start, &script)
 		if p.err != nil || p.kase.caseState == nil || p.kase.seq != head {
 			return procedure.Outcome{}, errors.Join(fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head), p.err)
 		}

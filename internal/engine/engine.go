@@ -117,7 +117,7 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.attributes(filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_TERMINATE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
-		WorkflowTaskTimeout:      record.ScriptTaskTimeout(script),
+		WorkflowTaskTimeout:      record.TaskTimeout(filing, script),
 	}, record.RecoveredWorkflow, filing, head, script)
 	if err != nil {
 		return fmt.Errorf("start %s from its record: %w", filing.Case, err)

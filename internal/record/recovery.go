@@ -11,11 +11,17 @@ import (
 // RecoveredWorkflow is the workflow type of a case that was rebuilt from its record, or has continued as new with its journal.
 const RecoveredWorkflow = "recovered"
 
-// ScriptTaskTimeout is the time for a workflow task of a run that starts from a script. Each worker that loads the run plays the whole
-// script within one task. A longer timeout also delays the case for longer when a worker dies.
-func ScriptTaskTimeout(script []byte) time.Duration {
-	const usual, bytesPerSecond, longest = 10 * time.Second, 2 << 10, 2 * time.Minute
-	return min(usual+time.Duration(len(script)/bytesPerSecond)*time.Second, longest)
+// LongTaskTimeout is the time for a workflow task of a long case: the most that Temporal allows. Each worker that loads a run replays its
+// script and its history within one task. The case is also delayed for that long when a worker dies during a task.
+const LongTaskTimeout = 2 * time.Minute
+
+// TaskTimeout is the time for a workflow task of a case that is rebuilt from a script. 0 is Temporal's default of 10 seconds.
+func TaskTimeout(filing procedure.Filing, script []byte) time.Duration {
+	const shortScript = 4 << 10 // some dozens of moves
+	if filing.Resume == nil && len(script) < shortScript {
+		return 0
+	}
+	return LongTaskTimeout
 }
 
 // CodeEngineBehind is the code of ErrEngineBehind.

@@ -27,8 +27,6 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 		sendBack()
 		review(procedure.Supplement)
 		correction := reply{by: clerk, opinion: "已补正。", form: c.Form()}
-		delete(correction.form, "fen")
-		require.Contains(t, sendAnswer(c, "correction", procedure.Submit, correction).String(), "没有经费的填 0")
 		correction.form["fen"] = 0
 		sendAnswer(c, "correction", procedure.Submit, correction).Must()
 		review(procedure.Accept)

@@ -11,14 +11,14 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/resultcheck"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/catalog"
 	"gongzhi/rules"
 )
 
 // checkBuyer returns the findings on a unit's purchases below the limit, by the number of the case or the contract.
 func (r *resultReader) checkBuyer(ctx context.Context, unit record.Unit) (map[string]resultcheck.Finding, error) {
 	reads := &applying{Reader: r.store.Reader(), Reads: module.Reads{Books: purchases.Books(r.store.Reader())}}
-	bought, err := purchase.ListOwn(ctx, reads, procedure.Filer{Actor: procedure.Actor{Unit: unit.Code}, District: unit.District})
+	bought, err := catalog.ListOwnPurchases(ctx, reads, procedure.Filer{Actor: procedure.Actor{Unit: unit.Code}, District: unit.District})
 	if err != nil {
 		return nil, err
 	}
@@ -50,14 +50,10 @@ func (r *resultReader) readLimit(ctx context.Context, unit record.Unit, number s
 		return r.readContractLimit(ctx, unit, number)
 	}
 	filing, err := procedure.FilingOf(events)
-	if err != nil || filing.Kind != purchase.Kind {
-		return filing.Figures[rules.PurchaseLimit], err
-	}
-	kase, err := purchase.ReadRecord[purchase.Form](ctx, &applying{Reader: r.store.Reader()}, number)
-	if err != nil || kase == nil || kase.Form.IsRenewal() && kase.Filed.State.Open() {
+	if err != nil {
 		return 0, err
 	}
-	return filing.Figures[rules.PurchaseLimit], nil
+	return catalog.ReadPurchaseLimit(ctx, &applying{Reader: r.store.Reader()}, filing)
 }
 
 // readContractLimit returns the highest purchase limit that the district has had since a contract was registered; 0: there is no such contract.
@@ -78,7 +74,7 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	}
 	var highest int64
 	for _, v := range append(versions, record.RuleVersion{}) { // the last are the embedded rules
-		pack, err := v.Rules.Load(purchase.PackID)
+		pack, err := v.Rules.Load(catalog.PurchasePack)
 		if err != nil {
 			return 0, err
 		}

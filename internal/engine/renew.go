@@ -86,7 +86,7 @@ func (e *Engine) beingRebuilt(ctx context.Context, number string) (bool, error) 
 	if run.GetStatus() != enumspb.WORKFLOW_EXECUTION_STATUS_TERMINATED {
 		return run.GetStatus() == enumspb.WORKFLOW_EXECUTION_STATUS_RUNNING, nil
 	}
-	if time.Since(run.GetCloseTime().AsTime()) > RebuildLimit {
+	if time.Since(run.GetCloseTime().AsTime()) > RebuildLimit { //gongzhi:wallclock the engine closes a run in real time
 		return false, nil
 	}
 	history := e.client.GetWorkflowHistory(ctx, id, run.GetExecution().GetRunId(), false, enumspb.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)

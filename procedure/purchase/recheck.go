@@ -98,7 +98,7 @@ func (unmerged) MergedInto(context.Context, string) ([]string, error) { return n
 // listPreceding returns those of some purchases that the filer's own unit makes below the limit and that take precedence over the filer's
 // case: contracts, cases that were filed earlier, and cases that have had their last approval.
 func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed time.Time, numbers []string) ([]rules.Bought, error) {
-	all, err := intake{unmerged{i.reads}}.earlier(ctx, who)
+	all, err := intake{unmerged(i)}.earlier(ctx, who)
 	if err != nil {
 		return nil, err
 	}

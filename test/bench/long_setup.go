@@ -31,10 +31,9 @@ import (
 //go:embed long.yaml
 var monthlyFile []byte
 
-const (
-	monthlyKind   procedure.Kind = "xw-monthly"
-	longNamespace                = "gongzhi"
-)
+const monthlyKind procedure.Kind = "xw-monthly"
+
+const longNamespace = "gongzhi"
 
 // seedMonthly adds a street with its communities to the demo's district, and publishes the monthly report. It returns the codes of the
 // communities, and the login of the person who answers for each unit.

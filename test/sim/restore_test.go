@@ -202,11 +202,14 @@ func TestRestore_NothingIsGivenOutTwice(t *testing.T) {
 }
 
 // playUnnoticedRestore returns the rules that are broken by a restore which the program does not notice.
-func playUnnoticedRestore(t *testing.T, statements ...string) []string {
+func playUnnoticedRestore(t *testing.T, withoutIDs bool) []string {
 	t.Helper()
 	r, finished := runScript(t, scriptSeed, consentModel(), func(w *World) {
-		for _, statement := range statements {
-			require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec(statement).Error)
+		if withoutIDs {
+			const triggers = `
+				CREATE TRIGGER no_uid AFTER INSERT ON filings BEGIN UPDATE filings SET uid = '' WHERE case_number = new.case_number; END;
+				CREATE TRIGGER no_tag AFTER INSERT ON changes BEGIN UPDATE changes SET tag = '' WHERE id = new.id; END`
+			require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec(triggers).Error)
 		}
 		(&restoreStory{t: t, w: w, unnoticed: true}).play(1)
 	})
@@ -220,14 +223,12 @@ func playUnnoticedRestore(t *testing.T, statements ...string) []string {
 
 func TestRestore_CodesAndEventIDsAreNewEvenIfItIsNotNoticed(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, []string{"restore.missed", "restore.number", "restore.untold"}, playUnnoticedRestore(t))
+	require.Equal(t, []string{"restore.missed", "restore.number", "restore.untold"}, playUnnoticedRestore(t, false))
 }
 
 // The control: without random ids too, every invariant is broken.
 func TestRestore_InvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
-	broken := playUnnoticedRestore(t,
-		"CREATE TRIGGER no_uid AFTER INSERT ON filings BEGIN UPDATE filings SET uid = '' WHERE case_number = new.case_number; END",
-		"CREATE TRIGGER no_tag AFTER INSERT ON changes BEGIN UPDATE changes SET tag = '' WHERE id = new.id; END")
+	broken := playUnnoticedRestore(t, true)
 	require.Subset(t, broken, []string{"restore.code", "restore.event-id", "restore.letter", "restore.missed", "restore.number", "restore.untold"})
 }

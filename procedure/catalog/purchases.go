@@ -1,0 +1,28 @@
+package catalog
+
+import (
+	"context"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/rules"
+)
+
+// PurchasePack is the id of the rule pack of purchases.
+const PurchasePack = purchase.PackID
+
+// ListOwnPurchases returns the purchases and contracts of a buyer, without those of the units that were merged into it.
+func ListOwnPurchases(ctx context.Context, r procedure.Reads, buyer procedure.Filer) ([]rules.Bought, error) {
+	return purchase.ListOwn(ctx, r, buyer)
+}
+
+// ReadPurchaseLimit returns the purchase limit of a case, in yuan. It is 0 for a renewal that is still open, which is not held to it yet.
+func ReadPurchaseLimit(ctx context.Context, r procedure.Reads, filing procedure.Filing) (int64, error) {
+	if filing.Kind == purchase.Kind {
+		kase, err := purchase.ReadRecord[purchase.Form](ctx, r, filing.Case)
+		if err != nil || kase == nil || kase.Form.IsRenewal() && kase.Filed.State.Open() {
+			return 0, err
+		}
+	}
+	return filing.Figures[rules.PurchaseLimit], nil
+}

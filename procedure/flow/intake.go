@@ -207,7 +207,7 @@ func (r *reading) text(f Field, text string) {
 // isPhoneNumber reports whether somebody could be called under a text: digits of either width, with what people put between them.
 func isPhoneNumber(text string) bool {
 	digits := strings.Map(func(c rune) rune {
-		if strings.ContainsRune(" -—–()+转", c) {
+		if unicode.In(c, unicode.White_Space, unicode.Dash) || strings.ContainsRune("()+转", c) {
 			return -1
 		}
 		return c

@@ -86,6 +86,7 @@ func TestFormsAreJudged(t *testing.T) {
 		{"", "", with{"phone": "+86 139 0000 0731"}},
 		{"", "form.phone phone", with{"phone": "1390000073"}},
 		{"", "form.phone phone", with{"phone": "问门卫"}},
+		{"", "", with{"phone": "+86\u00a0138\u20110000\u20111111"}},
 		{"", "form.range cost", with{"cost": 100_001}},
 		{"", "form.range cost", with{"cost": -1}},
 		{"", "form.ahead from", with{"from": "2026-11-24"}},

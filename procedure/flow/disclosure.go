@@ -37,11 +37,11 @@ func (d *Definition) privateInputs(f Field) (private []Field) {
 }
 
 // valueInputs names the fields from which a field is computed, directly or through other open fields. A private field ends the search:
-// what it reveals is reported for itself. A count of cases says nothing about the identity number by which it counts.
+// what it reveals is reported for itself. A count of cases says nothing about the values by which it counts.
 func (d *Definition) valueInputs(f Field) (names []string) {
 	direct := func(f Field) []string {
-		if f.op() == OpCases && len(f.Computed.Of) > 0 {
-			return f.Computed.Of[1:]
+		if f.op() == OpCases {
+			return nil
 		}
 		return f.sources()
 	}

@@ -30,6 +30,7 @@ func TestAnOpenFieldThatIsComputedFromAPrivateOneIsAWarning(t *testing.T) {
 	require.Contains(t, found["threshold"], "「共同生活的家庭成员」", "through another open field")
 	require.NotContains(t, found, "per_head", "it is as private as its sources")
 	require.NotContains(t, found, "earlier", "a count of cases says nothing about the identity number")
+	require.NotContains(t, disclosureWarnings(Template("relief")), "earlier", "nor about the cause")
 
 	d.Field("per_head").Only = append([]string{"notify"}, d.Field("declared").Only...)
 	require.Contains(t, disclosureWarnings(d)["per_head"], "能看它的环节却更多")

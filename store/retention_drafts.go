@@ -17,7 +17,8 @@ import (
 )
 
 // eraseUnsent deletes the drafts and preparations that nobody has saved for as long as private fields are kept, with the files that
-// never reached a case, and the claims of the drafts that were filed as long ago.
+// never reached a case, and the claims of the drafts that were filed as long ago. What is about a case goes with that case's private
+// fields, and stays under its hold.
 func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
@@ -26,7 +27,7 @@ func (s *Store) eraseUnsent(ctx context.Context, periods personal.Periods, now t
 	var drafts []draftRow
 	var preparations []preparationRow
 	err := errors.Join(
-		s.db.Read(ctx).Where("saved < ?", before).Find(&drafts).Error,
+		s.db.Read(ctx).Where("saved < ? AND id NOT LIKE 'opinion-%'", before).Find(&drafts).Error,
 		s.db.Read(ctx).Where("at < ?", before).Find(&preparations).Error,
 	)
 	if err != nil {
@@ -61,6 +62,9 @@ func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
 	p, err := s.vault.openPreparation(row)
 	if err != nil {
 		return fmt.Errorf("open an old preparation: %w", err)
+	}
+	if p.Case != "" {
+		return nil
 	}
 	deleted := tx.Where("version = ?", row.Version).Delete(&row)
 	if deleted.Error != nil || deleted.RowsAffected == 0 {

@@ -89,8 +89,9 @@ func TestRunningCasesMigrate(t *testing.T) {
 				w.Operator.Post(path+"/migration/review", Object{"id": order.ID, "agree": true}).Must()
 				w.Admin.Post(path+"/migration/progress", Object{}).Into(&done)
 				require.Equal(t, c.refusal == "", done.Cases[0].Moved, done.Cases[0].Refusal)
-				w.Admin.Get(path).Into(&v)
-				require.Equal(t, c.refusal == "", v.Versions[0].Running == 1)
+				var after definitions.DefinitionView // the model keeps the lines of v
+				w.Admin.Get(path).Into(&after)
+				require.Equal(t, c.refusal == "", after.Versions[0].Running == 1)
 			})
 			require.Empty(t, r.Violations)
 		})

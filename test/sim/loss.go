@@ -35,8 +35,8 @@ func (w *World) loseEngine() {
 	}
 }
 
-// varying matches what differs between two runs of a seed: the random ids of files and posts, and fractions of a second.
-var varying = regexp.MustCompile(`[A-Z2-7]{26}|(:\d\d)\.\d+`)
+// varying matches what differs between two runs of a seed: the random ids of files and posts, the digests of rolls, and fractions of a second.
+var varying = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{64}|(:\d\d)\.\d+`)
 
 func steady(line string) string { return varying.ReplaceAllString(line, "$1") }
 

@@ -113,12 +113,16 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	// Rows from before are searched as they were written, and do not say in which post a case was filed, when admitted work starts,
 	// how many rounds have lapsed or when a task was transferred; otherwise they are what the record makes of them today.
 	rows := func() string {
-		return addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
+		text := addedSince.ReplaceAllString(record.Searched(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
+		return filingPost.ReplaceAllString(text, "$1")
 	}
 	before := rows()
 	must(t, "rebuild", "--data", data)
 	require.Equal(t, before, rows(), "rebuilding changed something")
 }
+
+// filingPost matches the last column of a row of the table cases.
+var filingPost = regexp.MustCompile(`(?m)("version":\d+\} \d+) [a-z._]*\]$`)
 
 // continueReleased has each running case of a release take its next steps, and plays the stories to their ends.
 func (w *town) continueReleased(t *testing.T, k kept) {

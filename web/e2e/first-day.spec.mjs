@@ -184,13 +184,13 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await decide(page, cases.admission, "受理并听取街道社区意见");
   });
 
-  step("lets the head of a community propose a vote, which the street reviews in his place", async (page) => {
+  step("lets the head of a community propose a vote, and record the Party's advice as its secretary", async (page) => {
     await enter(page, head, "/launch/consent");
     await page.getByText(`以「${community} · 社区主任」的名义发起`).waitFor();
     await fill(page, { estate: "新华花园", title: "外墙与屋面改造", question: "是否同意改造方案？", effect: "更换屋面防水，从维修资金列支。" });
     cases.consent = await submit(page);
 
-    await enter(page, street);
+    await go(page, "/desk");
     await decide(page, cases.consent, "同意提交表决，核定清册");
     await taskOf(cases.consent, "roll", "open");
   });

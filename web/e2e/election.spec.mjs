@@ -292,7 +292,6 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
     await enter(page, second.organiser, `/cases/${second.number}`);
     await page.getByRole("button", { name: /^办理：/ }).click();
     await page.getByText("截止以前又收到提名的再提交").first().waitFor();
-    await page.getByRole("button", { name: "提交资格审查" }).click();
     const question = page.getByText("选民名单上有 2 位示例-陈一").first();
     await question.waitFor();
     await shot(page, "election-namesake-wide");

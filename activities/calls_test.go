@@ -22,7 +22,8 @@ type flakyReceiver struct {
 }
 
 func (r *flakyReceiver) Call(context.Context, procedure.SystemCall) error {
-	if r.attempts++; r.attempts > r.fails {
+	r.attempts++
+	if r.attempts > r.fails {
 		return nil
 	}
 	return &r.failure

@@ -82,7 +82,8 @@ func (c *backupCheck) attachments(ctx context.Context, record backup.Tables, m *
 	var wrong []string
 	all := 0
 	err := backup.EachAttachment(ctx, record, func(number, sha256 string) {
-		if all++; m.Members[filesFolder+"/"+sha256].SHA256 != sha256 {
+		all++
+		if m.Members[filesFolder+"/"+sha256].SHA256 != sha256 {
 			wrong = append(wrong, number)
 		}
 	})
@@ -225,7 +226,8 @@ func (c *backupCheck) engine(ctx context.Context, record, tables backup.Tables) 
 		case reading != nil:
 			err = reading
 		case isSealed(input):
-			if sealed++; opens(c.cfg.PayloadKey, input) != nil {
+			sealed++
+			if opens(c.cfg.PayloadKey, input) != nil {
 				locked = append(locked, open[i])
 			}
 		}

@@ -43,7 +43,8 @@ func (e *examination) engineChecks() []doctor.Check {
 		}}
 	}
 	identity := connected("引擎与数据库", e.identity)
-	if running := identity.Run; e.StoredEngine != nil {
+	running := identity.Run
+	if e.StoredEngine != nil {
 		identity.Run = func(ctx context.Context) doctor.Finding {
 			if _, err := e.engine(); err != nil {
 				return e.storedIdentity(ctx)

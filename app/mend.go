@@ -182,7 +182,8 @@ func (m repairer) close(ctx context.Context, number string, by record.RepairRequ
 		}
 	}
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
-	if cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title); c.err != nil {
+	cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title)
+	if c.err != nil {
 		return c.err
 	}
 	c.add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})

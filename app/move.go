@@ -181,7 +181,8 @@ func (m *move) copy(ctx context.Context, work string) error {
 	var sums []store.TableSum
 	err = store.Copy(ctx, from.url, m.cfg.DatabaseURL, store.CopyHooks{
 		Copied: func(t store.TableSum) {
-			if sums = append(sums, t); t.Rows > 0 {
+			sums = append(sums, t)
+			if t.Rows > 0 {
 				m.say("  %-28s %9d 行  %.16s", t.Name, t.Rows, t.Digest())
 			}
 		},

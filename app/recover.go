@@ -169,7 +169,8 @@ func (r *recoveryRun) chosen(ctx context.Context) ([]string, error) {
 		all[number] = true
 	}
 	var err error
-	if add := func(o record.Opened) { all[o.Case] = true }; len(all) == 0 {
+	add := func(o record.Opened) { all[o.Case] = true }
+	if len(all) == 0 {
 		err = errors.Join(r.store.EachOpenCase(ctx, add), r.machine.EachOpen(ctx, add))
 	} else {
 		err = r.store.EachOpenCase(ctx, func(o record.Opened) {
@@ -202,7 +203,8 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	switch r.done++; {
+	r.done++
+	switch {
 	case why != nil:
 		r.failed = append(r.failed, fmt.Sprintf("  %s（%s）：%s", number, drift.Text(), why.Message))
 	case drift == record.InStep || waits:

@@ -36,7 +36,8 @@ func (a *App) tell(ctx context.Context, cfg Config, p Parts) error {
 		a.instruments.measures = telemetry.NewMeasures()
 	}
 	a.log = slog.New(telemetry.Logs(p.Logger.Handler(), a.instruments.measures))
-	if a.instruments.traces = p.Traces; p.Traces != nil {
+	a.instruments.traces = p.Traces
+	if p.Traces != nil {
 		return nil
 	}
 	traces, err := telemetry.Tracing(ctx, os.Getenv, p.service())

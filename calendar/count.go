@@ -152,7 +152,8 @@ func (c *Calendar) daysAfter(d *Deadline) {
 		d.add(day, StatusCounted, count, join(note, stoppedOn(day, d.Pauses)))
 	}
 	if d.Rule.Roll == NextWorkday {
-		if day = c.rollForward(d, day, need); d.Open {
+		day = c.rollForward(d, day, need)
+		if d.Open {
 			return
 		}
 	}

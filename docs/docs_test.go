@@ -195,10 +195,12 @@ func (p project) runs(line string) bool {
 		if above != "" && slices.ContainsFunc(last, choice.MatchString) { // an argument that the usage lists
 			continue
 		}
-		if last = of(args[0]); above != "" && len(of(above, args[0])) > 0 {
+		last = of(args[0])
+		if above != "" && len(of(above, args[0])) > 0 {
 			last = of(above, args[0])
 		}
-		if above = args[0]; len(last) == 0 {
+		above = args[0]
+		if len(last) == 0 {
 			return false
 		}
 	}

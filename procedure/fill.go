@@ -23,7 +23,8 @@ func (n Posted) Fill(value func(name string) string) Posted {
 		filled = variable.ReplaceAllStringFunc(text, func(match string) string {
 			name := match[1 : len(match)-1]
 			v := value(name)
-			if whole = whole && v != ""; v == "" && !slices.Contains(n.Missing, name) {
+			whole = whole && v != ""
+			if v == "" && !slices.Contains(n.Missing, name) {
 				n.Missing = append(slices.Clip(n.Missing), name)
 			}
 			return v

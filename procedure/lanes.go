@@ -97,7 +97,8 @@ func putRows(form members, table string, rows []members) {
 		x, y := setOf(a), setOf(b)
 		return cmp.Or(cmp.Compare(x.Unit, y.Unit), len(x.Period)-len(y.Period), cmp.Compare(x.Period, y.Period))
 	})
-	if delete(form, table); len(rows) > 0 {
+	delete(form, table)
+	if len(rows) > 0 {
 		form[table], _ = json.Marshal(rows) // they were read as JSON
 	}
 }
@@ -123,7 +124,8 @@ func (p Part) Apply(current, brought json.RawMessage) json.RawMessage {
 	from := membersOf(brought)
 	return edited(current, func(form members) {
 		for _, field := range p.Fields {
-			if delete(form, field); from[field] != nil {
+			delete(form, field)
+			if from[field] != nil {
 				form[field] = from[field]
 			}
 		}
@@ -233,7 +235,8 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 			if t.Stage == stage {
 				rows = append(rows, row)
 			}
-			if putRows(form, t.Name, rows); renewed {
+			putRows(form, t.Name, rows)
+			if renewed {
 				part.Rows = append(part.Rows, Rows{t.Name, mine})
 			}
 		}

@@ -92,14 +92,16 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 		if err != nil {
 			return nil, err
 		}
-		if list[i] = (Assignment{Holder: h, Vacant: vacant}); why == "" {
+		list[i] = (Assignment{Holder: h, Vacant: vacant})
+		if why == "" {
 			continue
 		}
 		to, err := s.Substitute(ctx, h, taken)
 		if err != nil {
 			return nil, err
 		}
-		if list[i].Recused = (&Recused{From: h, To: to, Why: why}); to != nil {
+		list[i].Recused = (&Recused{From: h, To: to, Why: why})
+		if to != nil {
 			taken = append(taken, *to)
 		}
 	}

@@ -293,7 +293,8 @@ func (s Situation) due(w words, first Pending, all []Pending) words {
 	if first.Left.N == 0 {
 		return w.plain("，").strong("今天").plain(" 到期")
 	}
-	if w = w.plain("，"); first.Left.Provisional {
+	w = w.plain("，")
+	if first.Left.Provisional {
 		w = w.plain("暂定 ")
 	}
 	return w.strong(day).plain(" 前，还剩 ").strong(amount(first.Left.N, first.Left.Unit))

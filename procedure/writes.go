@@ -32,7 +32,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	a := p.access(schema, stage)
 	var w Written
 	for _, field := range p.ignored() {
-		if delete(form, field); was[field] != nil && !slices.Contains(a.later, field) {
+		delete(form, field)
+		if was[field] != nil && !slices.Contains(a.later, field) {
 			form[field] = was[field]
 		}
 	}
@@ -46,7 +47,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		if given && !schema.Properties[field].same(was[field], value) && !(later && content(value) == nil) {
 			w.Refused = append(w.Refused, p.readOnly(schema, field, later))
 		}
-		if delete(form, field); was[field] != nil {
+		delete(form, field)
+		if was[field] != nil {
 			form[field] = was[field]
 		}
 	}

@@ -141,7 +141,8 @@ func (e Election) Faults() []Fault {
 	for _, c := range e.Contests {
 		total += c.Seats
 		more, label := int64(len(c.Candidates))-c.Seats, c.Office.Label()
-		if most := e.Rule.margin(c.Office); more < 1 {
+		most := e.Rule.margin(c.Office)
+		if more < 1 {
 			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）", label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {
 			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可以多 %d 人：先预选", label, more, most)

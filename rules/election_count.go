@@ -149,7 +149,8 @@ func (e Election) turnout(s CountSheet) (ElectionState, []ElectionTest) {
 		return ElectionValid, tests
 	}
 	t := e.Mode.turnout().test("", e.Rule.Basis.of(s), e.Voters)
-	if tests = append(tests, t); !t.Pass {
+	tests = append(tests, t)
+	if !t.Pass {
 		return ElectionTooFew, tests
 	}
 	return ElectionValid, tests

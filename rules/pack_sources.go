@@ -43,7 +43,8 @@ func (s Sources) Annotate(err error, keys ...string) error {
 	var own *Error
 	if note := s.Note(keys...); note != "" && errors.As(err, &own) {
 		text, stop := strings.CutSuffix(own.Text, "。")
-		if text += note; stop {
+		text += note
+		if stop {
 			text += "。"
 		}
 		return &Error{Code: own.Code, Text: text}

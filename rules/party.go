@@ -181,7 +181,8 @@ func (e PartyElection) opened(s CountSheet, r *PartyResult) ElectionState {
 	}
 	if s.Returned > 0 { // of nothing nothing can be more
 		t = normPartyReturned.test("", s.Issued, s.Returned)
-		if r.Tests = append(r.Tests, t); !t.Pass {
+		r.Tests = append(r.Tests, t)
+		if !t.Pass {
 			return ElectionVoid
 		}
 	}

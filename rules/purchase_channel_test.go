@@ -94,7 +94,8 @@ func TestChooseChannel(t *testing.T) {
 			require.Equal(t, tc.usual, c.Open[0], c.Text)
 			require.Equal(t, tc.p.InCatalogue, c.Agency)
 			require.Contains(t, c.Text, c.Article)
-			if err := c.Check(tc.wanted); tc.refused != "" {
+			err = c.Check(tc.wanted)
+			if tc.refused != "" {
 				requireCode(t, err, tc.refused)
 			} else {
 				require.NoError(t, err)

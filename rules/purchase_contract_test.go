@@ -82,7 +82,8 @@ func TestTerm(t *testing.T) {
 	} {
 		term := tc.conditions
 		term.From, term.Until = tc.from, tc.until
-		if err := rule.CheckTerm(term); tc.code == "" {
+		err := rule.CheckTerm(term)
+		if tc.code == "" {
 			require.NoError(t, err, "%+v", term)
 		} else {
 			requireCode(t, err, tc.code)

@@ -88,7 +88,8 @@ func (h *hub) drop(sub *subscription) {
 	}
 	delete(h.streams, sub)
 	close(sub.ch)
-	if h.people[sub.user]--; h.people[sub.user] <= 0 {
+	h.people[sub.user]--
+	if h.people[sub.user] <= 0 {
 		delete(h.people, sub.user)
 	}
 }

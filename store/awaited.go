@@ -335,7 +335,8 @@ func (r *Reader) Superiors(ctx context.Context, p procedure.Procedure, desk reco
 	}
 	superiors := map[string]procedure.Holder{}
 	for _, t := range desk.Tasks {
-		if stage, _ := p.Stage(t.Stage); t.Unfinished() {
+		stage, _ := p.Stage(t.Stage)
+		if t.Unfinished() {
 			superiors[t.ID] = posts.Superior(t.Post(), stage.EscalateTo, desk.Case.Unit)
 		}
 	}

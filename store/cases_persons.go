@@ -72,7 +72,8 @@ func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number 
 	}
 	for _, row := range rows {
 		state := procedure.CaseState(row.State)
-		if seen = row.N; row.Outcome == string(record.CommandRefused) {
+		seen = row.N
+		if row.Outcome == string(record.CommandRefused) {
 			continue
 		}
 		if !state.Open() && state != procedure.Completed {

@@ -140,7 +140,8 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 	}
 	items, ids := make([]indicators.Item, len(found)), make([]string, len(found))
 	for i, one := range found {
-		if ids[i] = one.ID; one.Note == handedOnLate && !way.OfRegister() {
+		ids[i] = one.ID
+		if one.Note == handedOnLate && !way.OfRegister() {
 			ids[i] = strings.TrimSuffix(one.ID, "/"+one.Unit)
 		}
 		items[i] = indicators.Item{

@@ -152,7 +152,8 @@ func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[stri
 		var n int64
 		var user, channel string
 		err := rows.Scan(&n, &user, &channel)
-		if last = n; channel == string(notify.InApp) {
+		last = n
+		if channel == string(notify.InApp) {
 			users[user] = true
 		}
 		return err

@@ -117,7 +117,8 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 		row.Used = false
 	}
 	row.Refused = row.Refused && now.Workplace == old.Workplace
-	if row.Workplace = now.Workplace; now.Phone != old.Phone || now.Mail != old.Mail {
+	row.Workplace = now.Workplace
+	if now.Phone != old.Phone || now.Mail != old.Mail {
 		if row.Addresses, err = s.vault.seal(now.Phone+" "+now.Mail, contactOwner(user)); err != nil {
 			return false, err
 		}

@@ -232,7 +232,8 @@ func appointmentRows(held []postRow, c record.CustomPost, today string) []postRo
 	first := held[0]
 	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !slices.Contains(c.Roles(), procedure.Role(p.Role)) })
 	if first.ToDay != "" && first.ToDay < today {
-		if first.Role = string(procedure.Member); len(rows) == 0 {
+		first.Role = string(procedure.Member)
+		if len(rows) == 0 {
 			return []postRow{first}
 		}
 		return rows

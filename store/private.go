@@ -55,7 +55,8 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 		return nil, false, err
 	}
 	private, err := p.Private()
-	if fields = slices.Sorted(maps.Keys(private)); len(p.Investigations) > 0 {
+	fields = slices.Sorted(maps.Keys(private))
+	if len(p.Investigations) > 0 {
 		fields = append(fields, procedure.ObjectionField)
 	}
 	if err != nil || len(fields) == 0 {

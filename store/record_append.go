@@ -337,7 +337,8 @@ func join(tx *gorm.DB, parts []part) error {
 				c = &cause{kase: e.Case}
 				causes[e.Command] = c
 			}
-			if c.last = e.Seq; c.first == nil && !e.Actor.System() {
+			c.last = e.Seq
+			if c.first == nil && !e.Actor.System() {
 				c.first = e
 			}
 		}

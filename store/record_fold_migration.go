@@ -10,7 +10,8 @@ func caseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 		if err != nil {
 			return err
 		}
-		if t.Version, t.Title, t.Does, t.Returns = p.To, renewed.Title, renewed.Does, renewed.Returns; len(renewed.Options) > 0 {
+		t.Version, t.Title, t.Does, t.Returns = p.To, renewed.Title, renewed.Does, renewed.Returns
+		if len(renewed.Options) > 0 {
 			t.Options = renewed.Options
 		}
 		s, err := f.stages.change(stageKey(t.Stage, t.Round))

@@ -72,7 +72,8 @@ func (f *fold) task(e procedure.Event, id string) (*taskDoc, error) {
 func taskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t, err := f.task(e, p.Task)
 	if err == nil {
-		if t.Unmanned, t.AllRecused = true, p.Recused; e.Command != "" {
+		t.Unmanned, t.AllRecused = true, p.Recused
+		if e.Command != "" {
 			t.VacatedAt = ptr(db.Clean(e.At))
 		}
 	}

@@ -148,7 +148,8 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	if err != nil {
 		return s, err
 	}
-	if s.Kind = procedure.Kind(kind); s.Court != "" {
+	s.Kind = procedure.Kind(kind)
+	if s.Court != "" {
 		s.What = record.SpellWait
 	}
 	if odd == "" && days != nil {

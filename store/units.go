@@ -84,7 +84,8 @@ func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
-	if row.Former, row.MergedInto, row.Joined = old.Former, old.MergedInto, old.Joined; row.Name == old.plainName() {
+	row.Former, row.MergedInto, row.Joined = old.Former, old.MergedInto, old.Joined
+	if row.Name == old.plainName() {
 		row.Name, row.OwnName = old.Name, old.OwnName
 	}
 	if old.Path != u.Path { // an append that reads the old path must not slip in between

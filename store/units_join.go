@@ -45,7 +45,8 @@ func (o *reorganiser) joinDefinitions() error {
 		if err != nil {
 			return fmt.Errorf("read the definition %s: %w", row.Kind, err)
 		}
-		if names[i] = d.Name; row.District == o.To {
+		names[i] = d.Name
+		if row.District == o.To {
 			taken[d.Name] = true
 		}
 	}

@@ -147,7 +147,8 @@ func (o *reorganiser) describeCases() error {
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
-	switch to := o.after[o.To].Name; {
+	to := o.after[o.To].Name
+	switch {
 	case running == 0:
 		o.say("没有在办的办件。")
 	case o.Merge && tasks == 0:

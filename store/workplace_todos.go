@@ -79,7 +79,8 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 			if leased.Error != nil {
 				return leased.Error
 			}
-			if t.Next = until; leased.RowsAffected > 0 {
+			t.Next = until
+			if leased.RowsAffected > 0 {
 				list = append(list, t)
 			}
 		}

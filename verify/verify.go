@@ -241,7 +241,8 @@ func (v *recount) readKey() {
 	v.key = h.Verifier
 	if v.known.Key != "" {
 		v.begin(keyKnown)
-		if v.key = v.known.Key; v.known.Key != h.Verifier {
+		v.key = v.known.Key
+		if v.known.Key != h.Verifier {
 			v.fail(keyKnown, "文件中的公钥是 %s", h.Verifier)
 		}
 	} else {

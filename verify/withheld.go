@@ -45,7 +45,8 @@ func (v *recount) judgeWithheld() ([]outcome, string) {
 				tests[i].Met = h.Result.Tests[i].Met
 			}
 		}
-		if verdict = decide(h.Rule.Tests, tests); slices.Equal(tests, h.Result.Tests) {
+		verdict = decide(h.Rule.Tests, tests)
+		if slices.Equal(tests, h.Result.Tests) {
 			break
 		}
 	}

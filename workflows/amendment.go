@@ -46,7 +46,8 @@ func (f *caseState) observe(kind procedure.EventType, payload any) {
 			delete(f.waits, p.Wait)
 			return
 		}
-		if f.waits[p.Wait] = p.What; p.Segment != "" {
+		f.waits[p.Wait] = p.What
+		if p.Segment != "" {
 			f.segment = p.Segment
 		}
 	}

@@ -212,7 +212,8 @@ func (c Case) mark(step string) {
 	}
 	var recorded string
 	err := workflow.SideEffect(c.ctx, func(workflow.Context) any { return step }).Get(&recorded)
-	if c.fail(err); err == nil && recorded != step {
+	c.fail(err)
+	if err == nil && recorded != step {
 		panic(fmt.Sprintf("the history goes on with %s, the code with %s", recorded, step))
 	}
 }

@@ -56,7 +56,8 @@ func (c electionCase) prepareByElection() {
 // members counts the committee by the record. For one that was not elected here, the case's own number stands.
 func (c Case) members(own int64) int64 {
 	var now electing.Remaining
-	if c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case); now.Known {
+	c.writeActivity("核对现任成员", tally.CountMembers, &now, c.filing.Case)
+	if now.Known {
 		return now.Members
 	}
 	return own

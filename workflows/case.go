@@ -128,7 +128,8 @@ func (c Case) runLanes(lanes []*lane, work []func(Case)) {
 			k := Case{ctx: ctx, lane: side, caseState: c.caseState}
 			piece(k)
 			k.flush(ctx) // what the piece did last is durable before the case becomes idle
-			if left--; left == 0 {
+			left--
+			if left == 0 {
 				c.move(c.lane)
 			}
 			c.rest(side)
@@ -265,7 +266,8 @@ func (f *caseState) amend(cmd procedure.Command, at procedure.Stage) *procedure.
 	}
 	f.facts, f.filing.Facts = facts, a.Facts
 	f.amends++
-	if f.asOf = (procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}); a.Part == nil {
+	f.asOf = (procedure.AsOf{Case: f.filing.Case, Command: cmd.ID})
+	if a.Part == nil {
 		f.amended = f.seq + 1
 	}
 	filled := a.Filled || at.Anew && f.filing.Definition != "" // a stage of a definition writes no other fields
@@ -385,7 +387,8 @@ func (c Case) park(until *time.Time, why string, enough func() bool) bool {
 		}
 		c.fail(err)
 		delete(c.parked, c.lane)
-		if c.move(c.lane); fired {
+		c.move(c.lane)
+		if fired {
 			return false
 		}
 	}

@@ -68,7 +68,8 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		if last.undone != nil { // back to whoever took his decision back
 			from := came[i]
 			previous[from].undone = last.undone
-			if straight = -1; from < i-1 {
+			straight = -1
+			if from < i-1 {
 				straight = i
 			}
 			i = from
@@ -82,7 +83,8 @@ func (c Case) Chain(steps ...Step) procedure.Answer {
 		switch {
 		case last.answer == procedure.Return:
 			next = slices.IndexFunc(steps, func(s Step) bool { return s.has(last.back.returnTo) })
-			if straight, returned = -1, c.amends; last.back.mode == procedure.Straight {
+			straight, returned = -1, c.amends
+			if last.back.mode == procedure.Straight {
 				straight = i
 			}
 		case straight > next && c.amends != returned && c.since(fmt.Sprint("rerun-corrected-", c.amends)):

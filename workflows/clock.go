@@ -144,7 +144,8 @@ func (c Case) Extend(name string, by calendar.Period) {
 	}
 	r := k.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: slices.Clone(k.pauses)}
-	if r.Reckon.Rule.Period.N += by.N; by.Unit != k.deadline.Rule.Period.Unit {
+	r.Reckon.Rule.Period.N += by.N
+	if by.Unit != k.deadline.Rule.Period.Unit {
 		r.Reckon.Anchor, r.Reckon.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
 	if p, ok := c.plan(r, k.title+"：延期"); ok && !k.stopped && !c.over() {

@@ -173,7 +173,8 @@ func (c consentCase) settleRoll() {
 		version := *c.rolls
 		corrected := func() bool { return *c.rolls != version }
 		shown = c.now(c.ctx)
-		if c.showRoll(checked, corrected); corrected() {
+		c.showRoll(checked, corrected)
+		if corrected() {
 			continue
 		}
 		for why := ""; ; {

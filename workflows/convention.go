@@ -33,7 +33,8 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		if c.Decide(convention.Draft) == procedure.Abandon {
 			return c.Close(procedure.Withdrawn, "居民委员会决定不再修订")
 		}
-		if c.assemble(); !facts.Adopted() {
+		c.assemble()
+		if !facts.Adopted() {
 			return c.Close(procedure.Rejected, facts.Body.Name()+"没有通过："+facts.Result())
 		}
 		c.Decide(convention.Report)

@@ -235,7 +235,8 @@ func (c electionCase) partyFirst() string {
 	if number == "" || order == election.AnyOrder {
 		return ""
 	}
-	if last := c.matter.Days["nomination_to"].Start(); order == election.OrderWaits {
+	last := c.matter.Days["nomination_to"].Start()
+	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
 			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.before != nil })
 	}

@@ -24,7 +24,8 @@ func (c electionCase) watchCandidates() {
 	c.OnAmendment(election.LateLeave, func(k Case) { c.on(k).post(election.LateLeave.Name, procedure.Submit) })
 	c.OnAmendment(election.EarlyLeave, func(k Case) {
 		stage, gone := election.EarlyLeave, false
-		if k.writeActivity("撤回选票", tally.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open); !gone { // a paper was handed out just now
+		k.writeActivity("撤回选票", tally.CancelBallot, &gone, c.filing.Case, c.poll.ballot.open)
+		if !gone { // a paper was handed out just now
 			stage = election.LateLeave
 		}
 		c.on(k).post(stage.Name, procedure.Submit)
@@ -45,12 +46,14 @@ func (c electionCase) result(n int, kind count.Kind, day calendar.Date) (procedu
 		b.open, b.retirements = n, c.Amendments(election.LateLeave)
 		t := c.cast(n, kind, day)
 		if !b.cancelled {
-			if b.counted, b.kind = n, kind; !c.outdated() {
+			b.counted, b.kind = n, kind
+			if !c.outdated() {
 				return t, n, kind
 			}
 			break
 		}
-		if b.cancelled = false; !c.matter.Short {
+		b.cancelled = false
+		if !c.matter.Short {
 			continue
 		}
 		c.renominate()
@@ -76,7 +79,8 @@ func (c electionCase) rejudge(day calendar.Date) procedure.Counted {
 	var j count.Judged
 	o := c.ballot(b.counted, b.kind, day)
 	o.Revised = true
-	if c.writeActivity("计票", tally.CountBallot, &j, o); j.Changed {
+	c.writeActivity("计票", tally.CountBallot, &j, o)
+	if j.Changed {
 		c.announce(j)
 	}
 	return j.Counted

@@ -52,7 +52,8 @@ func (c electionCase) ready(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.since("open until the poll"), false
 	polls := func() bool { return polling }
 	work := []func(Case){func(k Case) {
-		if c.on(k).arrange(); open {
+		c.on(k).arrange()
+		if open {
 			inTime = c.on(k).awaitPoll(election.WaitPolling, &c.matter.Day)
 			polling = true
 		}

@@ -31,7 +31,8 @@ func (c electionCase) resume() {
 	}
 	c.Post(c.matter.RepeatPaper())
 	c.CopyTo("请按重新选举的日期做好准备", election.Outgoing, "")
-	if c.roll.madeFor = r.RollFor; !r.RollFor.IsZero() {
+	c.roll.madeFor = r.RollFor
+	if !r.RollFor.IsZero() {
 		at := electorate.Place{District: c.filing.District, Community: c.matter.Community, Day: c.matter.Day.String()}
 		c.writeActivity("沿用选民名单", voters.CopyElectorate, nil, r.Of, c.filing.Case, at, c.filing.Initiator.Title(), c.now(c.ctx))
 		c.ageRoll()

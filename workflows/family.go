@@ -65,7 +65,8 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 		s.By = c.filing.Initiator
 	}
 	form, err := json.Marshal(s.Form)
-	if c.fail(err); err != nil {
+	c.fail(err)
+	if err != nil {
 		return nil
 	}
 	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.child(s.After)
@@ -81,7 +82,8 @@ func (c Case) Launch(s Subcase) *procedure.Child {
 	child := &procedure.Child{}
 	err = writeActivity(ctx, openBudget, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
 		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf, Answered: s.Answered})
-	if c.fail(err); err != nil {
+	c.fail(err)
+	if err != nil {
 		return nil
 	}
 	child.Ends, child.Segment, child.After = s.Ends, s.Segment, s.After

@@ -205,10 +205,12 @@ func (c flowCase) stage(line flow.Line, values flow.Values, led *round, again []
 		subject = unit.Text + subject
 	}
 	opts := append([]Option{Until(c.moot), About(subject), counted(unit.Is), forSet(c.flow.SetAt(line.Name, values))}, again...)
-	if named := values.Get(s.Who.At).Holders; c.flow.ChoosesPeople(s.Who) {
+	named := values.Get(s.Who.At).Holders
+	if c.flow.ChoosesPeople(s.Who) {
 		opts = append(opts, toEach(named))
 	} else if stage.Seat.Where == procedure.AtTarget {
-		if opts = append(opts, To(&named[0])); named[0].Role != "" {
+		opts = append(opts, To(&named[0]))
+		if named[0].Role != "" {
 			stage.Seat.Role = named[0].Role
 		}
 	}

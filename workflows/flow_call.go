@@ -37,13 +37,15 @@ func (c flowCase) call(line flow.Line) {
 		first := c.send(request)
 		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
 			func() bool { return first.ended || c.moot() })
-		if first.stop(); first.delivered() || c.over() || c.moot() {
+		first.stop()
+		if first.delivered() || c.over() || c.moot() {
 			return
 		}
 		request.Persistent, c.lane.chain = true, []string{stage.Name}
 		later := c.send(request)
 		r := c.ask(stage, About(first.failure), Until(func() bool { return later.ended || c.moot() }), func(a *asking) { a.round = &later.round })
-		if later.stop(); later.delivered() || r == nil || r.answer == flow.SkipCall {
+		later.stop()
+		if later.delivered() || r == nil || r.answer == flow.SkipCall {
 			return
 		}
 	}
@@ -59,11 +61,13 @@ func (c flowCase) send(request procedure.SystemCall) *sending {
 			if workflow.Await(ctx, func() bool { return c.suspended == nil && (!request.Persistent || s.round != nil) }) != nil {
 				return
 			}
-			if suspended, err = c.attempt(ctx, request, &s.failure); ctx.Err() != nil || c.over() {
+			suspended, err = c.attempt(ctx, request, &s.failure)
+			if ctx.Err() != nil || c.over() {
 				return
 			}
 		}
-		if c.fail(err); err != nil {
+		c.fail(err)
+		if err != nil {
 			return
 		}
 		called := procedure.Called{Line: request.Line, Round: request.Round, Title: request.Title, Connection: request.Connection, Failure: s.failure}
@@ -71,7 +75,8 @@ func (c flowCase) send(request procedure.SystemCall) *sending {
 			called.Fields = append(called.Fields, f.Title)
 		}
 		c.emit(ctx, procedure.CallEnded, procedure.SystemEngine, "", called)
-		if s.ended = true; s.round != nil {
+		s.ended = true
+		if s.round != nil {
 			s.round.overtaken = "已经送到"
 		}
 		c.move(c.lane)

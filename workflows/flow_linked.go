@@ -17,7 +17,8 @@ func (c flowCase) openLinked(line flow.Line, values flow.Values) flow.Result {
 	sub := Subcase{Kind: o.Kind, Form: o.Constants(values), Take: o.Take}
 	if o.Who != nil {
 		stage := c.flow.StartStage(name)
-		if sub.Segment = stage.Segment; o.Within != nil {
+		sub.Segment = stage.Segment
+		if o.Within != nil {
 			stage.Within = ptr(c.span(*o.Within))
 		}
 		if !c.askToFile(stage, &sub, c.period, o.Name()+"没有发起，本件没有结论") {

@@ -75,7 +75,8 @@ func (a *author) mutate(d *flow.Definition) {
 		d.Clocks[0].Within[0].N += 1 + a.upTo(3)
 	default:
 		for _, s := range stages {
-			if s.Does = "办理"; len(s.Within) > 0 {
+			s.Does = "办理"
+			if len(s.Within) > 0 {
 				s.Within[0].N = 1 + a.upTo(6)
 			}
 		}
@@ -92,7 +93,8 @@ func anyVersions(t *rapid.T, prepare func(*flow.Definition)) (old, next *flow.De
 	next = old
 	for range oneOf(a, 1, 2, 3, 0) {
 		d := copyOf(next)
-		if a.mutate(d); proven(d) {
+		a.mutate(d)
+		if proven(d) {
 			next = d
 		}
 	}

@@ -22,7 +22,8 @@ func (c flowCase) displayForObjections(name string, paper procedure.Posted, n fl
 	c.objections.Until = c.date(flow.Value{Is: paper.Until}).End()
 	c.Show(paper, span, n.Basis)
 	c.awaitDisplay(c.Start("display:"+name, paper.Title, span, n.Basis), never)
-	if c.objections.Notice = ""; len(c.objections.Unanswered) > 0 {
+	c.objections.Notice = ""
+	if len(c.objections.Unanswered) > 0 {
 		return flow.Opposed
 	}
 	return flow.Unopposed

@@ -177,7 +177,8 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 		for range 2 { // half of them have a flaw
 			d, _ := anyDefinition(t)
 			for _, way := range flow.Check(d).Ways {
-				if events := rehearse(t, d, way); !way.Raced {
+				events := rehearse(t, d, way)
+				if !way.Raced {
 					file, _ := d.File()
 					require.Equal(t, planned(d, way), said(events), "%s", file)
 					require.Equal(t, d.Line(way.End).End.Text, payload[procedure.Closed](events[len(events)-1]).Outcome.Result, "%s", file)

@@ -98,7 +98,8 @@ func (c Case) receiveJoins() {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		k := Case{ctx: ctx, lane: &lane{}, caseState: c.caseState}
 		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.over() }) == nil {
-			if k.takeJoinNews(); !k.over() {
+			k.takeJoinNews()
+			if !k.over() {
 				k.flush(ctx)
 			}
 		}

@@ -65,7 +65,8 @@ func TestReport_ARevisionHasItsConsequences(t *testing.T) {
 
 // hearJoin takes a join signal that the case sends. The case named "gone" has ended.
 func (c *harness) hearJoin(_, id, _, _ string, news any) error {
-	if c.joinsSent = append(c.joinsSent, fmt.Sprint(id, " ", news.(procedure.JoinNews).Event)); id == "case:gone" {
+	c.joinsSent = append(c.joinsSent, fmt.Sprint(id, " ", news.(procedure.JoinNews).Event))
+	if id == "case:gone" {
 		return errors.New("not found")
 	}
 	return nil

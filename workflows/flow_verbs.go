@@ -142,7 +142,8 @@ func (c flowCase) copy(to flow.Copy, values flow.Values) {
 	seat, target := c.flow.Seat(to.Who), ""
 	if seat.Where == procedure.AtTarget {
 		named := values.Get(to.Who.At).Holders[0]
-		if target = named.Unit; named.Role != "" {
+		target = named.Unit
+		if named.Role != "" {
 			seat.Role = named.Role
 		}
 	}

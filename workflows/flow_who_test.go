@@ -109,7 +109,8 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 	t.Parallel()
 	for _, sign := range []procedure.Sign{procedure.ByQuorum, procedure.All, procedure.InTurn} {
 		d := voted(procedure.Quorum{Count: 2})
-		if d.Stage("review").Sign = sign; sign != procedure.ByQuorum {
+		d.Stage("review").Sign = sign
+		if sign != procedure.ByQuorum {
 			d.Stage("review").Quorum = nil
 		}
 		other := flow.Line{Name: "other", Ask: flow.Template("simple").Stage("review")}

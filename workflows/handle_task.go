@@ -79,7 +79,8 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 // urge reminds the holders of a command's tasks. It skips those of the others that cannot be urged any more.
 func (c Case) urge(cmd procedure.Command) {
 	for i, id := range append([]string{cmd.Task}, cmd.Others...) {
-		if cmd.Task = id; i > 0 && c.check(cmd) != nil {
+		cmd.Task = id
+		if i > 0 && c.check(cmd) != nil {
 			continue
 		}
 		t := c.tasks[id]

@@ -71,7 +71,8 @@ func choose(n int) func(*grant.Form) {
 	return func(f *grant.Form) {
 		f.Grants = nil
 		for i, p := range f.Proposals {
-			if g := (grant.Grant{Name: p.Name}); p.Passed {
+			g := (grant.Grant{Name: p.Name})
+			if p.Passed {
 				if i < n {
 					g.Fen = p.Price
 				}
@@ -335,7 +336,8 @@ func TestGrant_OpensItsProjects(t *testing.T) {
 		require.NoError(t, json.Unmarshal(o.Form, &form))
 		require.Equal(t, e6().Case, form.Call)
 		opened = append(opened, o.Key)
-		if sum += form.Fen; o.Key == "2" {
+		sum += form.Fen
+		if o.Key == "2" {
 			sum -= form.Fen // it declines
 		}
 	}

@@ -41,7 +41,8 @@ func remedyScripts() []script {
 		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"), "2026-11-04", !untimely)
 		var facts remedy.Facts
 		err := json.Unmarshal(f.Facts, &facts)
-		if facts.Online, facts.Untimely = true, untimely; err == nil {
+		facts.Online, facts.Untimely = true, untimely
+		if err == nil {
 			f.Facts, err = json.Marshal(facts)
 		}
 		if err != nil {

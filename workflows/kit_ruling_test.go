@@ -46,7 +46,8 @@ func rulingScripts() []script {
 	}
 	play := func(name string, kind procedure.Kind, state procedure.CaseState, facts any, scenes ...scene) script {
 		f := electionFiling(func(*election.Form) {})
-		if f.Kind, f.Facts = kind, marshalled(facts); kind != electing.Postponement {
+		f.Kind, f.Facts = kind, marshalled(facts)
+		if kind != electing.Postponement {
 			f.Parent = &procedure.Parent{Case: "XW-XJ-2026-001"}
 		}
 		return script{name: string(kind) + name, start: "2026-11-24 09:00", filing: f, state: state, street: "XW-02", scenes: scenes}

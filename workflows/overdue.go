@@ -58,7 +58,8 @@ func (f *caseState) release(ctx workflow.Context, t *task) bool {
 	if k.missed == nil {
 		k.missed = map[procedure.Holder]time.Time{}
 	}
-	if k.missed[t.holder] = k.deadline.Due; t.own != nil {
+	k.missed[t.holder] = k.deadline.Due
+	if t.own != nil {
 		k.missed[t.holder] = t.own.due
 	} else if k.missedBy == nil {
 		k.missedBy = new(t.holder)
@@ -97,7 +98,8 @@ func (f *caseState) takeOver(ctx workflow.Context, t *task) *procedure.Redated {
 	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.countsOwn(ctx)) {
 		return nil
 	}
-	if t.own = (&ownDeadline{due: due}); !wasLate {
+	t.own = (&ownDeadline{due: due})
+	if !wasLate {
 		t.own.due = calendar.DateOf(now).End()
 		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
 	}

@@ -55,7 +55,8 @@ func (c paperVote) count(n int, kind count.Kind, day calendar.Date) procedure.Co
 		due := c.awaitBoxes()
 		changed := c.boxes.changedSince() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
-		if c.Decide(c.counting, DueOn(due), About(why), Provided(c.sheetsAgree), Until(func() bool { return changed() || cancelled() })); cancelled() {
+		c.Decide(c.counting, DueOn(due), About(why), Provided(c.sheetsAgree), Until(func() bool { return changed() || cancelled() }))
+		if cancelled() {
 			break
 		}
 		if changed() {

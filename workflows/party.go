@@ -53,7 +53,8 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 // electPartyCommittee has the members meet until they have elected a committee, and tells how many sit on it.
 func (c Case) electPartyCommittee(matter *party.Facts) int64 {
 	for !c.over() {
-		if c.Decide(party.Assembly); !matter.Valid { // one to which too few have come is held again
+		c.Decide(party.Assembly)
+		if !matter.Valid { // one to which too few have come is held again
 			continue
 		}
 		c.Forbid()

@@ -170,7 +170,8 @@ const quietRounds = 3
 func (p *player) settle(ctx workflow.Context) {
 	for quiet := 0; quiet < quietRounds; quiet++ {
 		steps := p.steps
-		if yield(ctx); p.steps != steps {
+		yield(ctx)
+		if p.steps != steps {
 			quiet = -1
 		}
 	}

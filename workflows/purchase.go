@@ -120,7 +120,8 @@ func (c purchaseCase) buy() bool {
 	}
 	defer c.follow() // what a remedy has asked for has happened
 	c.publisher = procedure.Actor{}
-	if c.invite(); c.matter.Lots > 0 {
+	c.invite()
+	if c.matter.Lots > 0 {
 		return c.publisher.User != ""
 	}
 	if !c.offers() || c.take(purchase.Opening, DueOn(c.latest(c.matter.Open))) == procedure.NoAnswer {
@@ -143,7 +144,8 @@ func (c purchaseCase) buy() bool {
 // restart asks how to go on after a failed round. The deposits of that round are returned meanwhile.
 func (c purchaseCase) restart() (answer procedure.Answer) {
 	due := c.depositsDue || c.depositHeld
-	if c.depositsDue = false; !due || !c.since(depositsOfEveryRound) {
+	c.depositsDue = false
+	if !due || !c.since(depositsOfEveryRound) {
 		return c.Decide(purchase.Again)
 	}
 	c.depositHeld = false
@@ -235,7 +237,8 @@ func (c purchaseCase) award(place int) (signed bool) {
 	}
 	c.post(fmt.Sprintf("%s-%d", purchase.PaperResult, place))
 	c.Forbid() // the supplier has been told: from here on the street is bound
-	if c.signing = true; c.matter.Lot > 0 {
+	c.signing = true
+	if c.matter.Lot > 0 {
 		c.Demand(purchase.Awarded)
 	}
 	period := c.Start(purchase.SigningClock, purchase.Signature.Title, *purchase.Signature.Within, purchase.Signature.Basis)

@@ -31,7 +31,8 @@ func (c purchaseCase) divide() (procedure.Outcome, error) {
 	ended := func() bool { return opened && !slices.ContainsFunc(c.children, isRunningLot) }
 	c.Together(func(k Case) {
 		c.on(k).passToLots(purchase.Invitation, c.publisher)
-		if opened = true; !ended() {
+		opened = true
+		if !ended() {
 			c.on(k).offers()
 		}
 		closed = true

@@ -132,7 +132,8 @@ func (c purchaseCase) asked() *procedure.Child {
 // follow tells what the remedies have asked for, and takes it for done: that all starts anew outweighs that the next supplier follows.
 func (c purchaseCase) follow() (asks procedure.Answer) {
 	for child := c.asked(); child != nil; child = c.asked() {
-		if c.heard[child.Case] = true; asks != purchase.Anew {
+		c.heard[child.Case] = true
+		if asks != purchase.Anew {
 			asks = child.Outcome.Asks
 		}
 	}

@@ -90,7 +90,8 @@ func (c smallCase) approve(stages []procedure.Stage, display bool, paper string)
 func (c smallCase) underContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
-		if c.Forbid(); answer != procedure.Submit {
+		c.Forbid()
+		if answer != procedure.Submit {
 			return answer
 		}
 		if answer = c.Decide(small.Performance); answer != small.Redo {

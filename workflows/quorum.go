@@ -18,7 +18,8 @@ func (r *round) votes() votes {
 		if t.added != "" || t.seat.Missing() {
 			continue
 		}
-		switch v.seats++; {
+		v.seats++
+		switch {
 		case t.state != done || t.answer == procedure.Return || r.pendingAfter(t): // a signer after it may still have it decided again
 		case t.answer == procedure.Object:
 			v.no++
@@ -26,7 +27,8 @@ func (r *round) votes() votes {
 			v.yes++
 		}
 	}
-	if v.needed = r.stage.Quorum.Needed(v.seats); !r.stage.Seat.Growing() { // units have merged, or fewer were chosen: all of them must agree
+	v.needed = r.stage.Quorum.Needed(v.seats)
+	if !r.stage.Seat.Growing() { // units have merged, or fewer were chosen: all of them must agree
 		v.needed = min(v.needed, max(v.seats, 1))
 	}
 	return v

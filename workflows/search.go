@@ -58,7 +58,8 @@ func keywords(all []string) []string {
 	slices.Sort(all)
 	all, size := slices.Compact(all), 0
 	for i, word := range all {
-		if size += len(word) + len(`"",`); size > maxListed {
+		size += len(word) + len(`"",`)
+		if size > maxListed {
 			return all[:i]
 		}
 	}

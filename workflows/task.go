@@ -196,7 +196,8 @@ func (r *round) conclude() {
 			r.answer = t.answer
 		}
 	}
-	if r.text = r.summary(count); r.counted() {
+	r.text = r.summary(count)
+	if r.counted() {
 		r.concludeCount()
 	}
 }

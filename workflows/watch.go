@@ -28,7 +28,8 @@ func (c Case) Watch(k *clock, late func(Case)) {
 		}
 		k.expired = true
 		c.alarmed++
-		if late(side); !side.over() { // a case that has ended records what is left itself
+		late(side)
+		if !side.over() { // a case that has ended records what is left itself
 			side.flush(ctx)
 		}
 		c.alarmed--

@@ -25,8 +25,11 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p rest.Polic
 		if who, err = dir.ForCase(ctx, who, number); err != nil {
 			return nil, err
 		}
-	} else if area := who.Area; p.Who == rest.InRole { // such a route works on one area
-		who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
+	} else {
+		area := who.Area
+		if p.Who == rest.InRole { // such a route works on one area
+			who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
+		}
 	}
 	for _, roles := range dir.rolesFor(p.Object, who.kase.Kind) {
 		if who.Has(roles...) {

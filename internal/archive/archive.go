@@ -102,7 +102,8 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 		if err != nil {
 			return nil, err
 		}
-		if total += size; total > MaxBytes {
+		total += size
+		if total > MaxBytes {
 			return nil, ErrTooLarge
 		}
 		text += line + "\n"
@@ -219,7 +220,8 @@ func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments m
 		if f.UncompressedSize64 > left { // the reader gives no more than is declared
 			return nil, nil, ErrTooLarge
 		}
-		switch left -= f.UncompressedSize64; {
+		left -= f.UncompressedSize64
+		switch {
 		case strings.HasSuffix(f.Name, "/"):
 		case IsAttachment(f.Name):
 			attachments[f.Name] = f.Open

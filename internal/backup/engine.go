@@ -183,7 +183,8 @@ func fields(message []byte, number protowire.Number) (values [][]byte) {
 		if size < 0 {
 			return values
 		}
-		if value := message[tag : tag+size]; n == number {
+		value := message[tag : tag+size]
+		if n == number {
 			if kind == protowire.BytesType {
 				value, _ = protowire.ConsumeBytes(value)
 			}

@@ -96,7 +96,8 @@ func copyPages(ctx context.Context, conn any, to string) error {
 			err = ctx.Err()
 		}
 	}
-	if finishing := b.Finish(); err == nil {
+	finishing := b.Finish()
+	if err == nil {
 		err = finishing
 	}
 	return err

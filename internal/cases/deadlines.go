@@ -243,7 +243,8 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 }
 
 func (r *CaseRow) wait(w record.Wait, now time.Time) {
-	if r.NextTitle, r.NextWho = w.For, w.Court; w.Court == procedure.Time {
+	r.NextTitle, r.NextWho = w.For, w.Court
+	if w.Court == procedure.Time {
 		r.NextWho = w.For
 	}
 	if w.Until != nil {

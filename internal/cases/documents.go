@@ -174,7 +174,8 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 			return nil, err
 		}
 	}
-	if p.Title = k.Title; len(all) == 1 {
+	p.Title = k.Title
+	if len(all) == 1 {
 		p.Title = all[0].m.Case.Number + " " + all[0].Title
 	}
 	return &p.File, nil

@@ -174,7 +174,8 @@ func childCounts(children []record.Case) string {
 		if !c.State.Open() {
 			continue
 		}
-		if running++; c.Unmanned {
+		running++
+		if c.Unmanned {
 			unmanned++
 		} else if c.Card == procedure.CardRed {
 			late++

@@ -89,7 +89,8 @@ func withGiven(typed json.RawMessage, fromParent map[string]json.RawMessage, giv
 		if !reflect.DeepEqual(is, wanted) && own[g.Field] != nil {
 			changed.Block("form.given", g.Field, "「%s」由主办件确定，不能在这里填写或更改", g.Title)
 		}
-		if form[g.Field] = g.Value; g.Value == nil {
+		form[g.Field] = g.Value
+		if g.Value == nil {
 			delete(form, g.Field)
 		}
 	}

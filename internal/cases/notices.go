@@ -43,7 +43,8 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 			Notice: n, DistrictName: units[n.District].Name, Open: n.Open(today), MayObject: n.MayObject(today), CaseVisible: visible[n.Case],
 			Body: noticedoc.Blocks(n.Text),
 		}
-		if v.PublicPage = ObjectionPage(p, n); p.Board != "" {
+		v.PublicPage = ObjectionPage(p, n)
+		if p.Board != "" {
 			v.PublicPage = rest.PublicPage(n.Case)
 		}
 		if v.MayObject {

@@ -54,12 +54,14 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
-		if form = written.Form; len(m.proc.Computed) > 0 {
+		form = written.Form
+		if len(m.proc.Computed) > 0 {
 			corrected, err := s.corrected(ctx, m, t, sent)
 			if err != nil {
 				return nil, err
 			}
-			if form = corrected.form; !corrected.check.OK { // an unfinished form lacks what the intake fills in
+			form = corrected.form
+			if !corrected.check.OK { // an unfinished form lacks what the intake fills in
 				if form, err = withDerived(form, corrected.check.Derived); err != nil {
 					return nil, err
 				}

@@ -147,7 +147,8 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 		return v, err
 	}
 	words := ObjectionWordsOf(raised)
-	switch v.Text = words.Text; {
+	v.Text = words.Text
+	switch {
 	case words.Text == "":
 		v.Withheld = "内容已过保存期限，已经删除。"
 	case names:

@@ -94,7 +94,8 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	}
 	d.Actions = views(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
-	if v.Values = values; m.fills(t) {
+	v.Values = values
+	if m.fills(t) {
 		filled, err := s.withForm(ctx, m, *v)
 		if err != nil {
 			return nil, err

@@ -135,7 +135,8 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 		return sent, nil // Write refuses what is no form
 	}
 	for _, field := range fields {
-		if delete(form, field); was[field] != nil {
+		delete(form, field)
+		if was[field] != nil {
 			form[field] = was[field]
 		}
 	}

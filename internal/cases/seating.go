@@ -152,7 +152,8 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 	var substitutes []procedure.Holder
 	for _, t := range m.Tasks {
 		var seats []procedure.Assignment
-		switch seating := s.seating(m, t.Stage, staffing); {
+		seating := s.seating(m, t.Stage, staffing)
+		switch {
 		case t.Holder.Missing() && (t.Unfinished() || t.WhyClosed == procedure.WhySeated):
 			seats, err = s.newPosts(ctx, m, seating, t)
 		case t.Unfinished():
@@ -178,10 +179,12 @@ func (m Loaded) round(t record.Task) (posts []procedure.Holder, open bool) {
 		if o.Stage != t.Stage || o.Round != t.Round || o.Lane != t.Lane {
 			continue
 		}
-		if open = open || o.Unfinished(); o.Added != "" || o.Holder.Missing() {
+		open = open || o.Unfinished()
+		if o.Added != "" || o.Holder.Missing() {
 			continue
 		}
-		if posts = append(posts, o.Post()); o.Recused != nil {
+		posts = append(posts, o.Post())
+		if o.Recused != nil {
 			posts = append(posts, o.Recused.From)
 		}
 	}
@@ -270,7 +273,8 @@ func (m Loaded) changedHolder(ctx context.Context, seating procedure.Seating, t 
 	}
 	if recused.To == nil {
 		seated, _ := m.round(t)
-		if stage, _ := m.proc.Stage(t.Stage); post.Role == "" { // a person whom an answer has named
+		stage, _ := m.proc.Stage(t.Stage)
+		if post.Role == "" { // a person whom an answer has named
 			post.Role = stage.Seat.Role
 		}
 		if recused.To, err = seating.Substitute(ctx, post, append(seated, taken...)); err != nil {

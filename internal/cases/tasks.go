@@ -52,7 +52,8 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		}
 		// A row has the answers only. The other actions need the whole case and are on its page.
 		m := s.taskOnly(who, t)
-		if by := filers[t.Case]; t.Unfinished() && m.mine(t) {
+		by := filers[t.Case]
+		if t.Unfinished() && m.mine(t) {
 			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
 			m.Case.Responsible, m.Case.Issuer = by.Responsible, by.Issuer
 			if m, err = s.pinned(ctx, m); err != nil {
@@ -76,7 +77,8 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		if t.Unfinished() {
 			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
 			for _, option := range t.Answers() {
-				if o := m.answer(t, option); option.Effect != procedure.Back {
+				o := m.answer(t, option)
+				if option.Effect != procedure.Back {
 					row.Actions = append(row.Actions, o.ActionView)
 				}
 			}

@@ -139,7 +139,8 @@ func fiftyNine(yes int) func([]letter) map[string]ballot.Choice {
 				out[l.No] = ballot.Yes
 			case len(l.Units) == 1 && single < 58:
 				out[l.No] = ballot.No
-				if single++; single <= yes {
+				single++
+				if single <= yes {
 					out[l.No] = ballot.Yes
 				}
 			}

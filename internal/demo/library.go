@@ -185,7 +185,8 @@ func (w *walk) say(t record.Task, step flow.Step) error {
 	}
 	if a.Attachment {
 		file, err := w.attachTitled(login, t.Title)
-		if body["files"] = []string{file}; err != nil {
+		body["files"] = []string{file}
+		if err != nil {
 			return err
 		}
 	}

@@ -198,7 +198,8 @@ func (a *agenda) votes() {
 	} {
 		v := stories(a.story())[0]
 		v.form = sampleform.OwnersVote(m.title, m.effect)
-		if all := v.choices; m.week > 0 {
+		all := v.choices
+		if m.week > 0 {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
 		}
 		a.in(m.week, v.propose, v.showRoll)

@@ -201,7 +201,8 @@ func (s *stuck) whole() error {
 		if err := s.get("audit.dou", "/cases/"+t.number+"/verify", &v); err != nil {
 			return err
 		}
-		if broken++; v.OK {
+		broken++
+		if v.OK {
 			whole++
 		}
 	}

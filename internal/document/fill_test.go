@@ -136,7 +136,8 @@ func cards(n int) (document.Kind, paper) {
 type brokenPipe struct{ left int }
 
 func (p *brokenPipe) Write(b []byte) (int, error) {
-	if p.left -= len(b); p.left < 0 {
+	p.left -= len(b)
+	if p.left < 0 {
 		return 0, io.ErrClosedPipe
 	}
 	return len(b), nil

@@ -73,7 +73,8 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 				p.Reached = recorded >= seq
 			}
 		}
-		if token = r.GetNextPageToken(); p.Reached && !whole {
+		token = r.GetNextPageToken()
+		if p.Reached && !whole {
 			return p, nil
 		}
 	}
@@ -90,12 +91,14 @@ func (m *Inspector) pageBack(ctx context.Context, in record.Inside, size int32, 
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
 		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
 			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: size, NextPageToken: token})
-		if cancel(); err == nil {
+		cancel()
+		if err == nil {
 			return r, nil
 		}
 		limited, cancel = context.WithTimeout(ctx, pageLimit/5)
 		_, failure := m.client.DescribeWorkflowExecution(limited, in.Workflow, in.Run)
-		if cancel(); failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) || errors.As(err, new(*serviceerror.ResourceExhausted)) {
+		cancel()
+		if failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) || errors.As(err, new(*serviceerror.ResourceExhausted)) {
 			return nil, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
 		}
 	}

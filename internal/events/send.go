@@ -91,7 +91,8 @@ func judge(p record.Push, r response, now time.Time) record.PushOutcome {
 		o.State = record.PushFailed
 		return o
 	}
-	if o.Due = now.Add(pauses[p.Failures]); o.Gone {
+	o.Due = now.Add(pauses[p.Failures])
+	if o.Gone {
 		o.Due = now // it is the first to go when the subscription is resumed
 	} else if o.Due.Before(o.NotBefore) {
 		o.Due = o.NotBefore

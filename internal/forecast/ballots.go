@@ -21,7 +21,8 @@ func (p *simulation) judged(o count.Opening) count.Judged {
 		return count.Judged{Counted: payload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
 	j := p.count(o)
-	if j.Changed = o.Revised; next >= len(counts) {
+	j.Changed = o.Revised
+	if next >= len(counts) {
 		return j
 	}
 	after := p.Events[counts[next]+1:]

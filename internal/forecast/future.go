@@ -22,7 +22,8 @@ const (
 
 // future answers task after task, until the case ends or the rest cannot be known.
 func (p *simulation) future(ctx workflow.Context) error {
-	if p.present = true; len(p.calls) > 0 {
+	p.present = true
+	if len(p.calls) > 0 {
 		p.endCalls(ctx, "", "")
 	}
 	p.wake(ctx)

@@ -68,7 +68,8 @@ func (r *rehearsal) cast(role procedure.Role) procedure.Holder {
 	if err == nil && len(p.Holders) == 0 {
 		err = procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title())
 	}
-	if r.err = cmp.Or(r.err, err); err != nil {
+	r.err = cmp.Or(r.err, err)
+	if err != nil {
 		return procedure.Holder{}
 	}
 	return p.Holders[0]

@@ -66,7 +66,8 @@ func (d *timeline) write(events ...procedure.Event) {
 			continue
 		}
 		d.events = append(d.events, e)
-		switch d.seq = e.Seq; e.Type {
+		d.seq = e.Seq
+		switch e.Type {
 		case procedure.TaskOpened:
 			o := payload[procedure.Opened](d, e)
 			t := &task{Opened: o, seat: o.Holder}

@@ -142,7 +142,8 @@ func (p *simulation) open(key string) procedure.Child {
 			continue
 		}
 		if child := payload[procedure.Child](p.timeline, e); child.Key == key {
-			if earlier--; earlier < 0 {
+			earlier--
+			if earlier < 0 {
 				return child
 			}
 		}

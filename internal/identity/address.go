@@ -133,7 +133,8 @@ func common(estates map[string]bool) string {
 		if name == "" {
 			continue
 		}
-		if names++; names == 1 {
+		names++
+		if names == 1 {
 			first = name
 			continue
 		}

@@ -165,7 +165,8 @@ func regroup(names []string, between *regexp.Regexp, n int) []string {
 			}
 		}
 	}
-	if cut(nil, names); ways != 1 {
+	cut(nil, names)
+	if ways != 1 {
 		return nil
 	}
 	return found

@@ -84,7 +84,8 @@ func nearly(name string) (stored, wanted []string) {
 		}
 	}
 	for i := range runes {
-		if but := "but " + string(runes[:i]) + "*" + string(runes[i+1:]); len(runes) > 2 {
+		but := "but " + string(runes[:i]) + "*" + string(runes[i+1:])
+		if len(runes) > 2 {
 			stored, wanted = append(stored, but), append(wanted, but)
 		}
 	}

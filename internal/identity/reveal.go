@@ -29,7 +29,8 @@ func HasNumber(text string) bool {
 		for i := range parts {
 			joined := ""
 			for _, part := range parts[i:] {
-				if joined += part; len(joined) >= places {
+				joined += part
+				if len(joined) >= places {
 					break
 				}
 				if len(joined) == oldPlaces && !mobile.MatchString(joined) && joined[0] != '0' && !day("19"+joined[bornFrom:bornTo-2]).IsZero() {

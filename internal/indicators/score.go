@@ -84,7 +84,8 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	if i.Source.Way == Cases {
 		s.Target = (s.Target*p.Months + 11) / 12 // up: half a meeting cannot be held
 	}
-	if s.Counted = t.Whole > 0 || !s.Share; t.Whole == 0 {
+	s.Counted = t.Whole > 0 || !s.Share
+	if t.Whole == 0 {
 		return s
 	}
 	s.Percent = t.Part * 100 / t.Whole

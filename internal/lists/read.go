@@ -142,7 +142,8 @@ func (r *reader) keywords(item procedure.ListItem) (words []string, fault string
 		return r.current[at].Keywords, ""
 	}
 	id := fmt.Sprintf("words:%x", sha256.Sum256([]byte(item.Kind+"\n"+item.Title)))[:24]
-	if setWords(&item, r.answers[id]); len(item.Keywords) == 0 {
+	setWords(&item, r.answers[id])
+	if len(item.Keywords) == 0 {
 		item.Keywords = derived(item.Title)
 	}
 	r.report.Wordless = append(r.report.Wordless, Wordless{ID: id, Title: item.Title, Kind: item.Kind, Keywords: append([]string{}, item.Keywords...)})

@@ -87,7 +87,8 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		s.Body = append(s.Body, p)
 	}
 	if link != "" {
-		if s.Scan = "扫码看全部公告"; n.Objections != "" && strings.HasSuffix(link, n.ID) {
+		s.Scan = "扫码看全部公告"
+		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
 			s.Scan = "有异议，请扫码提出"
 		}
 		s.Code, err = qrCode(link)

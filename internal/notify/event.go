@@ -71,7 +71,8 @@ func Of(e procedure.Event, c record.Case, task func(id string) (record.Task, err
 	case procedure.TaskReopened:
 		m.Kind = Reopened
 	case procedure.TaskMoved:
-		if m.Kind, m.From = Moved, from; p.How == procedure.ActReseat { // nobody has handed it on
+		m.Kind, m.From = Moved, from
+		if p.How == procedure.ActReseat { // nobody has handed it on
 			m.Kind, m.From = Opened, ""
 		}
 	case procedure.TaskUrged:

@@ -60,7 +60,8 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 			return m, false, err
 		}
 		if i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" }); i >= 0 && t.Added == "" {
-			if m.Task, m.Remark = t.ID, answered; t.Options[i].Applicant {
+			m.Task, m.Remark = t.ID, answered
+			if t.Options[i].Applicant {
 				m.Remark = "需要补正"
 			}
 		}

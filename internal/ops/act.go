@@ -68,7 +68,8 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		i.Quiet = true
 		text = "人工关闭：" + text
 	case RemedyResult:
-		if at := a.At; a.Cured && i.State != Resolved {
+		if a.Cured && i.State != Resolved {
+			at := a.At
 			i.Cured = &at
 		}
 	case Comment, ActRemedy:

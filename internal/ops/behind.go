@@ -124,7 +124,8 @@ func (d Differing) engineOnly(ctx context.Context, doubts map[string]time.Time, 
 		if _, stored := titles[number]; stored {
 			continue
 		}
-		if delete(doubts, number); listed+len(found) >= maxDiffering {
+		delete(doubts, number)
+		if listed+len(found) >= maxDiffering {
 			waiting = append(waiting, since)
 			continue
 		}

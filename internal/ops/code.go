@@ -54,7 +54,8 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			cause += ": " + Fingerprint(strings.ReplaceAll(in.Failing, p.Case, ""))
 			known["error"] = in.Failing
 		}
-		if numbers[cause] = append(numbers[cause], p.Case); facts[cause] == nil {
+		numbers[cause] = append(numbers[cause], p.Case)
+		if facts[cause] == nil {
 			facts[cause] = known
 		}
 	}

@@ -226,7 +226,8 @@ func (d Differing) compare(ctx context.Context, number string, since time.Time) 
 	case state.Open() && in.Running() && d.Examine != nil:
 		drift, err := d.Examine(ctx, number)
 		does = outOfStep[drift]
-		if says, who = "仍在办理", agreed; err != nil || does == "" {
+		says, who = "仍在办理", agreed
+		if err != nil || does == "" {
 			return nil, agreed, err
 		}
 	case state.Open() == in.Running():

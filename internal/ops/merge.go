@@ -34,7 +34,8 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		i, old := byCause[f.Cause]
 		if f.Since.IsZero() {
 			interrupted := i.Missing != nil && now.Sub(*i.Missing) > wait.after // no sweep came in time to resolve it
-			if f.Since = now; old && (i.State != Resolved && !interrupted || i.Quiet) {
+			f.Since = now
+			if old && (i.State != Resolved && !interrupted || i.Quiet) {
 				f.Since = i.Since
 			}
 		}

@@ -81,7 +81,8 @@ func channelFindings(list []FailedDelivery) []Finding {
 	at, counts, listed := map[string]int{}, map[string]int{}, map[[2]string]bool{}
 	for _, f := range list {
 		cause := f.Channel + "/" + f.Why
-		if counts[cause]++; counts[cause] == 1 {
+		counts[cause]++
+		if counts[cause] == 1 {
 			at[cause] = len(found)
 			found = append(found, Finding{Cause: cause, Since: f.At, Court: "运维人员", Facts: map[string]string{"channel": f.Channel, "delivery": f.ID}})
 		}

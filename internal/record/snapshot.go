@@ -94,7 +94,8 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 			r.n++
 		}
 		turn := t.taskSnapshot(of, entered[r])
-		if turn.Back = t.Returns; t.Returns == nil {
+		turn.Back = t.Returns
+		if t.Returns == nil {
 			turn.Back = d.before(t.Stage)
 		}
 		turn.Clock = running[t.Clock]

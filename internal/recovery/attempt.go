@@ -97,7 +97,8 @@ func (a *attempt) Next(b workflows.Blocked) (workflows.Move, bool) {
 		return workflows.Move{}, false
 	}
 	options := a.options(b)
-	if a.silent++; len(options) == 0 || a.silent > maxSilent {
+	a.silent++
+	if len(options) == 0 || a.silent > maxSilent {
 		a.failure = errStuck
 		return workflows.Move{}, false
 	}

@@ -37,7 +37,8 @@ func senders(filing procedure.Filing, events []procedure.Event, running, ended b
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {
 			j := payload[procedure.Joined](e)
-			if numbers = slices.DeleteFunc(numbers, func(n string) bool { return n == j.Into+j.Case }); !j.Undone {
+			numbers = slices.DeleteFunc(numbers, func(n string) bool { return n == j.Into+j.Case })
+			if !j.Undone {
 				numbers = append(numbers, j.Into+j.Case)
 			}
 		}
@@ -100,7 +101,8 @@ func unshown(signals []Signal, filing procedure.Filing, events []procedure.Event
 		case procedure.JoinNews:
 			keep = closed && news.Event == procedure.JoinCompleted
 		case procedure.FamilyNews:
-			if parent := filing.Parent; news.Joins == nil {
+			parent := filing.Parent
+			if news.Joins == nil {
 				keep = parent != nil && (parent.Case == news.Case || parent.After == news.Case) || s.demands()
 				break
 			}

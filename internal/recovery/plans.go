@@ -98,7 +98,8 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 
 // planToday returns the people of a request by today's posts.
 func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
-	if r.Reckon, r.Running = nil, nil; !r.People {
+	r.Reckon, r.Running = nil, nil
+	if !r.People {
 		return activities.Plan{}
 	}
 	key, _ := json.Marshal(r) // it has passed through Temporal as JSON
@@ -199,7 +200,8 @@ func (a *attempt) holders(key string, r activities.PlanRequest, lane string, tas
 	}
 	// After a decision was taken back, the others of its round stand, and their holders get no new task.
 	round := r.Stage + " " + r.Target + " " + lane
-	if previous := a.seated[round]; a.takenBack(r.Stage) {
+	previous := a.seated[round]
+	if a.takenBack(r.Stage) {
 		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.Same) })
 		candidates = slices.Insert(candidates, 0, inOrder(slices.Concat(kept, recorded), previous), previous, today.Holders)
 	}

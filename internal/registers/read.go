@@ -117,7 +117,8 @@ func (r *reader) read(row *table.Row) *line {
 			l.problems[i] = why
 			continue
 		}
-		if row.Cells[i] = (table.Cell{Text: shown}); r.isKey(c.Field) {
+		row.Cells[i] = (table.Cell{Text: shown})
+		if r.isKey(c.Field) {
 			l.ImportedRow.Number = shown
 		}
 		if imports(c) {
@@ -126,7 +127,8 @@ func (r *reader) read(row *table.Row) *line {
 	}
 	if name := row.Text(r.layout.unit); name != "" {
 		u, why := r.directory.find(name, "")
-		if l.Unit = u.Code; why != "" {
+		l.Unit = u.Code
+		if why != "" {
 			l.problems[r.layout.unit] = why
 		} else {
 			row.Cells[r.layout.unit].Text = u.Name

@@ -152,7 +152,8 @@ func (r Register) column(of procedure.Column) table.Column {
 	}
 	switch {
 	case r.isKey(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
-		if c.Kind, c.Also = table.Document, documentHeads; of.Private {
+		c.Kind, c.Also = table.Document, documentHeads
+		if of.Private {
 			c.Note = "只用来认出同一条，号码不存入台账"
 		}
 	case of.Type == procedure.FieldChoice && len(titles) > 0:

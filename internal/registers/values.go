@@ -108,7 +108,8 @@ func choices(f *flow.Field, text string) (chosen []string, why string) {
 		if length == 0 {
 			return nil, "没有“" + table.Shorten(rest[0]) + "”这个选项"
 		}
-		if rest = rest[length:]; !slices.Contains(chosen, title) {
+		rest = rest[length:]
+		if !slices.Contains(chosen, title) {
 			chosen = append(chosen, title)
 		}
 	}

@@ -47,7 +47,8 @@ func AdulthoodOf(n identity.Number) Adulthood {
 // taken to be about the age on day. It rejects a row whose day of birth contradicts its number.
 func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calendar.Date) Adulthood {
 	known := AdulthoodOf(n)
-	if cell := row.Cells[born]; row.Text(born) != "" {
+	cell := row.Cells[born]
+	if row.Text(born) != "" {
 		first, last, why := cell.Span()
 		if first == last && first.Day == 1 && !known.First.IsZero() { // a spreadsheet makes the first of a month of 1950-1
 			last = first.AddMonths(1).AddDays(-1)

@@ -46,7 +46,8 @@ func (f *logFile) follow() error {
 		return err
 	}
 	former := f.open
-	if f.open = next; former == nil {
+	f.open = next
+	if former == nil {
 		return nil
 	}
 	return former.Close()
@@ -77,7 +78,8 @@ func (f *logFile) close() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	open := f.open
-	if f.name, f.open = "", nil; open == nil {
+	f.name, f.open = "", nil
+	if open == nil {
 		return nil
 	}
 	return open.Close()

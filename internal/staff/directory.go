@@ -125,7 +125,8 @@ func newDirectory(known Known) *directory {
 		}
 	}
 	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
-		if u := known.Users[login]; known.Own[login] {
+		if known.Own[login] {
+			u := known.Users[login]
 			d.users[identity.FoldName(u.Name)] = append(d.users[identity.FoldName(u.Name)], u)
 		}
 		if account := known.Contacts[login].Workplace; account != "" {
@@ -179,7 +180,8 @@ func (d *directory) missing(people []*entry) []DirectoryNote {
 	for _, account := range slices.Sorted(maps.Keys(d.bound)) {
 		u := d.known.Users[d.bound[account]]
 		isClosed, listed := closed[account]
-		if why := "通讯录里没有"; d.known.Own[u.ID] && !u.Disabled && (isClosed || !listed) {
+		why := "通讯录里没有"
+		if d.known.Own[u.ID] && !u.Disabled && (isClosed || !listed) {
 			if isClosed {
 				why = "通讯录里已停用或者已退出"
 			}

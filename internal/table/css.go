@@ -32,7 +32,8 @@ func parseAppearance(declarations string) (a appearance) {
 		value := strings.ToLower(strings.TrimSpace(m[2]))
 		switch strings.ToLower(m[1]) {
 		case "text-decoration", "text-decoration-line":
-			if a.decoration = "none"; strings.Contains(value, "line-through") {
+			a.decoration = "none"
+			if strings.Contains(value, "line-through") {
 				a.decoration = "line-through"
 			}
 		case "text-line-through":

@@ -67,7 +67,8 @@ func (c Cell) Span() (first, last calendar.Date, why string) {
 	}
 	year, lastYear, month := m[1], m[1], m[2]+m[3]+m[5]
 	if m[4] != "" {
-		if year, lastYear = "19"+m[4], "19"+m[4]; m[4] < "40" {
+		year, lastYear = "19"+m[4], "19"+m[4]
+		if m[4] < "40" {
 			lastYear = "20" + m[4]
 		}
 	}

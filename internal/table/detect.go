@@ -61,7 +61,8 @@ func mostly(rows []line, column int, is func(string) bool) bool {
 		if is(l.cells[column].Text) {
 			yes++
 		}
-		if all++; all == looked {
+		all++
+		if all == looked {
 			break
 		}
 	}

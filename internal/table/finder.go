@@ -24,7 +24,8 @@ func (f *finder) find(sheets []sheet) error {
 		if s.name == helpSheet && len(all) > 0 { // the instructions of a template are no table
 			continue
 		}
-		if all = append(all, found...); len(found) == 0 && len(s.rows) > 0 && len(sheets) > 1 {
+		all = append(all, found...)
+		if len(found) == 0 && len(s.rows) > 0 && len(sheets) > 1 {
 			f.Note(s.name, 0, "没有表头，没有读")
 			f.noteMentions(s)
 		}
@@ -44,7 +45,8 @@ func (f *finder) find(sheets []sheet) error {
 		}
 	}
 	for _, b := range all {
-		if f.askMissing(b, all); len(b.missing) > 0 {
+		f.askMissing(b, all)
+		if len(b.missing) > 0 {
 			return f.errMissingColumns(b)
 		}
 	}
@@ -123,7 +125,8 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 				text.WriteString(c.Text + "\n")
 			}
 			sum := maphash.String(seed, text.String())
-			if own = append(own, sum); seen[sum] {
+			own = append(own, sum)
+			if seen[sum] {
 				again++
 			}
 		}

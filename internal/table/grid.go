@@ -138,7 +138,8 @@ func (g *grid) finish() ([]line, error) {
 					l.setCell(at, v.cell, v.rest)
 				}
 			}
-			if g.used.spread += v.right - v.left + 1; g.used.spread > maxMergedCells || g.used.cells > maxCells {
+			g.used.spread += v.right - v.left + 1
+			if g.used.spread > maxMergedCells || g.used.cells > maxCells {
 				return nil, errSize
 			}
 		}

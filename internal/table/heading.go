@@ -53,7 +53,8 @@ func headingsOf(rows ...[]Cell) []heading {
 			case c.Joined && !c.Across && n > 0, c.Across && !below: // the row above, or the column to the left, has it
 				spanning = ""
 			case c.Text != "":
-				if spanning = ""; below {
+				spanning = ""
+				if below {
 					spanning = c.Text
 				}
 				heads[at] = slices.Insert(heads[at], 0, c.Text)

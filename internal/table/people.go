@@ -155,7 +155,8 @@ func (t *Table) askDoubtful(rows []*Row, column int) {
 			continue
 		}
 		answer := pointOut
-		if asked++; asked <= maxAsked {
+		asked++
+		if asked <= maxAsked {
 			answer, _ = t.Ask(Question{Row: of[text][0].Number, Column: t.Head(column), About: "name\n" + text,
 				Text: fmt.Sprintf("%s的“%s”写着“%s”，不像是姓名。这样写的各行怎么办？%s", of[text][0].At(), t.Head(column), Shorten(text), t.spec.Caution),
 				Choices: slices.DeleteFunc(t.rowChoices("是姓名，照样列入"), func(c Choice) bool {

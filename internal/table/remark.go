@@ -77,7 +77,8 @@ func (f *finder) askEach(m *remark, c *contents, wanted func(string) bool) {
 		if _, done := m.verdicts[v]; done || !wanted(v) {
 			continue
 		}
-		if asked++; asked > maxAsked {
+		asked++
+		if asked > maxAsked {
 			m.verdicts[v] = pointOut
 			continue
 		}

@@ -103,7 +103,8 @@ func (t *Table) Continues(row *Row) bool {
 		if !c.Shared {
 			continue
 		}
-		if shared = true; row.Cells[i].Text != "" && !row.Cells[i].Joined {
+		shared = true
+		if row.Cells[i].Text != "" && !row.Cells[i].Joined {
 			return false
 		}
 	}
@@ -161,7 +162,8 @@ const entrySeparator = "；"
 func (t *Table) Split(derive func(row, second *Row) bool) {
 	all := make([]*Row, 0, len(t.all))
 	for _, row := range t.all {
-		if all = append(all, row); row.left != "" || row.merged {
+		all = append(all, row)
+		if row.left != "" || row.merged {
 			continue
 		}
 		second := &Row{Sheet: row.Sheet, Number: row.Number, Cells: slices.Clone(row.Cells), faults: slices.Clone(row.faults)}

@@ -39,7 +39,8 @@ func (f *finder) read(b *block) {
 		if r.hidden {
 			hidden++
 		}
-		if f.all = append(f.all, row); erase && b.struck(r) {
+		f.all = append(f.all, row)
+		if erase && b.struck(r) {
 			f.erase(row, f.cells(b, r, true), n+1 < len(b.records) && f.Continues(&Row{Cells: f.cells(b, b.records[n+1], false)}))
 		}
 		f.compareImplied(b, r, row)

@@ -78,7 +78,8 @@ func (t *Table) Summary() Summary {
 				s.Bad = append(s.Bad, BadLine{Sheet: row.Sheet, Row: row.Number, Column: t.headOf(f), Value: Shorten(f.value), Why: f.why})
 			}
 		case row.left != "":
-			if s.LeftRows++; len(s.Left) < MaxReported {
+			s.LeftRows++
+			if len(s.Left) < MaxReported {
 				s.Left = append(s.Left, Excluded{Sheet: row.Sheet, Row: row.Number, Name: Shorten(row.Cells[t.spec.Subject].Text), Why: row.left})
 			}
 		case row.Good() && len(shown) < previewRows:
@@ -161,7 +162,8 @@ func (s *Summary) OfferCorrections() (err error) {
 	form := Form{Name: t.spec.Name, MaxRows: len(rows), Width: 20, Wrap: true, Help: [][]any{{"怎么改"}, {help}}, HelpWidth: 110,
 		Columns: []Guide{{Head: reasonHead}}, Rows: make([][]any, len(rows))}
 	for n, row := range rows {
-		if form.Rows[n] = []any{""}; row.Rejected() {
+		form.Rows[n] = []any{""}
+		if row.Rejected() {
 			form.Rows[n][0] = "原文件" + row.At() + "，" + t.reasons(row)
 		}
 	}

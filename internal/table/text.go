@@ -56,7 +56,8 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		if !slices.ContainsFunc(cells, func(c Cell) bool { return c != Cell{} }) {
 			continue
 		}
-		if kept += len(cells); kept > maxCells || len(s.rows) > spec.Limits.Rows+maxBesides {
+		kept += len(cells)
+		if kept > maxCells || len(s.rows) > spec.Limits.Rows+maxBesides {
 			return nil, spec.tooLarge()
 		}
 		s.rows = append(s.rows, line{number: row, cells: cells})

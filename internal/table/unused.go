@@ -33,7 +33,8 @@ func (c *contents) add(text string) {
 	if text != c.last {
 		c.runs, c.last = c.runs+1, text
 	}
-	if c.count[text]++; c.count[text] == 1 {
+	c.count[text]++
+	if c.count[text] == 1 {
 		c.values = append(c.values, text)
 	}
 }
@@ -179,7 +180,8 @@ func (f *finder) askColumn(blocks []*block, at int) {
 				m.verdicts[v] = pointOut
 			}
 		}
-		if dismissed = dismissed || people || c.kind != Text || !flag.MatchString(c.key) && len(c.values) > maxListed; people {
+		dismissed = dismissed || people || c.kind != Text || !flag.MatchString(c.key) && len(c.values) > maxListed
+		if people {
 			b.declined = at + 1
 		}
 	}
@@ -214,7 +216,8 @@ func (f *finder) takeColumn(blocks []*block, column, at int) {
 		if !f.spec.Columns[column].Several {
 			b.unused, b.columns[column] = append(b.unused, b.columns[column]...), nil
 		}
-		if b.take(column, b.columnKey(at)); along {
+		b.take(column, b.columnKey(at))
+		if along {
 			b.take(documents, b.columnKey(at+1))
 		}
 	}

@@ -37,7 +37,8 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
-			if depth++; depth > maxDepth {
+			depth++
+			if depth > maxDepth {
 				return errShape
 			}
 			if choice == 0 && t.Name.Local == "Choice" {
@@ -52,7 +53,8 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 				err = visit(open, token)
 				open = open[:len(open)-1]
 			}
-			if depth--; depth < choice {
+			depth--
+			if depth < choice {
 				choice = 0
 			}
 		case xml.CharData:
@@ -112,8 +114,11 @@ func (l *elementLimiter) Read(p []byte) (int, error) {
 	n, err := l.from.Read(p)
 	if last := bytes.LastIndexByte(p[:n], '<'); last >= 0 {
 		l.run = n - last
-	} else if l.run += n; l.run > maxElement {
-		return 0, errSize
+	} else {
+		l.run += n
+		if l.run > maxElement {
+			return 0, errSize
+		}
 	}
 	return n, err
 }

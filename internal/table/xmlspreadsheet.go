@@ -97,7 +97,8 @@ func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 		s = styleOf(attribute(t, "Format"))
 		s.struck = struck
 	}
-	if x.styles[x.styleID] = s; len(x.styles) > maxStyles {
+	x.styles[x.styleID] = s
+	if len(x.styles) > maxStyles {
 		return errSize
 	}
 	return nil

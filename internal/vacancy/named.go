@@ -45,7 +45,8 @@ func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int
 		logins := r.Holders(u.Code, s.Role)
 		all, each = append(all, logins...), append(each, len(logins))
 	}
-	if slices.Sort(all); len(in) == 0 || s.Where == procedure.AtDistrict || s.Where == procedure.AtNamed {
+	slices.Sort(all)
+	if len(in) == 0 || s.Where == procedure.AtDistrict || s.Where == procedure.AtNamed {
 		n := len(slices.Compact(all))
 		return n, n
 	}

@@ -235,7 +235,8 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 			members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.OrgMail),
 				Department: of.Path, Closed: m.Closed})
 		}
-		if cursor = got.Result.Next; !got.Result.More {
+		cursor = got.Result.Next
+		if !got.Result.More {
 			return members, below, nil
 		}
 	}

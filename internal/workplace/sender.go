@@ -35,12 +35,14 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		if errs[i] = l.wantTodo(ctx, p); errs[i] != nil {
 			continue
 		}
-		if errs[i] = stop; stop != nil {
+		errs[i] = stop
+		if stop != nil {
 			continue
 		}
 		err := l.send(ctx, p)
 		failure, ok := err.(*Error)
-		switch errs[i] = err; {
+		errs[i] = err
+		switch {
 		case !ok:
 		case failure.Class == Exhausted:
 			stop = &notify.PermanentError{Reason: failure.Reason, Channel: true}

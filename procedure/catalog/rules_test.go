@@ -139,7 +139,8 @@ func (s *subject) namedAmendments() {
 				s.fault("the amendment %s has no decider", stage.Name)
 			}
 		}
-		if pack, _ := rules.Load(s.Pack); a.Figure != "" {
+		pack, _ := rules.Load(s.Pack)
+		if a.Figure != "" {
 			if f, known := pack.Figures[a.Figure]; !known || a.Deciders[f.Value] == (procedure.Seat{}) {
 				s.fault("the figure %s names no decider of %s", a.Figure, stage.Name)
 			}

@@ -49,7 +49,8 @@ func (f Form) petition() (p rules.Petition, faults []procedure.Finding) {
 	}{
 		{"petition_heads", "联名业主人数", f.PetitionHeads, &p.Signed.Heads}, {"petition_all_heads", "全体业主人数", f.PetitionAllHeads, &p.All.Heads},
 	} {
-		if *n.into = n.value; n.value <= 0 {
+		*n.into = n.value
+		if n.value <= 0 {
 			fault(n.field, "业主联名提议，请填写%s，须大于零。", n.name)
 		}
 	}

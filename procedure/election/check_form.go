@@ -185,7 +185,8 @@ func (k *checker) faults(allowed margin) {
 	for _, f := range e.Faults() {
 		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
-		if key := marginFigure(f.Office); tooFew && slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
+		key := marginFigure(f.Office)
+		if tooFew && slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
 			f.Text += "（" + k.sources.Cite(key) + "）" // too many
 		}
 		switch {
@@ -208,7 +209,8 @@ func (k *checker) place() {
 		if strings.TrimSpace(s.Name) == "" || hasName(names, s.Name) {
 			k.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
 		}
-		if names = append(names, s.Name); s.Mobile < 0 || s.Mobile > k.form.Voters {
+		names = append(names, s.Name)
+		if s.Mobile < 0 || s.Mobile > k.form.Voters {
 			k.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.form.Voters)
 		}
 	}
@@ -243,7 +245,8 @@ func (k *checker) proxies() {
 			k.Block("election.proxy", rowOf("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, lawCommittee)
 		}
 		voters[voter] = true
-		if agents[agent]++; agents[agent] > most {
+		agents[agent]++
+		if agents[agent] > most {
 			k.Block("election.proxy", rowOf("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, lawCommittee)
 		}
 	}

@@ -136,7 +136,8 @@ func choices(prefix string, lines []procedure.RollLine) string {
 	}
 	said := make([]string, len(lines))
 	for i, l := range lines {
-		if said[i] = l.No; l.Group+l.Home != "" {
+		said[i] = l.No
+		if l.Group+l.Home != "" {
 			said[i] += "（" + strings.TrimSpace(l.Group+" "+l.Home) + "）"
 		}
 	}

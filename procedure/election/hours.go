@@ -30,7 +30,8 @@ func (k *checker) hours() { k.Findings = append(k.Findings, CheckHours(k.form.Ho
 
 // nextHours checks the hours of another ballot. They are those of the last one until somebody changes them.
 func (k *checker) nextHours() {
-	if k.hours(); k.form.Next == k.today {
+	k.hours()
+	if k.form.Next == k.today {
 		k.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", k.form.Hours)
 	}
 }

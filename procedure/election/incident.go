@@ -41,7 +41,8 @@ var decisionFields = []string{"boxes", "every_box", "seal", "outcome", "poll_day
 func (i Incidents) With(announced []Station) []Station {
 	all := slices.Clone(announced)
 	for _, s := range i.Added {
-		if s.Added = true; !hasName(stationNames(announced), s.Name) {
+		s.Added = true
+		if !hasName(stationNames(announced), s.Name) {
 			all = append(all, s)
 		}
 	}

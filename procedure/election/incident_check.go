@@ -71,7 +71,8 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 
 func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incident, err error) {
 	k = &incident{Polling: p, stage: incidentAt(who.Stage), now: now}
-	if k.decision.Measure = electing.Measure(who.Stage); who.Stage == PollRuling.Name {
+	k.decision.Measure = electing.Measure(who.Stage)
+	if who.Stage == PollRuling.Name {
 		k.decision.Measure = p.Outcome
 	}
 	if k.pack, err = who.Load(PackID); err != nil {
@@ -84,7 +85,8 @@ func (p Polling) judge(ctx context.Context, r Records, who procedure.Filer, now 
 	if err != nil {
 		return k, err
 	}
-	if k.submitted, k.published = countSubmitted(events, k.poll.Ballot); who.Stage == AddStation.Name {
+	k.submitted, k.published = countSubmitted(events, k.poll.Ballot)
+	if who.Stage == AddStation.Name {
 		return k, k.add(ctx, r, who.Case)
 	}
 	if who.Stage == PollRuling.Name && !slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {

@@ -118,7 +118,8 @@ func (k *incident) additions() (subject, text string) {
 			subject = "增设投票站公告"
 		}
 		for _, s := range added {
-			if text += "增设" + s.Name; s.Mobile > 0 {
+			text += "增设" + s.Name
+			if s.Mobile > 0 {
 				text += fmt.Sprintf("（流动票箱，%d 人）", s.Mobile)
 			}
 			text += "。"

@@ -91,7 +91,8 @@ func (k *checker) leaveMeanwhile(h history) {
 // setLeft stores who has withdrawn and who has died.
 func (k *checker) setLeft(withdrew []string) {
 	for field, names := range map[string][]string{"withdrawn": withdrew, "deceased": k.form.Died} {
-		if k.derive(field, nil); len(names) > 0 {
+		k.derive(field, nil)
+		if len(names) > 0 {
 			k.derive(field, names)
 		}
 	}
@@ -197,7 +198,8 @@ func (f Form) departures(before []procedure.Event) string {
 			form.Drop()
 			earlier, latest = form.notStanding(earlier), form.Withdrawn
 		}
-		if back = nil; a.Stage == LateLeave.Name && len(e.Fields) > 0 && a.Amends != nil {
+		back = nil
+		if a.Stage == LateLeave.Name && len(e.Fields) > 0 && a.Amends != nil {
 			back = except(late, latest)
 			earlier, late = except(earlier, back), union(except(late, back), except(latest, earlier)...)
 		}
@@ -230,7 +232,8 @@ func (f Form) calledOff(before []procedure.Event) (line string) {
 		case Arrange.Name:
 			announced = true
 		case EarlyLeave.Name, LateLeave.Name:
-			if line = ""; announced && calendar.DateOf(e.At).Before(f.Next) {
+			line = ""
+			if announced && calendar.DateOf(e.At).Before(f.Next) {
 				line = "\n原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 			}
 			announced = false

@@ -255,7 +255,8 @@ func replacing(before []procedure.Event) (note string) {
 		if e.Type != procedure.BallotCounted || json.Unmarshal(e.Data, &c) != nil {
 			continue
 		}
-		if note = ""; c.Ballot == ballot {
+		note = ""
+		if c.Ballot == ballot {
 			note = fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", ballot)
 			if recounted > first {
 				note = "按申诉的处理要求，选票已经重新清点。" + note

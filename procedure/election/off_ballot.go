@@ -34,7 +34,8 @@ func (k *checker) restoreOffList(h history, name string) history {
 	names := []string{name}
 	h.offList, h.withdrawn, h.died = except(h.offList, names), except(h.withdrawn, names), except(h.died, names)
 	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)
-	if k.derive("retired", nil); len(k.form.Retired) > 0 {
+	k.derive("retired", nil)
+	if len(k.form.Retired) > 0 {
 		k.derive("retired", k.form.Retired)
 	}
 	k.setLeft(except(k.form.Withdrawn, union(k.form.Died, name)))
@@ -72,7 +73,8 @@ func (k *checker) correctDeaths(h history, stage string) {
 		k.form.Deceased = except(k.form.Deceased, []string{name})
 		k.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查", name)
 	}
-	if k.form.Reinstated = others; stage == Nomination.Name && len(others) > 0 {
+	k.form.Reinstated = others
+	if stage == Nomination.Name && len(others) > 0 {
 		k.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销", strings.Join(others, "、"))
 	}
 }
@@ -87,7 +89,8 @@ func offBallotCorrections(events []procedure.Event) (early, late []string) {
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil {
 			continue
 		}
-		if late = nil; slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
+		late = nil
+		if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
 			early = nil
 		}
 		offList, struck := h.offList, h.struck

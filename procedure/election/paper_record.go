@@ -68,7 +68,8 @@ func (f Form) Record(events []procedure.Event) (r electing.Record, err error) {
 	}
 	answered, err := answers(events)
 	r.People, r.Preselection = everNominated(answered), lastPreselection(acts, answered)
-	if r.Nominated.At = acts.Latest(Nomination.Name, Renomination.Name); len(r.People) == 0 {
+	r.Nominated.At = acts.Latest(Nomination.Name, Renomination.Name)
+	if len(r.People) == 0 {
 		r.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
 	}
 	for _, p := range f.People { // a repeated election may have taken its candidates over
@@ -162,7 +163,8 @@ func everNominated(answered []filedForm) (all []electing.Person) {
 			pending = nil
 			for _, nominee := range a.People {
 				p := nominee.onPaper()
-				if p.At = a.at; slices.ContainsFunc(earlier, p.Is) {
+				p.At = a.at
+				if slices.ContainsFunc(earlier, p.Is) {
 					p.At = earlier[slices.IndexFunc(earlier, p.Is)].At
 				}
 				pending = append(pending, p)
@@ -176,7 +178,8 @@ func everNominated(answered []filedForm) (all []electing.Person) {
 // lastPreselection returns the pre-selection that is due or was held last. Its nominees are those of the last list that was too long.
 func lastPreselection(acts electing.Acts, answered []filedForm) (pre electing.Preselection) {
 	due := acts.Open(Preselection.Name)
-	if pre.Held = !due; !due && acts.Latest(Preselection.Name).IsZero() {
+	pre.Held = !due
+	if !due && acts.Latest(Preselection.Name).IsZero() {
 		return electing.Preselection{}
 	}
 	for _, a := range slices.Backward(answered) {
@@ -184,7 +187,8 @@ func lastPreselection(acts electing.Acts, answered []filedForm) (pre electing.Pr
 			continue
 		}
 		for _, c := range a.contests() {
-			if c.Seats += acts.Filing.Figures[marginFigure(c.Office)]; int64(len(c.Candidates)) > c.Seats {
+			c.Seats += acts.Filing.Figures[marginFigure(c.Office)]
+			if int64(len(c.Candidates)) > c.Seats {
 				c.Candidates = strokes.Sorted(c.Candidates)
 				pre.Contests = append(pre.Contests, c)
 			}

@@ -76,7 +76,8 @@ func (k *checker) preselect(h history) {
 	var crowded []rules.Contest
 	var rows []PreVotes
 	for _, c := range f.contests() {
-		if c.Seats += k.figures[marginFigure(c.Office)]; int64(len(c.Candidates)) > c.Seats { // a ballot may name as many as go on
+		c.Seats += k.figures[marginFigure(c.Office)]
+		if int64(len(c.Candidates)) > c.Seats { // a ballot may name as many as go on
 			crowded = append(crowded, c)
 			for _, name := range c.Candidates {
 				rows = append(rows, PreVotes{Name: name, Office: c.Office})
@@ -230,8 +231,10 @@ func (k *checker) revotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
 	for i, v := range ranked {
-		if again, third = again+v.Again, third+v.Last; i < places && v.votes() == last.votes() {
-			if openAgain++; v.Again == last.Again {
+		again, third = again+v.Again, third+v.Last
+		if i < places && v.votes() == last.votes() {
+			openAgain++
+			if v.Again == last.Again {
 				openThird++
 			}
 		}

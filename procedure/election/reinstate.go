@@ -58,7 +58,8 @@ func (k *checker) reinstate(h history) {
 	k.form.Died = except(k.form.Died, back)
 	k.setLeft(except(k.form.Withdrawn, slices.Concat(onBallot, k.form.Died)))
 	retired := except(union(k.form.Retired, except(k.form.Withdrawn, h.withdrawn)...), back)
-	if k.derive("retired", nil); len(retired) > 0 {
+	k.derive("retired", nil)
+	if len(retired) > 0 {
 		k.derive("retired", retired)
 	}
 	if len(onBallot) > 0 {

@@ -142,7 +142,8 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 		return nil
 	}
 	earlier := slices.DeleteFunc(f.eligible(void, void.history.vetted), func(p Person) bool { return indexOf(h.vetted, p) >= 0 })
-	if h.vetted = append(h.vetted, earlier...); h.standing == nil {
+	h.vetted = append(h.vetted, earlier...)
+	if h.standing == nil {
 		h.standing = f.eligible(void, void.Asked.People)
 	}
 	return nil
@@ -206,7 +207,8 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	}
 	old := g.Void.Asked
 	f.keepFailures(g.Void)
-	if f.Term, f.Chooser = old.Term, old.Chooser; g.From != electing.FromCommittee {
+	f.Term, f.Chooser = old.Term, old.Chooser
+	if g.From != electing.FromCommittee {
 		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
 		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
 		if err := f.TakeOver(ctx, i, *g); err != nil {

@@ -68,10 +68,12 @@ func (k *checker) restore(h history) history {
 		}
 		h.withdrawn, h.died, h.standing = others(h.withdrawn), others(h.died), append(slices.Clone(h.standing), l.Person)
 		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
-		if k.derive("retired", nil); len(k.form.Retired) > 0 {
+		k.derive("retired", nil)
+		if len(k.form.Retired) > 0 {
 			k.derive("retired", k.form.Retired)
 		}
-		if k.setLeft(except(others(k.form.Withdrawn), k.form.Died)); indexOf(k.form.People, l.Person) < 0 {
+		k.setLeft(except(others(k.form.Withdrawn), k.form.Died))
+		if indexOf(k.form.People, l.Person) < 0 {
 			k.setPeople(append(slices.Clone(k.form.entered), l.Person))
 		}
 		then := ""

@@ -29,10 +29,12 @@ func (f Form) Review(ctx context.Context, r Records, who procedure.Filer, now ti
 		}
 		k.form.Voters = cmp.Or(voters, f.Voters)
 	}
-	if k.correctDeaths(h, who.Stage); restores(who.Stage) {
+	k.correctDeaths(h, who.Stage)
+	if restores(who.Stage) {
 		h = k.restore(h)
 	}
-	if k.complete(h, who.Stage); k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {
+	k.complete(h, who.Stage)
+	if k.unsettled || slices.Contains([]string{Vetting.Name, Revetting.Name, WriteInVetting.Name}, who.Stage) {
 		return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived}, nil
 	}
 	proposed, err := k.onRoll(ctx, r, who, h)

@@ -21,7 +21,8 @@ var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Se
 
 // standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
 func (k *checker) standDown() {
-	if k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60); len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
+	k.names("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
+	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
 		k.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
 	}
 	k.faults(anyFewer)
@@ -115,7 +116,8 @@ func (k *checker) shortage(h history) {
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"
 	}
 	if h.decided {
-		if k.enoughCandidates(h); h.shortAfter(k.form) {
+		k.enoughCandidates(h)
+		if h.shortAfter(k.form) {
 			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
 		}
 		return

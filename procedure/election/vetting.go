@@ -160,7 +160,8 @@ func (k *checker) decide(h history, pending []Person) (failed []Person) {
 	if len(rows) > 0 {
 		k.propose("checks", rows)
 	}
-	if k.derive("checks", nil); len(stored) > 0 {
+	k.derive("checks", nil)
+	if len(stored) > 0 {
 		k.derive("checks", stored)
 	}
 	if len(grounds) > 0 {

@@ -87,7 +87,8 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 		case l.Open != nil && l.Open.Who != nil:
 			roles = append(roles, &l.Open.Who.Role)
 		case l.Ask != nil:
-			if roles = append(roles, &l.Ask.Who.Role); l.Ask.Above != nil {
+			roles = append(roles, &l.Ask.Who.Role)
+			if l.Ask.Above != nil {
 				roles = append(roles, &l.Ask.Above.Role)
 			}
 			for _, a := range l.Ask.Answers {

@@ -31,7 +31,8 @@ type Proof struct {
 // Check validates a definition: first its completeness, then every path through it.
 func Check(d *Definition) Proof {
 	c := &checker{d: d}
-	if c.whole(); len(c.flaws) > 0 {
+	c.whole()
+	if len(c.flaws) > 0 {
 		return Proof{Flaws: c.flaws}
 	}
 	return c.explore()
@@ -61,7 +62,8 @@ func (c *checker) warn(code, format string, args ...any) { c.note(&c.warnings, c
 
 func (c *checker) note(list *[]Flaw, code, format string, args ...any) {
 	f := c.at
-	if f.Code, f.Message = code, fmt.Sprintf(format, args...); c.at.Message != "" {
+	f.Code, f.Message = code, fmt.Sprintf(format, args...)
+	if c.at.Message != "" {
 		f.Message = c.at.Message + "：" + f.Message
 	}
 	if !slices.Contains(*list, f) {
@@ -185,7 +187,8 @@ func (c *checker) whole() {
 		c.clock(k)
 	}
 	c.list(d.Order, place{tasks: 1})
-	if c.at = (Flaw{}); !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
+	c.at = (Flaw{})
+	if !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
 		c.flaw("order.empty", "至少要有一个环节")
 	}
 }
@@ -228,7 +231,8 @@ func (d *Definition) possible(name string) (all []string) {
 		return []string{Yes}
 	case f != nil && f.hasChoices():
 		for _, c := range f.Choices {
-			if all = append(all, c.Title); c.Group != "" {
+			all = append(all, c.Title)
+			if c.Group != "" {
 				all = append(all, c.Group)
 			}
 		}
@@ -263,7 +267,8 @@ func (c *checker) placedWho(w Who) {
 
 // who finds stages that nobody can hold.
 func (c *checker) who(w Who, in place) {
-	if c.named(w); c.d.naming(w.At) != nil {
+	c.named(w)
+	if c.d.naming(w.At) != nil {
 		return
 	}
 	if !c.role(w.Role) {

@@ -30,7 +30,8 @@ type DistrictUnit struct {
 func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	for _, w := range d.posts() {
-		if c.at = w.at; w.Role.Own() && d.PostTitles[w.Role] == "" {
+		c.at = w.at
+		if w.Role.Own() && d.PostTitles[w.Role] == "" {
 			c.flaw("seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里新设并选好层级，或者换一个岗位", w.Role.Level().Title(), w.Role.Title())
 		}
 	}

@@ -86,7 +86,8 @@ func (c *checker) field(f Field) {
 		c.flaw("form.within", "数字、金额和日期才能以另一个栏目为限，那个栏目须同类、排在前面")
 	}
 	if f.Ahead != nil {
-		if c.period(*f.Ahead); f.Type != procedure.FieldDate || f.Ahead.Unit == calendar.Hour {
+		c.period(*f.Ahead)
+		if f.Type != procedure.FieldDate || f.Ahead.Unit == calendar.Hour {
 			c.flaw("form.ahead", "日期才能要求提前，不按小时算")
 		}
 	}

@@ -40,7 +40,8 @@ func (c *checker) lanes(l Line, in place) {
 			whole = append(whole, namesIn(t)...)
 		}
 	}
-	if whole = append(whole, d.formReads(l.Name)...); l.Open != nil {
+	whole = append(whole, d.formReads(l.Name)...)
+	if l.Open != nil {
 		whole = append(whole, slices.Sorted(maps.Values(l.Open.Take))...)
 	}
 	for _, name := range d.fieldsRead(l) {
@@ -135,7 +136,8 @@ func (e *explorer) joined(l Line, before state, inner trail) (all []trail, resul
 		for i, t := range all {
 			for _, n := range e.totals(f, l, last >= 0 || before.Known.Get(f.Name).Is != "") {
 				t, r := t, results[i]
-				if r.Learnt, t.steps = r.Learnt.With(f.numbered(n)), slices.Clone(t.steps); last >= 0 {
+				r.Learnt, t.steps = r.Learnt.With(f.numbered(n)), slices.Clone(t.steps)
+				if last >= 0 {
 					t.steps[last].Totals = t.steps[last].Totals.With(Value{Name: totalName(l, f), Is: strconv.FormatInt(n, 10)})
 				}
 				t.raced = t.raced || last < 0 && before.Known.Get(f.Name).Is != "" || inner.Out != "" && l.Each != nil
@@ -173,7 +175,8 @@ func (e *explorer) totals(f Field, l Line, entered bool) []int64 {
 			}
 		}
 	}
-	if slices.Sort(figures); len(figures) == 0 {
+	slices.Sort(figures)
+	if len(figures) == 0 {
 		return []int64{min(most, (&group{fields: []Field{f}}).usual(0, nil))}
 	}
 	return append([]int64{figures[0] - 1}, slices.Compact(figures)...)

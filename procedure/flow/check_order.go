@@ -71,7 +71,8 @@ func (c *checker) leads(to string, in place) {
 }
 
 func (c *checker) nested(l Line, in place) {
-	switch in.depth++; {
+	in.depth++
+	switch {
 	case in.depth > maxDepth:
 		c.flaw("size", "最多套 %d 层", maxDepth)
 		return

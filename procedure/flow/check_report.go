@@ -38,7 +38,8 @@ func (c *checker) reporting() {
 // reportingAnswers checks the answers of a stage that revise the form or join the case to another.
 func (c *checker) reportingAnswers(l Line, in place) {
 	s, revising := l.Ask, 0
-	if c.tests(s.SilenceWhen); len(s.SilenceWhen) > 0 && s.Silence == "" {
+	c.tests(s.SilenceWhen)
+	if len(s.SilenceWhen) > 0 && s.Silence == "" {
 		c.flaw("silence", "写了到期不再等的条件，请选择到期以后去哪一步")
 	}
 	for _, a := range s.Answers {
@@ -53,7 +54,8 @@ func (c *checker) reportingAnswers(l Line, in place) {
 		case a.Joins && a.Then != l.Name:
 			c.flaw("answer.report", "「%s」：撤销并案以后要回到本环节，「然后」请选本环节", a.Label)
 		}
-		if revising += count(len(a.Revises) > 0); revising > 1 {
+		revising += count(len(a.Revises) > 0)
+		if revising > 1 {
 			c.flaw("answer.report", "一个环节只能有一个更正栏目的答复")
 		}
 		for _, name := range a.Revises {

@@ -34,7 +34,8 @@ func (c *checker) named(w Who) {
 
 // superior checks who is told when a stage is late. Only one is told.
 func (c *checker) superior(w Who) {
-	if c.placedWho(w); len(w.Units) > 1 || w.Everyone {
+	c.placedWho(w)
+	if len(w.Units) > 1 || w.Everyone {
 		c.flaw("seat.named", "超期只报给一个单位的岗位，或者一个人")
 	}
 }

@@ -55,7 +55,8 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
 	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
 		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
-	if out.Excludes = d.excludes(out.Seat); s.Sign == procedure.Single && (d.several(s.Who) || s.System != "") {
+	out.Excludes = d.excludes(out.Seat)
+	if s.Sign == procedure.Single && (d.several(s.Who) || s.System != "") {
 		out.Sign = procedure.Any
 	}
 	within := s.Within
@@ -73,7 +74,8 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	if s.Silence != "" {
 		out.Silence = procedure.Noted
 	}
-	if out.Asks = d.askedAt(name); s.Corrects {
+	out.Asks = d.askedAt(name)
+	if s.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
 	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
@@ -106,7 +108,8 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 	if a.Names != nil {
 		o.To, o.Label = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}, strings.TrimSuffix(a.Label, "…")+"…"
 	}
-	if i++; a.Then != "" {
+	i++
+	if a.Then != "" {
 		i = index(list, a.Then)
 	}
 	var to *Line
@@ -125,7 +128,8 @@ func (d *Definition) option(a Answer, list []Line, i int, around []Line) (o proc
 		o.Effect, o.Opinion, o.After = procedure.Stop, true, "办件结束，"+to.End.State.Ending()
 		return o, false
 	}
-	if o.After = d.issuing(to); to.Issue != nil {
+	o.After = d.issuing(to)
+	if to.Issue != nil {
 		if end := refusalBehind(to, list, around); end != nil {
 			o.Effect, o.Opinion, o.After = procedure.Stop, true, o.After+"；办件结束，"+end.State.Ending()
 			return o, false

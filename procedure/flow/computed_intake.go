@@ -37,7 +37,8 @@ func (r *reading) compute(ctx context.Context, f Field, form map[string]json.Raw
 			return found.Level == procedure.Block && (found.Field == name || strings.HasPrefix(found.Field, name+"."))
 		})
 	}
-	switch stored, _ := f.value(form[f.Name]); {
+	stored, _ := f.value(form[f.Name])
+	switch {
 	case d.later(f.At, r.who.Stage) || !r.values.Hold(f.When):
 	case !anew:
 		o.n = stored.number()
@@ -48,14 +49,16 @@ func (r *reading) compute(ctx context.Context, f Field, form map[string]json.Raw
 			return err
 		}
 	}
-	if r.derived[f.Name] = nil; o.n == missing {
+	r.derived[f.Name] = nil
+	if o.n == missing {
 		if o.why != "" && !f.Optional {
 			r.block("form.computed", f, "算不出「%s」：%s", f.Title, o.why)
 		}
 		return nil
 	}
 	v := f.numbered(o.n)
-	if r.values, r.derived[f.Name] = append(r.values, v), o.n; f.Type == procedure.FieldDate {
+	r.values, r.derived[f.Name] = append(r.values, v), o.n
+	if f.Type == procedure.FieldDate {
 		r.derived[f.Name] = v.Is
 	}
 	if anew {

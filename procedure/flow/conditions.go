@@ -165,7 +165,8 @@ func (c *checker) tests(all []Test) {
 
 // formTests checks tests that the pages of a form evaluate too. These know neither alternatives nor dates.
 func (c *checker) formTests(all []Test) {
-	if c.tests(all); slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
+	c.tests(all)
+	if slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
 		c.flaw("when.value", "这里的条件不能用「或者」和日期；同一个单选可以选几项")
 	}
 }

@@ -238,8 +238,10 @@ func (e *explorer) search(list []Line, beginnings []trail, top bool) []trail {
 	}
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
-		if e.states++; n.end != "" || n.Over(list) {
-			if n.ends = true; top && n.end == "" {
+		e.states++
+		if n.end != "" || n.Over(list) {
+			n.ends = true
+			if top && n.end == "" {
 				e.inLine(list[n.from.At])
 				e.flaw("order.open_end", "这之后没有下一步，也没有办结")
 			}
@@ -390,7 +392,8 @@ func (e *explorer) covering(all []trail) (few []trail) {
 // unreached names the first of every run of lines to which nothing leads, and answers that are never offered.
 func (e *explorer) unreached(list []Line) {
 	for i, l := range list {
-		switch e.inLine(l); {
+		e.inLine(l)
+		switch {
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
 			e.flaw("order.unreachable", "没有哪条路会走到这一步")
 		case !e.reached[l.Name]:

@@ -51,7 +51,8 @@ func (e *explorer) findLostClocks(nodes []*node) {
 func (e *explorer) lostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, k := range e.d.Clocks {
-			switch e.inLine(*l); {
+			e.inLine(*l)
+			switch {
 			case e.lost[clockAt{l.Name, k.Name, stopped}]:
 				e.at.Clock = k.Name
 				e.flaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
@@ -81,7 +82,8 @@ func (e *explorer) move(s state, acts ...Act) state {
 		}
 		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)
-		if clocks[a.Clock] = is; is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
+		clocks[a.Clock] = is
+		if is == stopped && e.d.Clock(a.Clock) == nil { // that of a stage begins anew anyway
 			delete(clocks, a.Clock)
 		}
 		s.clocks = clocks

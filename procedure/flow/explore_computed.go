@@ -162,7 +162,8 @@ func (g *group) withRows(s system, f Field, at func(name string) int) system {
 		least = 0
 	}
 	if n := g.d.rowCount(rows.Name); n != nil && at(n.Name) >= 0 {
-		if s = s.with(atLeastShare(at(n.Name), v, 1, most, false)); least > 0 {
+		s = s.with(atLeastShare(at(n.Name), v, 1, most, false))
+		if least > 0 {
 			s = s.with(atLeastShare(v, at(n.Name), least, 1, false))
 		}
 	}
@@ -197,7 +198,8 @@ func (g *group) withBands(s system, slots []fieldSlot, outcome string, v int, ea
 			some, surely := false, false
 			for _, leaf := range leaves([]Test{t}) {
 				met := known[0]
-				if known = known[1:]; g.index(leaf.Of) >= 0 {
+				known = known[1:]
+				if g.index(leaf.Of) >= 0 {
 					met = outcome[len(slots)+slices.IndexFunc(g.tests, func(o Test) bool { return o.meaning() == leaf.meaning() })]
 				}
 				holds := met != '?' && (met == '1') != leaf.Not
@@ -240,7 +242,8 @@ func (g *group) computedChoices(slots []fieldSlot, steps *int) (all [][]int64) {
 		if values == nil || tried[fmt.Sprint(values)] {
 			return
 		}
-		if tried[fmt.Sprint(values)] = true; later {
+		tried[fmt.Sprint(values)] = true
+		if later {
 			outcome += g.leftOpenByStage(slots, values, steps)
 		}
 		if !seen[outcome] {

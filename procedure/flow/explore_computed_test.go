@@ -33,7 +33,8 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 				f.Most = 1 + r.Int64N(6)
 			}
 		}
-		if f.Least = int64(count(r.IntN(5) == 0)); i > 0 && r.IntN(6) == 0 {
+		f.Least = int64(count(r.IntN(5) == 0))
+		if i > 0 && r.IntN(6) == 0 {
 			f.Within = fields[r.IntN(i)].Name
 		}
 		for range r.IntN(2 + count(f.Computed != nil)) {

@@ -22,7 +22,8 @@ func (f formula) narrow(s system) (changed, ok bool) {
 	for _, highest := range []bool{false, true} {
 		corner := make([]int64, len(f.in)) // the arguments of the lowest or the highest result
 		for i, v := range f.in {
-			if corner[i] = s.least[v]; highest != f.falls(i) {
+			corner[i] = s.least[v]
+			if highest != f.falls(i) {
 				corner[i] = s.most[v]
 			}
 		}
@@ -47,10 +48,12 @@ func (f formula) narrow(s system) (changed, ok bool) {
 			if highest != f.falls(i) {
 				far = &s.least[v]
 			}
-			if corner[i] = *far; !fits() {
+			corner[i] = *far
+			if !fits() {
 				good, bad := own, *far
 				for bad-good > 1 || good-bad > 1 {
-					if corner[i] = good + (bad-good)/2; fits() {
+					corner[i] = good + (bad-good)/2
+					if fits() {
 						good = corner[i]
 					} else {
 						bad = corner[i]
@@ -77,7 +80,8 @@ func (f formula) implied(s system) (all []inequality) {
 			least, most = least+s.least[v], most+s.most[v]
 		}
 		for _, v := range f.in {
-			if exceeds(f.out, v, least-s.least[v]); most == s.most[v] {
+			exceeds(f.out, v, least-s.least[v])
+			if most == s.most[v] {
 				exceeds(v, f.out, 0)
 			}
 		}

@@ -30,7 +30,8 @@ func (e *explorer) line(list []Line, s state) (all []trail) {
 		after(trail{state: s}, Result{})
 		return all
 	}
-	if e.inLine(l); e.visit != nil {
+	e.inLine(l)
+	if e.visit != nil {
 		e.visit(l, values)
 	}
 	for _, name := range e.d.requires(l) {
@@ -111,7 +112,8 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 	said := false
 	say := func(r Result, marked string, form Values) {
 		next := trail{state: t.state, steps: []Step{{Line: l.Name, Result: r, Form: form}}, marks: []string{marked}, takes: true}
-		if said = true; form != nil {
+		said = true
+		if form != nil {
 			next.form, next.marks = form, append(next.marks, e.bandMarks(form, l.Name)...)
 		}
 		if r.Answer == procedure.Silent { // a day or a clock may be over already
@@ -159,7 +161,8 @@ func (e *explorer) ask(l Line, t trail, after func(trail, Result)) {
 // within are the ways through the lists within a line. Those that leave have Out or end; they know only what their own lane has learnt.
 func (e *explorer) within(l Line, t trail) (all []trail) {
 	lists, reset := l.lists(), e.d.Reset(l)
-	if t.state = t.emptied(reset); l.Every != nil {
+	t.state = t.emptied(reset)
+	if l.Every != nil {
 		lists, t.takes = slices.Repeat(lists, l.Every.Times), true
 	}
 	left := func(t trail) bool { return t.Out != "" || t.end != "" }
@@ -220,7 +223,8 @@ func (e *explorer) formsAfter(old Values, stage string) []Values {
 	if e.after[key] == nil {
 		e.after[key] = e.forms(kept, stage)
 	}
-	if e.filled += len(e.after[key]); e.filled > maxFilled {
+	e.filled += len(e.after[key])
+	if e.filled > maxFilled {
 		e.states += maxStates + 1
 		return nil
 	}

@@ -162,10 +162,12 @@ func (g *group) outcomes(slots []fieldSlot, steps *int, each func(outcome string
 	}
 	s, present := system{least: make([]int64, len(slots)), most: make([]int64, len(slots)), steps: steps}, ""
 	for v, f := range g.fields {
-		if present += strconv.Itoa(count(at(f.Name) >= 0)); at(f.Name) < 0 {
+		present += strconv.Itoa(count(at(f.Name) >= 0))
+		if at(f.Name) < 0 {
 			continue
 		}
-		if s.least[v], s.most[v] = f.span(); !slots[v].free {
+		s.least[v], s.most[v] = f.span()
+		if !slots[v].free {
 			s = s.between(v, slots[v].value, slots[v].value)
 		}
 		if slots[v].judged {
@@ -348,7 +350,8 @@ func (f Field) numbered(n int64) Value {
 func (e *explorer) fill(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {
-		switch slots[v].value = missing; {
+		slots[v].value = missing
+		switch {
 		case f.Computed != nil && (e.d.later(f.At, stage) || e.d.computedAt(f, stage) && form.Hold(f.When)):
 			slots[v] = e.computedSlot(g, f, form, stage)
 		case e.d.later(f.At, stage):

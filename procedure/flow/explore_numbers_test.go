@@ -107,7 +107,8 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 			f.Within = fields[r.IntN(i)].Name
 		}
 		for range r.IntN(3) {
-			if den := 1 + r.Int64N(4); i > 0 && r.IntN(2) == 0 {
+			den := 1 + r.Int64N(4)
+			if i > 0 && r.IntN(2) == 0 {
 				tests = append(tests, share(f.Name, 1+r.Int64N(den), den, r.IntN(2) == 0, fields[r.IntN(i)].Name))
 			} else {
 				tests = append(tests, reaches(f.Name, r.Int64N(6)))

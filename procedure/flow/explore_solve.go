@@ -95,7 +95,8 @@ func (s system) solve() (system, bool) {
 		}
 	}
 	for round, changed := 0, true; changed; round++ {
-		if *s.steps += len(s.rules); *s.steps > maxSolverSteps || round == 2*len(s.least) && s.withImplied().diverges() {
+		*s.steps += len(s.rules)
+		if *s.steps > maxSolverSteps || round == 2*len(s.least) && s.withImplied().diverges() {
 			return s, false
 		}
 		changed = false
@@ -109,7 +110,8 @@ func (s system) solve() (system, bool) {
 		}
 		for _, f := range s.formulas {
 			narrowed, ok := f.narrow(s)
-			if changed = changed || narrowed; !ok {
+			changed = changed || narrowed
+			if !ok {
 				return s, false
 			}
 		}

@@ -77,7 +77,8 @@ func (f Field) choicesValue(raw json.RawMessage) (Value, error) {
 	}
 	var choices []Choice
 	for _, title := range titles {
-		if choices = append(choices, Choice{Title: title}); f.choice(title) != nil {
+		choices = append(choices, Choice{Title: title})
+		if f.choice(title) != nil {
 			choices[len(choices)-1] = *f.choice(title)
 		}
 	}
@@ -100,7 +101,8 @@ func (f Field) rowsValue(raw json.RawMessage) (Value, error) {
 			if err != nil {
 				return Value{Name: f.Name}, err
 			}
-			if known += count(row[column.Name] != nil); cell.Is != "" {
+			known += count(row[column.Name] != nil)
+			if cell.Is != "" {
 				cells, filled = append(cells, cell), i+1
 			}
 		}
@@ -109,7 +111,8 @@ func (f Field) rowsValue(raw json.RawMessage) (Value, error) {
 		}
 		v.Rows = append(v.Rows, cells)
 	}
-	if v.Rows = v.Rows[:filled]; filled > 0 {
+	v.Rows = v.Rows[:filled]
+	if filled > 0 {
 		kept, _ := json.Marshal(rows[:filled]) // they were decoded from JSON
 		v.Is, v.Text = string(procedure.FieldRows), f.registerColumn().Text(kept)
 	}

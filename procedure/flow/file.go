@@ -69,7 +69,8 @@ func Read(file []byte) (*Definition, error) {
 	if !Readable(d.Format) {
 		return nil, unreadable("文件开头应有 format: 1 或者 format: %d。", Format)
 	}
-	if d.NameLines(); len(d.Text()) > MaxBytes {
+	d.NameLines()
+	if len(d.Text()) > MaxBytes {
 		return nil, errTooLarge
 	}
 	return &d, nil
@@ -132,11 +133,13 @@ func yamlOf(from *json.Decoder) (*yaml.Node, error) {
 	case nil:
 		n.Value = "null"
 	case string:
-		if n.Tag = "!!str"; strings.ContainsAny(token, "\n\t") || token == "<<" {
+		n.Tag = "!!str"
+		if strings.ContainsAny(token, "\n\t") || token == "<<" {
 			n.Style = yaml.DoubleQuotedStyle
 		}
 	case json.Delim:
-		if n = (&yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle}); token == '{' {
+		n = (&yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle})
+		if token == '{' {
 			n.Kind = yaml.MappingNode
 		}
 		for from.More() {
@@ -144,7 +147,8 @@ func yamlOf(from *json.Decoder) (*yaml.Node, error) {
 			if err != nil {
 				return nil, err
 			}
-			if n.Content = append(n.Content, inner); inner.Kind != yaml.ScalarNode {
+			n.Content = append(n.Content, inner)
+			if inner.Kind != yaml.ScalarNode {
 				n.Style = 0
 			}
 		}

@@ -71,7 +71,8 @@ func (r *fileReader) integer(n *yaml.Node, at slot) (any, error) {
 		number.Mul(number, big.NewRat(10_000, 1))
 	}
 	yuan := parts[2] != "" || strings.HasPrefix(text, "¥")
-	switch fen := new(big.Rat).Mul(number, big.NewRat(100, 1)); {
+	fen := new(big.Rat).Mul(number, big.NewRat(100, 1))
+	switch {
 	case at.money && (yuan || strings.Contains(text, ".")):
 		return nil, atLine(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s", number.FloatString(2), fen.FloatString(0))
 	case at.places > 0 && !yuan && strings.Contains(text, "."):

@@ -55,7 +55,8 @@ func (r *fileReader) refuse(n *yaml.Node, format string, args ...any) error {
 }
 
 func (r *fileReader) visit(n *yaml.Node, depth int) error {
-	if r.size += 1 + len(n.Value); r.size > 4*MaxBytes {
+	r.size += 1 + len(n.Value)
+	if r.size > 4*MaxBytes {
 		return errTooLarge
 	}
 	if depth > maxNesting {
@@ -76,7 +77,8 @@ func (r *fileReader) members(n *yaml.Node, depth int) (all []member, err error) 
 		if line, twice := seen[folded(key.Value)]; twice {
 			return nil, atLine(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”", key.Value, line)
 		}
-		switch seen[folded(key.Value)] = key.Line; {
+		seen[folded(key.Value)] = key.Line
+		switch {
 		case key.ShortTag() != "!!merge":
 			all = append(all, member{resolved(key), value})
 		case value.Kind == yaml.SequenceNode:
@@ -120,7 +122,8 @@ func (r *fileReader) survey(n *yaml.Node) {
 	if n.Kind == yaml.MappingNode {
 		all, _ := r.members(n, 0) // value reports the error
 		name := cmp.Or(memberText(all, "name"), memberText(all, "as"))
-		if r.names = append(r.names, name); name != "" && memberText(all, "type") != "" {
+		r.names = append(r.names, name)
+		if name != "" && memberText(all, "type") != "" {
 			r.fields = append(r.fields, writtenField(all))
 			return // its columns are no fields
 		}
@@ -181,7 +184,8 @@ func (r *fileReader) object(n *yaml.Node, t reflect.Type, at slot) (any, error) 
 		return nil, err
 	}
 	of := first(r.fields, func(f Field) bool { return f.Name == cmp.Or(memberText(all, "of"), memberText(all, "name")) })
-	if own := writtenField(all); t == reflect.TypeFor[Field]() {
+	own := writtenField(all)
+	if t == reflect.TypeFor[Field]() {
 		of = &own
 	}
 	out, fields := map[string]any{}, jsonFields(t)

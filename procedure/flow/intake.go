@@ -132,7 +132,8 @@ func (f Field) value(raw json.RawMessage) (Value, error) {
 		return f.filesValue(raw)
 	case procedure.FieldYes:
 		var set bool
-		if err = json.Unmarshal(raw, &set); set {
+		err = json.Unmarshal(raw, &set)
+		if set {
 			v.Is, v.Text = Yes, "是"
 		}
 	case procedure.FieldUnits:
@@ -143,7 +144,8 @@ func (f Field) value(raw json.RawMessage) (Value, error) {
 		}
 	default:
 		err = json.Unmarshal(raw, &v.Is)
-		if v.Is = strings.TrimSpace(v.Is); f.Type == procedure.FieldUnit {
+		v.Is = strings.TrimSpace(v.Is)
+		if f.Type == procedure.FieldUnit {
 			v.Holders = []procedure.Holder{{Unit: v.Is}}
 		} else if f.Type == procedure.FieldID {
 			card, _ := identity.ParseCard(v.Is) // take refuses one that is none
@@ -187,7 +189,8 @@ func (r *reading) take(ctx context.Context, f Field, v Value, judged bool) (err 
 	case procedure.FieldUnit, procedure.FieldUnits:
 		err = r.units(ctx, f, &v)
 	}
-	if r.values = append(r.values, v); !judged {
+	r.values = append(r.values, v)
+	if !judged {
 		r.findings = r.findings[:before]
 	}
 	return err
@@ -241,7 +244,8 @@ func (r *reading) day(ctx context.Context, f Field, v *Value) error {
 		r.block("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
 		return nil
 	}
-	if v.Text = day.Long(); v.Is < r.values.Get(f.Within).Is {
+	v.Text = day.Long()
+	if v.Is < r.values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
 		shown := when(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）") // the form of a stage may not show it
 		r.block("form.within", f, "「%s」不能早于「%s」%s", f.Title, limit.Title, shown)

@@ -90,7 +90,8 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		text := values.Fill("{" + name + "}")
 		switch stage, _ := d.quoted(name); {
 		case d.isPrivate(name):
-			if text = d.text("{" + name + "}"); !slices.Contains(letter.Private, name) {
+			text = d.text("{" + name + "}")
+			if !slices.Contains(letter.Private, name) {
 				letter.Private = append(letter.Private, name)
 			}
 		case d.Field(name) != nil && d.Field(name).Type == procedure.FieldRows:

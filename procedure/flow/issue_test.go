@@ -63,7 +63,8 @@ func TestTheCheckerProvesWhatADocumentQuotes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := readRefusedInWriting(t)
 			c.change(d.Line("decision").Issue, d.Line("refusal").Issue)
-			if flaws := Check(d).Flaws; c.flaw == "" {
+			flaws := Check(d).Flaws
+			if c.flaw == "" {
 				require.Empty(t, flaws)
 			} else {
 				require.Contains(t, fmt.Sprintf("%+v", flaws), c.flaw)

@@ -276,7 +276,8 @@ func (d *Definition) tables() (tables []Field) {
 		t := first(tables, func(t Field) bool { return t.Name == f.table() })
 		if t == nil {
 			title := when(d.Scope(f.At).Units != "", "各单位") + when(d.Scope(f.At).Periods != "", "各期") + "填写的"
-			if title += when(len(f.Only) == 0, "内容"); len(f.Only) > 0 {
+			title += when(len(f.Only) == 0, "内容")
+			if len(f.Only) > 0 {
 				title += f.Title
 			}
 			tables = append(tables, Field{Name: f.table(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
@@ -299,7 +300,8 @@ func (d *Definition) tableHints(widgets map[string]string, only map[string][]str
 				}
 			}
 		}
-		if units := d.Scope(t.At).Units; len(t.Only) > 0 {
+		units := d.Scope(t.At).Units
+		if len(t.Only) > 0 {
 			only[t.Name] = slices.DeleteFunc(append(slices.Clone(t.Only), t.At), func(stage string) bool { return units != "" && d.Scope(stage).Units == units })
 		}
 	}

@@ -97,7 +97,8 @@ func lawOf(t *Definition) *law {
 			for _, name := range t.withSources(t.reads(Line{When: l.When})) {
 				if f := t.Field(name); f != nil {
 					add(&w.fields, name)
-					if add(&w.lines, f.At); f.Type == procedure.FieldNumber {
+					add(&w.lines, f.At)
+					if f.Type == procedure.FieldNumber {
 						add(&w.votes, f.At)
 					}
 				}
@@ -106,7 +107,8 @@ func lawOf(t *Definition) *law {
 			add(&w.lines, l.Name)
 		}
 		if l.Open != nil && l.Open.Fixed || slices.ContainsFunc(t.periods(*l), func(p Period) bool { return p.Fixed }) {
-			if add(&w.lines, l.Name); l.Show != nil {
+			add(&w.lines, l.Name)
+			if l.Show != nil {
 				add(&w.displays, l.Name)
 			}
 		}

@@ -201,7 +201,8 @@ func (r reached) find(line string) *vertex {
 // path returns the arcs that lead to a vertex.
 func (r reached) path(to *vertex) (arcs []arc) {
 	for v := to; r.by[v].from != nil; v = r.by[v].from {
-		if arcs = append(arcs, r.by[v]); r.first[v] {
+		arcs = append(arcs, r.by[v])
+		if r.first[v] {
 			break
 		}
 	}

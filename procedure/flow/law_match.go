@@ -112,7 +112,8 @@ func caption(l *Line) string {
 func (m counterparts) tests(all []Test) []Test {
 	all = slices.Clone(all)
 	for i, t := range all {
-		if all[i].Of = m[t.Of]; t.Share != nil {
+		all[i].Of = m[t.Of]
+		if t.Share != nil {
 			share := *t.Share
 			share.Of = m[share.Of]
 			all[i].Share = &share

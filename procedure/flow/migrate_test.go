@@ -32,7 +32,8 @@ func standing(d *Definition, form Values, results ...Result) Position {
 	for {
 		line, r := d.Order[track.Walk.At], Result{}
 		carried := form.With(track.Walk.Known...).Hold(line.When)
-		if track.Reach(line.Name, carried); carried && !line.incidental() {
+		track.Reach(line.Name, carried)
+		if carried && !line.incidental() {
 			if len(results) == 0 {
 				return Position{Now: friday, Filer: d.Starts[0], Facts: Facts{Values: form}, Track: track}
 			}
@@ -120,7 +121,8 @@ func TestMigrate(t *testing.T) {
 			old := versioned(slices.Clone(c.lines)...)
 			next, at := changed(t, old, c.change), standing(old, Values{{Name: "cost", Is: "500"}}, c.passed...)
 			m := Migrate(old, next, at, Refit{Facts: at.Facts})
-			if require.Contains(t, m.Refusal, c.refusal); c.refusal != "" {
+			require.Contains(t, m.Refusal, c.refusal)
+			if c.refusal != "" {
 				require.Nil(t, m.Track)
 				return
 			}

@@ -135,7 +135,8 @@ func (r *retrace) ended(old Line) Result {
 	known := r.track.Walk.Known
 	result := Result{Answer: procedure.Answer(known.Get(old.Name).Is)}
 	if stage := old.investigation(); stage != "" {
-		if result.Answer = Unopposed; slices.Contains(append(r.track.behind(), r.track.Walk.At), index(r.from, stage)) {
+		result.Answer = Unopposed
+		if slices.Contains(append(r.track.behind(), r.track.Walk.At), index(r.from, stage)) {
 			result.Answer = Opposed // only objections lead there
 		}
 	}
@@ -225,7 +226,8 @@ func (r *retrace) lanes(old, line Line, tracks []*Track) (out []*Track, result R
 		}
 		lane := min(i, len(to)-1)
 		moved, known := r.list(from[lane], to[lane], t, r.walk.Known)
-		if out, result.Go = append(out, moved), moved.Walk.Out; line.Each == nil || i == left {
+		out, result.Go = append(out, moved), moved.Walk.Out
+		if line.Each == nil || i == left {
 			result.Learnt = result.Learnt.With(known.Since(r.walk.Known)...)
 		}
 	}
@@ -260,7 +262,8 @@ func (r *retrace) stand(old, line Line, out *Track) {
 	if w.Aside != r.walk.Aside {
 		r.refuse("本件正在%s，新版改了它的来去", r.old.called(old.Name))
 	}
-	if r.walk.Straight = ""; w.Straight != "" {
+	r.walk.Straight = ""
+	if w.Straight != "" {
 		r.note("退回时选的「直达」不再适用，逐个环节重走")
 	}
 	switch {
@@ -301,7 +304,8 @@ func (r *retrace) standAtStage(old, line Line) (again bool) {
 		return false
 	}
 	missed := false
-	switch stand.Clock = s.On; {
+	stand.Clock = s.On
+	switch {
 	case s.On != "" && r.at.Clock(s.On) != nil:
 		missed = r.at.overdue(r.at.Clock(s.On))
 	case s.On != "":

@@ -44,7 +44,8 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 // filedByPost gives a stage to the post of a line, and has its first answer come with the child's form.
 func (d *Definition) filedByPost(s procedure.Stage, o Open) procedure.Stage {
 	s.Seat, s.Segment = d.Seat(*o.Who), o.Name()
-	if s.Excludes = d.excludes(s.Seat); d.several(*o.Who) {
+	s.Excludes = d.excludes(s.Seat)
+	if d.several(*o.Who) {
 		s.Sign = procedure.Any
 	}
 	s.Options[0].Opens, s.Options[0].After = &procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本件等它的结果"

@@ -58,7 +58,8 @@ type Asking struct {
 
 // Reach notes that the walk has come to a line, and whether that is carried out.
 func (t *Track) Reach(line string, carried bool) {
-	if t.Done = slices.DeleteFunc(t.Done, func(d Done) bool { return d.Line == line }); carried {
+	t.Done = slices.DeleteFunc(t.Done, func(d Done) bool { return d.Line == line })
+	if carried {
 		t.Done = append(t.Done, Done{Line: line})
 	}
 }

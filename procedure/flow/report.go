@@ -122,7 +122,8 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 		if len(s.Revised()) > 0 {
 			out.Options[i].SkipsForm = len(a.Revises) == 0
 		}
-		switch o := &out.Options[i]; {
+		o := &out.Options[i]
+		switch {
 		case len(a.Revises) > 0:
 			o.Revises, o.Then, o.After = true, nil, "按更正后的内容重新确定由谁办理、何时办完"
 			out.Corrects, out.Writes, out.Recall = true, a.Revises, false

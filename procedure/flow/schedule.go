@@ -119,7 +119,8 @@ func (c *checker) schedule() {
 	plain := func(f *Field, t procedure.FieldType) bool {
 		return f != nil && f.Type == t && c.always(f.Name) && len(f.Only) == 0
 	}
-	switch c.named(post); {
+	c.named(post)
+	switch {
 	case !s.Valid():
 		c.flaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
 	case d.Public:

@@ -77,7 +77,8 @@ func (g *routes) link(list []Line, after *Line) {
 		l, lane := &list[i], after
 		g.after[l] = after
 		for _, inner := range slices.Backward(l.lists()) {
-			if g.link(inner, lane); !slices.Contains(flatten(list[i:i+1]), g.own) {
+			g.link(inner, lane)
+			if !slices.Contains(flatten(list[i:i+1]), g.own) {
 				lane = &inner[0]
 			}
 		}
@@ -123,7 +124,8 @@ func (g *routes) reach(a Answer, stops func(*Line) bool) (reached []*Line) {
 		if !holds {
 			continue
 		}
-		switch reached = append(reached, l); {
+		reached = append(reached, l)
+		switch {
 		case l == g.own || stops(l) || l.End != nil:
 		case l.Ask != nil:
 			for _, answer := range l.Ask.Answers {

@@ -105,7 +105,8 @@ func (d *Definition) reads(l Line) []string {
 // used are all names at whose values the order looks.
 func (d *Definition) used() (names []string) {
 	for _, l := range d.Lines() {
-		if names = append(names, d.reads(*l)...); d.correctable() {
+		names = append(names, d.reads(*l)...)
+		if d.correctable() {
 			names = slices.Concat(names, d.shapes(l.Name), d.taken(*l), d.approved(*l))
 			if l.Call != nil {
 				names = append(names, l.Call.Fields...)

@@ -72,7 +72,8 @@ func (w *Walk) answered(line Line, r Result) (to string, acts []Act) {
 			w.Straight = line.Name
 		}
 	case r.Answer == procedure.Silent:
-		if a = (&Answer{Answer: r.Answer}); line.Ask.Silence != Onward {
+		a = (&Answer{Answer: r.Answer})
+		if line.Ask.Silence != Onward {
 			a.Then = line.Ask.Silence
 		}
 	case a == nil: // of somebody who signed after it, where several are heard

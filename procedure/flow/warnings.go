@@ -14,7 +14,8 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	c := &checker{d: d}
 	lines, p := d.Lines(), d.Procedure()
 	for _, l := range lines {
-		switch c.inLine(*l); {
+		c.inLine(*l)
+		switch {
 		case l.Ask != nil:
 			c.ownApproval(*l, p)
 			c.rarePost(l.Ask.Who, staff)

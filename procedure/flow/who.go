@@ -37,7 +37,8 @@ func (w Who) placedSeat() procedure.Seat {
 	for i, u := range w.Units {
 		codes[i] = u.Code
 	}
-	if seat.Where, seat.Units = procedure.AtNamed, procedure.ListUnits(codes...); w.Person != nil {
+	seat.Where, seat.Units = procedure.AtNamed, procedure.ListUnits(codes...)
+	if w.Person != nil {
 		seat.User = w.Person.Login
 	}
 	return seat
@@ -186,7 +187,8 @@ func (s *Stage) signWords() string {
 // value is what later lines know of those whom an answer has named.
 func (n *Naming) value(r Result) Value {
 	v := Value{Name: n.As, Is: r.Named.Unit, Holders: append([]procedure.Holder{r.Named}, r.Also...)}
-	if v.Text = procedure.Titles(v.Holders); n.People > 0 { // other people of the same unit are another value
+	v.Text = procedure.Titles(v.Holders)
+	if n.People > 0 { // other people of the same unit are another value
 		v.Is += joined(v.Holders, func(h procedure.Holder) string { return " " + h.User })
 	}
 	return v

@@ -51,7 +51,8 @@ func (k *checker) evaluation() {
 		return
 	}
 	ranked, err := f.Ranked(k.rule)
-	if k.ruled("offers", err); err != nil {
+	k.ruled("offers", err)
+	if err != nil {
 		return
 	}
 	k.ties(ranked)
@@ -204,7 +205,8 @@ func (k *checker) offer(o Offer, b Bidder) {
 // lowOffers requires that an abnormally low offer is explained before anybody is ranked. It reports whether all are.
 func (k *checker) lowOffers() bool {
 	low, err := k.form.low(k.rule)
-	if k.ruled("offers", err); err != nil {
+	k.ruled("offers", err)
+	if err != nil {
 		return false
 	}
 	for _, l := range low {

@@ -128,7 +128,8 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, p purchasing.Posting) e
 		return nil
 	}
 	firms := f.MembersOf(won)
-	if firm := f.firmOf(won); len(firms) == 0 {
+	firm := f.firmOf(won)
+	if len(firms) == 0 {
 		firms = []procedure.ConsortiumMember{{Name: firm.Name, Code: firm.Code}}
 	}
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}

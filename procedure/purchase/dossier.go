@@ -122,7 +122,8 @@ func (r *dossierReader) notice(ctx context.Context, n int, what string) error {
 		r.revoke(at, "质疑或者投诉成立")
 		return r.award(ctx, r.act(n, Notice.Name), r.Forms[n], n, place)
 	case what == PaperStart:
-		if r.announced = at; !r.Uploaded(Invitation.Name, n) {
+		r.announced = at
+		if !r.Uploaded(Invitation.Name, n) {
 			return r.solicitation(r.act(n, Invitation.Name), r.Forms[n])
 		}
 	case what == PaperChange && !r.Uploaded(Invitation.Name, n):

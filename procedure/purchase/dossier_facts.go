@@ -78,7 +78,8 @@ func (f Form) evaluation(s Standings, blank bool) purchasing.Evaluation {
 		if blank && row.Status != BidUnqualified {
 			b.Invalid, b.Why = "", ""
 		}
-		if o := f.offerOf(row.Label); row.Status == BidValid {
+		o := f.offerOf(row.Label)
+		if row.Status == BidValid {
 			var notes []string
 			if row.Mixed {
 				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%", smallShare(row.Members), f.consortiumRate()))

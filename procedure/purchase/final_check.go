@@ -22,7 +22,8 @@ type Finals struct {
 }
 
 func (i intake) finals(ctx context.Context, number string, t procedure.Tender, now time.Time) (f Finals, err error) {
-	if f.Now = now; t.Last() == nil || len(t.Last().Finals) == 0 {
+	f.Now = now
+	if t.Last() == nil || len(t.Last().Finals) == 0 {
 		return f, nil
 	}
 	f.Rounds = t.Last().Finals

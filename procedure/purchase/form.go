@@ -149,7 +149,8 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	if err != nil {
 		return facts, err
 	}
-	if facts.Lots, facts.Renewal = len(f.Lots), f.IsRenewal(); f.IsLot() {
+	facts.Lots, facts.Renewal = len(f.Lots), f.IsRenewal()
+	if f.IsLot() {
 		facts.Lot = f.Origin.Lot
 	}
 	if f.renewable(pack) {

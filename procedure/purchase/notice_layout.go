@@ -109,7 +109,8 @@ func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (n
 
 // number is the project's number. A lot and a renewal have that of the purchase that they continue, followed by their own.
 func (n *notice) number() string {
-	if own := n.history.Pinned.Case; n.form.Origin != nil {
+	own := n.history.Pinned.Case
+	if n.form.Origin != nil {
 		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
 	}
 	return n.history.Pinned.Case

@@ -137,7 +137,8 @@ func withChanges(form json.RawMessage, before, after Form, names []string) (json
 		if bytes.Equal(was[name], now[name]) {
 			continue
 		}
-		if delete(fields, name); now[name] != nil {
+		delete(fields, name)
+		if now[name] != nil {
 			fields[name] = now[name]
 		}
 	}

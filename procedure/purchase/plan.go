@@ -105,7 +105,8 @@ func (k *planner) step(r row) (s procedure.DayStep, there bool) {
 			return s, false
 		}
 		s.Basis, s.Provisional = d.basis, d.Provisional
-		if s.Day = d.Day; r.free {
+		s.Day = d.Day
+		if r.free {
 			s.Latest = d.Day
 		}
 		if r.key == Documents { // many count the day on which they go out too
@@ -180,7 +181,8 @@ func (k *planner) compute(l limit) (r computed, ok bool) {
 		return r, false
 	}
 	r.basis = procedure.BasisOf(f.Source)
-	if r.raw = r.Day; period.Unit == calendar.Day && l.counting == within {
+	r.raw = r.Day
+	if period.Unit == calendar.Day && l.counting == within {
 		r.raw = from.AddDays(period.N)
 	}
 	return r, true

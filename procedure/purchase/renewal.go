@@ -243,7 +243,8 @@ func (i intake) refusedRenewal(ctx context.Context, number string, s procedure.S
 	}
 	book, err := i.ContractBook(ctx, number)
 	var why string
-	switch wayOn := s.Options[1].Label; {
+	wayOn := s.Options[1].Label
+	switch {
 	case err != nil:
 		return nil, err
 	case !r.Form.TerminatedOn.IsZero() || book != nil && book.Termination != "":

@@ -158,11 +158,13 @@ func (k *checker) lateScoring() {
 	}
 	fallback := f.withDefaultScoring(k.rule, k.Pack)
 	entered, err := f.score(k.rule)
-	if k.ruled("offers", err); err != nil {
+	k.ruled("offers", err)
+	if err != nil {
 		return
 	}
 	published, err := f.rescore(k.rule, fallback.scoring(k.rule))
-	if k.ruled("offers", err); err != nil {
+	k.ruled("offers", err)
+	if err != nil {
 		return
 	}
 	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool { return a.Bidder == b.Bidder && a.Rank == b.Rank }) {

@@ -98,7 +98,8 @@ func (f Form) validSheets() (all []Sheet) {
 			at = identity.Firm{Code: code}.Find(firms)
 		}
 		if len(at) == 1 {
-			if s.Bidder = labels[at[0]].Name; f.Offers[at[0]].Void {
+			s.Bidder = labels[at[0]].Name
+			if f.Offers[at[0]].Void {
 				continue
 			}
 		}

@@ -122,7 +122,8 @@ func (k *checker) standing(b Bidder) Standing {
 	if len(b.Members) == 0 {
 		row.NonEnterprise = identity.NonEnterprise(row.Code)
 	}
-	if row.OnRecord, _ = k.finalPriceOf(b); priceIsFinal(f.Channel) {
+	row.OnRecord, _ = k.finalPriceOf(b)
+	if priceIsFinal(f.Channel) {
 		row.OnRecord = known.Price
 	}
 	at := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.label(o) == row.Label })
@@ -189,7 +190,8 @@ func AddScores(s *Standings, scoring rules.Scoring, valid []rules.Offer, means m
 	for _, o := range valid {
 		mean := means[o.Bidder]
 		complete[o.Bidder] = mean != nil && mean.Cmp(big.NewRat(fullMarks-scoring.Price, 100)) <= 0
-		if known[o.Bidder] = new(big.Rat); complete[o.Bidder] {
+		known[o.Bidder] = new(big.Rat)
+		if complete[o.Bidder] {
 			known[o.Bidder] = mean
 		}
 	}

@@ -99,7 +99,8 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 			details += "；职责：" + duty.Role.Title()
 		}
 	}
-	if p.Waits = true; p.ID == "" {
+	p.Waits = true
+	if p.ID == "" {
 		p.ID = rest.NewID()
 	}
 	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: details, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},

@@ -56,7 +56,8 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 	if err != nil {
 		return nil, err
 	}
-	if f.Limit = in.Limit; in.After != "" {
+	f.Limit = in.Limit
+	if in.After != "" {
 		if f.Before, err = strconv.ParseInt(in.After, 10, 64); err != nil || f.Before < 1 {
 			return nil, rest.Invalid("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
 		}

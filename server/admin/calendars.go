@@ -150,7 +150,8 @@ func (s *Service) changes(ctx context.Context, cal *calendar.Calendar) (Calendar
 		if !moves {
 			continue
 		}
-		if v.Total++; len(v.Deadlines) < maxShown {
+		v.Total++
+		if len(v.Deadlines) < maxShown {
 			v.Deadlines = append(v.Deadlines, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
 				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
 		}

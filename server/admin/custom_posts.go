@@ -108,7 +108,8 @@ func (s *Service) postTypes(ctx context.Context, _ *rest.None) (*rest.Reply[Post
 	v := PostTypes{Custom: custom}
 	for _, role := range procedure.Duties() {
 		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.Separated(), role)}
-		if b.Where, b.Does = staff.Describe(role); role.Level() != procedure.Department {
+		b.Where, b.Does = staff.Describe(role)
+		if role.Level() != procedure.Department {
 			b.Level = role.Level()
 		}
 		v.BuiltIn = append(v.BuiltIn, b)
@@ -125,7 +126,8 @@ func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (r
 	others, err := s.customPosts(ctx)
 	var taken []procedure.Role
 	for _, o := range others {
-		if taken = append(taken, o.Role); o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
+		taken = append(taken, o.Role)
+		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
 			return c, rest.Conflict("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
 		}
 	}

@@ -107,7 +107,8 @@ func (s *Service) officers(ctx context.Context, _ *rest.None) (*rest.Reply[Offic
 		if p.Role != procedure.Admin {
 			continue
 		}
-		if lasting = lasting || p.To == ""; p.To != "" {
+		lasting = lasting || p.To == ""
+		if p.To != "" {
 			last, err := calendar.ParseDate(p.To)
 			if err != nil {
 				return nil, err

@@ -81,7 +81,8 @@ func (s *Service) pinnedCases(ctx context.Context, scope record.Scope, changed m
 			running.Kinds, packs[p.Kind] = append(running.Kinds, p.Kind), p.Pack
 		}
 	}
-	if list = []PinnedCase{}; len(running.Kinds) == 0 {
+	list = []PinnedCase{}
+	if len(running.Kinds) == 0 {
 		return list, false, nil
 	}
 	page, err := s.Reader.Cases(ctx, scope, running)

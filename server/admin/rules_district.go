@@ -194,7 +194,8 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 		if err != nil {
 			return nil, err
 		}
-		if maps.DeleteFunc(is.Figures, func(key string, f rules.Figure) bool { return f.Value == was.Figures[key].Value }); len(is.Figures) > 0 {
+		maps.DeleteFunc(is.Figures, func(key string, f rules.Figure) bool { return f.Value == was.Figures[key].Value })
+		if len(is.Figures) > 0 {
 			changed[id] = is
 		}
 	}

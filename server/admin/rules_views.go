@@ -197,7 +197,8 @@ func packsOf(d rules.District) ([]RulePack, error) {
 			} else if _, local := inherited.Local[key]; local {
 				v.Inherited.Layer = "province"
 			}
-			if v.InForce = v.Inherited; f.Source != base.Source {
+			v.InForce = v.Inherited
+			if f.Source != base.Source {
 				v.InForce = valueOf(f, "district")
 			}
 			view.Figures = append(view.Figures, v)
@@ -218,7 +219,8 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 	if old.Province != next.Province {
 		changes = append(changes, RuleChange{Title: "省份", Was: cmp.Or(old.Province, "不选"), Is: cmp.Or(next.Province, "不选")})
 	}
-	if levels := map[rules.Level]string{"": "区县级", rules.CityLevel: "市级", rules.ProvinceLevel: "省级"}; old.Level != next.Level {
+	levels := map[rules.Level]string{"": "区县级", rules.CityLevel: "市级", rules.ProvinceLevel: "省级"}
+	if old.Level != next.Level {
 		changes = append(changes, RuleChange{Title: "预算级次", Was: levels[old.Level], Is: levels[next.Level]})
 	}
 	for _, id := range rules.DistrictPacks() {

@@ -139,7 +139,8 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 		item.Text += singleOffice
 	}
 	if len(people[procedure.Admin]) < 2 {
-		if item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"; item.State == setupDone {
+		item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"
+		if item.State == setupDone {
 			item.State = setupAdvised
 		}
 	}

@@ -20,7 +20,8 @@ func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]Un
 	units, err := s.Reader.Units(ctx)
 	views := make([]UnitView, len(units))
 	for i, u := range units {
-		if views[i].Unit = u.Plain(); u.OwnName != "" {
+		views[i].Unit = u.Plain()
+		if u.OwnName != "" {
 			views[i].Label = u.Name
 		}
 	}

@@ -215,7 +215,8 @@ func (s *Service) attachmentFiles(ctx context.Context, export cases.Export, chec
 			if err != nil {
 				return err
 			}
-			if size += len(content); size > archive.MaxBytes {
+			size += len(content)
+			if size > archive.MaxBytes {
 				return archive.ErrTooLarge
 			}
 			if !archive.IsAttachment(name) {

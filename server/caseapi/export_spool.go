@@ -36,7 +36,8 @@ func (s *spool) add(name string, content []byte) error {
 	if _, err := s.Write(content); err != nil {
 		return fmt.Errorf("write a temporary file: %w", err)
 	}
-	if s.size += size; size > largeAttachment {
+	s.size += size
+	if size > largeAttachment {
 		runtime.GC() // the next one reuses the pages of those before
 	}
 	s.attachments[name] = func() (io.ReadCloser, error) { return io.NopCloser(io.NewSectionReader(s, start, size)), nil }

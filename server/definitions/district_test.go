@@ -52,7 +52,8 @@ func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 	} {
 		d := flow.Template("simple")
 		s := d.Stage("review")
-		if s.Who = c.who; c.votes > 0 {
+		s.Who = c.who
+		if c.votes > 0 {
 			s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: c.votes}
 		}
 		proof := servertest.Read[definitions.DefinitionProof](t, admin.Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))

@@ -79,7 +79,8 @@ func TestAChildJudgesTheValuesItIsGiven(t *testing.T) {
 	w.Defines("xw-a", linking("甲", "AA"), false)
 	for value, want := range map[string][]string{"室内": {"open.ignored"}, "室外": {"order.open", "open.ignored"}, "": {"open.ignored", "open.choices"}} {
 		d := linking("甲", "AA", "xw-b")
-		if d.Order[0].Open.Set = (servertest.Object{"sort": value}); value == "" {
+		d.Order[0].Open.Set = (servertest.Object{"sort": value})
+		if value == "" {
 			d.Form, d.Order[0].Open.Set, d.Order[0].Open.Take["sort"] = append(d.Form, sort), nil, "sort"
 		}
 		proof, _, status := submitsDraft(w, "xw-a", d)

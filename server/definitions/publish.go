@@ -239,7 +239,8 @@ func (s *Service) publishDefinition(ctx context.Context, in *revisionInput) (*re
 	if err != nil {
 		return nil, err
 	}
-	if d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""; second {
+	d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""
+	if second {
 		return s.saveDefined(ctx, d, nil, d.entry("提请发布事项"))
 	}
 	return s.putInForce(ctx, d, "")

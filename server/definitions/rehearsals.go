@@ -109,7 +109,8 @@ func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play fun
 			close(r.ended)
 		}()
 		for way := 0; way < total && r.err == nil; way++ {
-			if r.err = rs.turn.do(ctx, func() error { return play(ctx, way) }); ctx.Err() != nil {
+			r.err = rs.turn.do(ctx, func() error { return play(ctx, way) })
+			if ctx.Err() != nil {
 				r.err = record.StaleDefinition()
 			}
 			r.done.Add(1)

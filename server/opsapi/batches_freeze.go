@@ -71,7 +71,8 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 		if err != nil {
 			return err
 		}
-		if n += len(page.Items); n > maxFiltered {
+		n += len(page.Items)
+		if n > maxFiltered {
 			return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
 		}
 		for _, kase := range page.Items {

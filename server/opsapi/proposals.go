@@ -133,7 +133,8 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if err != nil || no != nil {
 		return v, err
 	}
-	if v.MayDecide = !own; own {
+	v.MayDecide = !own
+	if own {
 		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
 	}
 	return v, nil

@@ -26,7 +26,8 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 			s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
 			r.Results[n].Done, r.Results[n].Text = false, "没有办成，系统出错；请稍后再试或联系运维。"
 		} else {
-			if done++; order.Remedy == ops.Rewind {
+			done++
+			if order.Remedy == ops.Rewind {
 				r.Results[n].Text = "已重试，是否恢复以检测为准。"
 			}
 		}

@@ -126,7 +126,8 @@ func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[
 	}
 	for _, code := range f.Parts {
 		street := OverviewStreet{Unit: code, Name: units[code].Name}
-		if street.add(o.Parts[code]); street.Open > 0 || !units[code].Disabled {
+		street.add(o.Parts[code])
+		if street.Open > 0 || !units[code].Disabled {
 			v.Streets = append(v.Streets, street)
 		}
 	}
@@ -186,7 +187,8 @@ func kindOf(p procedure.Procedure, o record.Overview) OverviewKind {
 		if n.Kind != p.Kind {
 			continue
 		}
-		if k.add(n.CaseCount); n.Segment != "" { // a case that has entered no stage yet is in the total only
+		k.add(n.CaseCount)
+		if n.Segment != "" { // a case that has entered no stage yet is in the total only
 			k.Segments = append(k.Segments, OverviewSegment{Segment: n.Segment, Cases: n.Open})
 		}
 	}

@@ -77,7 +77,8 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 	var numbers []string
 	var last calendar.Date
 	for _, e := range row.Entries {
-		if last = calendar.DateOf(e.At); !slices.Contains(numbers, e.Case) {
+		last = calendar.DateOf(e.At)
+		if !slices.Contains(numbers, e.Case) {
 			numbers = append(numbers, e.Case)
 		}
 	}

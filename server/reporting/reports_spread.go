@@ -23,7 +23,8 @@ func (s spread) count() int {
 func (s spread) at(percent int) int {
 	need := (s.count()*percent + 99) / 100
 	for _, days := range slices.Sorted(maps.Keys(s)) {
-		if need -= s[days]; need <= 0 {
+		need -= s[days]
+		if need <= 0 {
 			return days
 		}
 	}

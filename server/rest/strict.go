@@ -214,7 +214,8 @@ func (p *parser) object(path string, depth int) (any, error) {
 		if _, twice := object[name]; twice {
 			return nil, &strictError{"input.duplicate", childPath(path, name), "字段重复出现"}
 		}
-		if p.names++; p.names > maxNames {
+		p.names++
+		if p.names > maxNames {
 			return nil, &strictError{"input.too_large", "", "字段过多"}
 		}
 		v, err := p.value(childPath(path, name), depth+1)

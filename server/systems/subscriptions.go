@@ -100,11 +100,13 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 		return nil, err
 	}
 	return &rest.Done{}, s.Store.ChangeSubscription(ctx, a.Code, in.ID, "修改事件订阅", func(sub *record.Subscription) {
-		if sub.URL = cmp.Or(address, sub.URL); b.Types != nil {
+		sub.URL = cmp.Or(address, sub.URL)
+		if b.Types != nil {
 			sub.Types = *b.Types
 		}
 		if b.Paused != nil {
-			if sub.State = record.SubscriptionActive; *b.Paused {
+			sub.State = record.SubscriptionActive
+			if *b.Paused {
 				sub.State = record.SubscriptionPaused
 			}
 		}

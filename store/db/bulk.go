@@ -49,7 +49,8 @@ func (b *Bulk) Row(values ...any) {
 		case int64:
 			out = order.AppendUint64(order.AppendUint32(out, 8), uint64(v))
 		case bool:
-			if out = append(order.AppendUint32(out, 1), 0); v {
+			out = append(order.AppendUint32(out, 1), 0)
+			if v {
 				out[len(out)-1] = 1
 			}
 		default:

@@ -144,7 +144,8 @@ func sameColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	if err != nil {
 		return err
 	}
-	if slices.Sort(columns); !slices.Equal(columns, slices.Sorted(slices.Values(t.columns))) {
+	slices.Sort(columns)
+	if !slices.Equal(columns, slices.Sorted(slices.Values(t.columns))) {
 		return Conflict(CodeDiffers, "表 %s 在两个数据库里的结构不同：它不是本程序建的，或者被手工改过", t.name)
 	}
 	return nil

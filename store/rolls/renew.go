@@ -161,7 +161,8 @@ func (c Column) walk(ctx context.Context, d *db.DB, former func([]value) error) 
 		if err != nil {
 			return t, fmt.Errorf("read %s.%s: %w", c.Table, c.Name, err)
 		}
-		if t.Former += len(batch); len(batch) > 0 {
+		t.Former += len(batch)
+		if len(batch) > 0 {
 			if err := former(batch); err != nil {
 				return t, err
 			}

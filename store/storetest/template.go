@@ -56,7 +56,8 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 	if m.Fill != nil {
 		err = m.Fill(ctx, s)
 	}
-	if closed := s.Close(); err == nil {
+	closed := s.Close()
+	if err == nil {
 		err = closed // the last connection puts everything into the one file
 	}
 	if err != nil {

@@ -188,7 +188,8 @@ func (v *visited) enter(t *testing.T, login string) *guest {
 	t.Helper()
 	g, ok := v.inside[login]
 	if !ok {
-		if g.Client = *v.Client(); login != "" {
+		g.Client = *v.Client()
+		if login != "" {
 			g = guest{*v.As(login), access.From(servertest.AsPrincipal(t, v.World, login))}
 		}
 		v.inside[login] = g

@@ -262,7 +262,8 @@ func (w *workday) claimTask() (at *desk, task string) {
 			if w.claimed[id] {
 				continue
 			}
-			if n++; rand.IntN(n) == 0 {
+			n++
+			if rand.IntN(n) == 0 {
 				at, task = d, id
 			}
 		}

@@ -198,7 +198,8 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	if b.pg = pg; pg != nil {
+	b.pg = pg
+	if pg != nil {
 		defer func() { err = errors.Join(err, pg.close()) }()
 	}
 	if o.profile != "" {

@@ -79,7 +79,8 @@ func (r *ladder) measure(ctx context.Context) error {
 	if err := eventually(ctx, r.patience(), func() (bool, error) { return r.delivered(ctx) }); err != nil {
 		return err
 	}
-	if r.peak = peak(); forget != nil {
+	r.peak = peak()
+	if forget != nil {
 		fmt.Fprintf(r.out, "the kernel does not measure peaks anew (%v): the peak of memory is that since the start\n", forget)
 	}
 	return r.print()
@@ -169,7 +170,8 @@ func (r *ladder) note(changes []record.Change, now time.Time) {
 		if c.Type != procedure.TaskReminded || !r.due[c.Case] {
 			continue
 		}
-		if r.seen[c.Case]++; r.seen[c.Case] > 1 {
+		r.seen[c.Case]++
+		if r.seen[c.Case] > 1 {
 			continue
 		}
 		own := momentOf(c.Case, r.nine)

@@ -164,7 +164,8 @@ func (w *warnings) WithGroup(name string) slog.Handler {
 func (s *seen) add(text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.count[text]++; s.count[text] == 1 && len(s.order) < 10 {
+	s.count[text]++
+	if s.count[text] == 1 && len(s.order) < 10 {
 		s.order = append(s.order, text)
 	}
 }

@@ -154,7 +154,8 @@ func (h *histories) difference(ctx context.Context, number string, act func() er
 		return nil, err
 	}
 	for kind, n := range before {
-		if after[kind] -= n; after[kind] == 0 {
+		after[kind] -= n
+		if after[kind] == 0 {
 			delete(after, kind)
 		}
 	}

@@ -197,7 +197,8 @@ var bareField = regexp.MustCompile(`\{\w+\}`)
 func (p *bareVotes) placeholders(text string) string {
 	i := 0
 	return bareField.ReplaceAllStringFunc(text, func(string) string {
-		if i++; p.dsn != "" {
+		i++
+		if p.dsn != "" {
 			return "$" + strconv.Itoa(i)
 		}
 		return "?"

@@ -131,7 +131,8 @@ func (p *Instance) exec(ctx context.Context, statement string) error {
 		return err
 	}
 	_, err = conn.Exec(ctx, statement)
-	if closeErr := conn.Close(ctx); err == nil {
+	closeErr := conn.Close(ctx)
+	if err == nil {
 		err = closeErr
 	}
 	return err

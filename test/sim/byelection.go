@@ -19,7 +19,8 @@ func fileByElection(w *World) {
 		if len(m.members) == minCommittee { // the by-election opens by itself
 			return
 		}
-		if w.PlayOut(); m.vacancies() == 0 { // the street has found the death unproven
+		w.PlayOut()
+		if m.vacancies() == 0 { // the street has found the death unproven
 			return
 		}
 	}

@@ -180,7 +180,8 @@ func (p *consentPoll) answer(t *Turn) {
 	case "certify":
 		p.certify()
 	case "appraisal":
-		if t.Answer = Pick(w, t.Offers).Answer; w.Chance(35) {
+		t.Answer = Pick(w, t.Offers).Answer
+		if w.Chance(35) {
 			t.Answer = procedure.Dissatisfied
 		}
 	case "meeting", "conditions", "permit": // they come late, when most worlds are calm

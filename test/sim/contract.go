@@ -110,12 +110,14 @@ func (w *World) contractWithoutCase(street string) {
 	l.settle()
 	for due := today.AddDays(-30); l.open(); due = l.until {
 		l.accept(due)
-		if l.correct(); w.Upset(30) {
+		l.correct()
+		if w.Upset(30) {
 			l.terminate("refusal")
 		}
 	}
 	l.close()
-	if l.checkClosed(); l.terminated {
+	l.checkClosed()
+	if l.terminated {
 		purchase.budget = l.worth()
 	}
 	w.noteBought(purchase)
@@ -124,7 +126,8 @@ func (w *World) contractWithoutCase(street string) {
 // complete adds what only the paper says: number, budgets of the years, items, an advance, a deposit.
 func (l *ledger) complete(terms Object) Object {
 	w := l.w
-	if terms["pay_within"] = 30; terms["number"] == nil || terms["number"] == "" {
+	terms["pay_within"] = 30
+	if terms["number"] == nil || terms["number"] == "" {
 		terms["number"] = fmt.Sprintf("HT-%d", w.requests)
 	}
 	terms["provider"] = Object{"name": l.provider.name, "code": l.provider.code}
@@ -354,7 +357,8 @@ func (l *ledger) step() {
 // terminate ends the contract early, if something is left of it.
 func (l *ledger) terminate(ground string) {
 	l.register()
-	if l.reaccept(); !l.open() {
+	l.reaccept()
+	if !l.open() {
 		return
 	}
 	entry, earned := Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行"}, int64(0)
@@ -372,7 +376,8 @@ func (l *ledger) terminate(ground string) {
 		return
 	}
 	l.terminated, l.earned = true, earned
-	if l.check(); l.open() {
+	l.check()
+	if l.open() {
 		l.w.Failf("contract.runs-on", l.number, "items are open after the termination")
 	}
 }

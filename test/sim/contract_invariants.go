@@ -74,7 +74,8 @@ func (l *ledger) check() {
 	}
 	var total int64
 	for _, a := range l.view.Accounts {
-		if total += a.Fen; a.Account == "paid" && a.Fen != paid-l.returned {
+		total += a.Fen
+		if a.Account == "paid" && a.Fen != paid-l.returned {
 			fail("contract.ledger", "the book has paid %d, the vouchers %d", a.Fen, paid-l.returned)
 		}
 	}

@@ -87,7 +87,8 @@ func (l *ledger) reverseAcceptance() {
 		l.undo(a.seq, false)
 	}
 	l.acceptances, l.reopened = l.acceptances[:n-1], a.milestone
-	if l.check(); l.w.Chance(50) {
+	l.check()
+	if l.w.Chance(50) {
 		l.reaccept()
 	}
 }
@@ -145,7 +146,8 @@ func (l *ledger) refresh() {
 // remind opens the amendment of a case that has a correction to record.
 func (l *ledger) remind(c *Case) {
 	if l.view.Unrecorded {
-		if l.refresh(); l.view.Unrecorded && !c.At("correction") {
+		l.refresh()
+		if l.view.Unrecorded && !c.At("correction") {
 			c.amend("correction")
 		}
 	}
@@ -153,13 +155,15 @@ func (l *ledger) remind(c *Case) {
 
 // answerCorrection records what there is to record.
 func (l *ledger) answerCorrection(t *Turn) {
-	if t.Skip, t.Answer = false, procedure.Abandon; l == nil || l.view.ID == "" {
+	t.Skip, t.Answer = false, procedure.Abandon
+	if l == nil || l.view.ID == "" {
 		return
 	}
 	if l.channel == "grant" || l.w.Chance(50) {
 		l.reaccept()
 	}
-	if l.refresh(); l.view.Unrecorded {
+	l.refresh()
+	if l.view.Unrecorded {
 		t.Answer = procedure.Publish
 	}
 }

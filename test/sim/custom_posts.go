@@ -41,7 +41,8 @@ func (c *Case) appointToCustomPost() {
 			w.Dismiss(o)
 		}
 	}
-	if w.Observe(); !c.task(task.ID).Holder.Same(h) || c.task(task.ID).State != record.TaskOpen { // it has gone back to a recused post
+	w.Observe()
+	if !c.task(task.ID).Holder.Same(h) || c.task(task.ID).State != record.TaskOpen { // it has gone back to a recused post
 		return
 	}
 	w.coverage.reach(customPostHeld)

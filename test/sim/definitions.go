@@ -75,7 +75,8 @@ func (w *World) publish(v definitions.DefinitionView) bool {
 	r.Into(&proposed)
 	w.Operator.Post(path+"/review", Object{"revision": proposed.Revision, "agree": true}).Must()
 	l := w.library()
-	if l.versions[v.Kind] = append(l.versions[v.Kind], d); !slices.Contains(l.kinds, v.Kind) {
+	l.versions[v.Kind] = append(l.versions[v.Kind], d)
+	if !slices.Contains(l.kinds, v.Kind) {
 		l.kinds = append(l.kinds, v.Kind)
 	}
 	return true
@@ -104,7 +105,8 @@ func (w *World) unitsAt(level procedure.Level) (codes []string) {
 // setRetired retires a definition, or restores it.
 func (w *World) setRetired(kind procedure.Kind, retired bool) {
 	var v definitions.DefinitionView
-	if w.Admin.Get("/definitions/" + string(kind)).Into(&v); v.Retired != retired {
+	w.Admin.Get("/definitions/" + string(kind)).Into(&v)
+	if v.Retired != retired {
 		w.Admin.Do(http.MethodPut, "/definitions/"+string(kind)+"/retirement", Object{"revision": v.Revision, "retired": retired}).Must()
 	}
 }
@@ -141,7 +143,8 @@ func (w *World) fileDefinition(kind procedure.Kind) {
 		form[f.Name] = by.Unit
 	} else if f != nil && role.Level() == procedure.Street {
 		own := w.someCommunities(by.Unit)
-		if form[f.Name] = own; f.Type == procedure.FieldUnit {
+		form[f.Name] = own
+		if f.Type == procedure.FieldUnit {
 			form[f.Name] = own[0]
 		}
 	}
@@ -226,7 +229,8 @@ func (d *definitionCase) step() {
 	if code := w.library().codes[d.Number]; code != "" && w.Upset(20) {
 		var seen residents.Followed
 		resident := w.Stranger("resident")
-		if resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen); len(seen.Asks) > 0 {
+		resident.Post("/public/cases/follow", Object{"code": code}).Into(&seen)
+		if len(seen.Asks) > 0 {
 			ask := Pick(w, seen.Asks)
 			resident.Post("/public/cases/answer", Object{"code": code, "task": ask.Task, "answer": ask.Answer, "opinion": "我看过了。"})
 		}
@@ -252,7 +256,8 @@ func (d *definitionCase) answer(t *Turn) {
 	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool {
 		return !o.Allowed || o.Needs.Join && len(d.duplicates(t)) == 0
 	})
-	if d.fileLinked(t); s == nil || len(offers) == 0 {
+	d.fileLinked(t)
+	if s == nil || len(offers) == 0 {
 		return
 	}
 	d.takeAim(t.Task)

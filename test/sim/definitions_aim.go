@@ -29,7 +29,8 @@ func newLineGraph(def *flow.Definition) lineGraph {
 
 func (g lineGraph) link(list []flow.Line, after string, repeated bool) {
 	for i, l := range list {
-		if g.next[l.Name], g.repeated[l.Name] = after, repeated; i+1 < len(list) {
+		g.next[l.Name], g.repeated[l.Name] = after, repeated
+		if i+1 < len(list) {
 			g.next[l.Name] = list[i+1].Name
 		}
 		var nested [][]flow.Line
@@ -140,7 +141,8 @@ func (d *definitionCase) takeAim(task cases.TaskView) {
 			unanswered = append(unanswered, l.Name)
 		}
 	}
-	if d.aim = ""; len(unseen) == 0 {
+	d.aim = ""
+	if len(unseen) == 0 {
 		unseen = unanswered
 	}
 	if len(unseen) > 0 {

@@ -149,7 +149,8 @@ func (d *definitionCase) audit() *audit {
 		}
 		switch e.Type {
 		case procedure.TaskAnswered:
-			if d.Decode(e.Data, &p); p.ReturnTo != "" {
+			d.Decode(e.Data, &p)
+			if p.ReturnTo != "" {
 				returned[p.Stage] = p.ReturnTo
 			}
 			if p.Amends == nil {
@@ -164,7 +165,8 @@ func (d *definitionCase) audit() *audit {
 			}
 			form, a.forms[e.Seq] = next, next
 		case procedure.StageLeft:
-			if d.Decode(e.Data, &p); p.Answer != "" {
+			d.Decode(e.Data, &p)
+			if p.Answer != "" {
 				a.exits = append(a.exits, exit{e.Seq, p.Stage, p.Answer, returned[p.Stage]})
 			}
 		case procedure.NoticePosted:
@@ -209,7 +211,8 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	}
 	then := a.forms[slices.Max(slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }))]
 	for _, f := range a.def.Form {
-		if form[f.Name] = valueOrTotal(then, f); f.At == "" && !revisable(a.def, f.Name) {
+		form[f.Name] = valueOrTotal(then, f)
+		if f.At == "" && !revisable(a.def, f.Name) {
 			form[f.Name] = final[f.Name]
 		}
 	}
@@ -240,7 +243,8 @@ const maxAuditSteps = 5000
 func (a *audit) walk(stack []position, p progress) *fault {
 	stack = slices.Clone(stack)
 	top := &stack[len(stack)-1]
-	if a.steps++; a.steps > maxAuditSteps || len(stack) == 1 && top.at >= len(top.list) {
+	a.steps++
+	if a.steps > maxAuditSteps || len(stack) == 1 && top.at >= len(top.list) {
 		return &fault{"definition.way", "the last answers lead to no end"}
 	}
 	if top.at >= len(top.list) {
@@ -323,7 +327,8 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 			return &fault{"definition.stale", fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, l.Name)}
 		}
 	}
-	if p.seq = max(p.seq, e.seq); l.Ask == nil {
+	p.seq = max(p.seq, e.seq)
+	if l.Ask == nil {
 		return a.walk(jump(stack, ""), p)
 	}
 	if p.silent != "" && p.consent == l.Name {
@@ -341,7 +346,8 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 		to = l.Ask.Answers[0].Then
 	default:
 		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool { return a.def.Field(t.Of) == nil || a.def.Field(t.Of).At != "" })
-		if to = answer.Then; len(answer.Revises) == 0 && !a.holdsAt(filed, p.seq) {
+		to = answer.Then
+		if len(answer.Revises) == 0 && !a.holdsAt(filed, p.seq) {
 			return &fault{"definition.stale", fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, l.Name)}
 		}
 	}

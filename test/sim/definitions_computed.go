@@ -115,7 +115,8 @@ func (f formFiller) dated(form Object) Object {
 
 // compute puts a computed field into a form, and reports whether the intake takes it. The server ignores it, but steering reads it.
 func (f formFiller) compute(field flow.Field, form Object) (lawful bool) {
-	if delete(form, field.Name); !holds(f.def, field.When, form, nil) {
+	delete(form, field.Name)
+	if !holds(f.def, field.When, form, nil) {
 		return true
 	}
 	value, possible := computedValue(f.def, field, f.dated(form))
@@ -204,7 +205,8 @@ func (f formFiller) criticalDays(field flow.Field, form Object) (days []calendar
 			continue
 		}
 		ages = append(ages, o.Name)
-		if add("", -int(cmp.Or(o.Least, min(cmp.Or(o.Most, 40), 40))), calendar.Year); o.Most > 0 {
+		add("", -int(cmp.Or(o.Least, min(cmp.Or(o.Most, 40), 40))), calendar.Year)
+		if o.Most > 0 {
 			add("", -int(o.Most)-1, calendar.Year)
 		}
 	}
@@ -244,7 +246,8 @@ func (f formFiller) card(field flow.Field, form Object) any {
 	if counted && l.cards[key] != nil && f.w.Chance(40) {
 		return l.cards[key]
 	}
-	if l.cards[key] = field.Sample(f.w.Between(1, 800)); len(f.computedFrom(field.Name)) > 0 {
+	l.cards[key] = field.Sample(f.w.Between(1, 800))
+	if len(f.computedFrom(field.Name)) > 0 {
 		if born, found := f.criticalDay(field, form); found && !born.After(f.filed) {
 			l.cards[key] = identity.NewCard("990101", born, f.w.Between(1, 800))
 		}

@@ -53,7 +53,8 @@ func (d *definitionCase) oppose() {
 		var receipt residents.PublicReceipt
 		var seen residents.Followed
 		r.Into(&receipt)
-		if neighbour.Post("/public/cases/follow", Object{"code": receipt.Code}).Into(&seen); len(seen.Steps) != 1 || len(seen.Asks) > 0 {
+		neighbour.Post("/public/cases/follow", Object{"code": receipt.Code}).Into(&seen)
+		if len(seen.Steps) != 1 || len(seen.Asks) > 0 {
 			d.Failf("objection.code", "an objector's code shows %v", seen)
 		}
 	}
@@ -91,14 +92,16 @@ func (d *definitionCase) checkObjections() {
 		}
 		switch e.Type {
 		case procedure.ObjectionRaised:
-			if open++; strings.Contains(e.Text+e.Note+string(e.Fields)+string(e.Data), objectionText) {
+			open++
+			if strings.Contains(e.Text+e.Note+string(e.Fields)+string(e.Data), objectionText) {
 				d.Failf("objection.recorded", "event %d has the words of an objection", e.Seq)
 			}
 		case procedure.ObjectionAnswered:
 			d.Decode(e.Data, &p)
 			open -= len(p.Nos)
 		case procedure.StageLeft, procedure.CaseClosed:
-			if d.Decode(e.Data, &p); open > 0 && (p.Answer != "" || p.Outcome.State == procedure.Completed) {
+			d.Decode(e.Data, &p)
+			if open > 0 && (p.Answer != "" || p.Outcome.State == procedure.Completed) {
 				d.Failf("objection.unanswered", "%d objections are unanswered at event %d", open, e.Seq)
 			}
 		}

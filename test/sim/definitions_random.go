@@ -200,7 +200,8 @@ func verdicts(then string) []flow.Answer {
 func (a *author) approval(top bool) flow.Line {
 	l := a.stage("approve", flow.Who{Role: Pick(a.World, []procedure.Role{procedure.StreetOffice, procedure.StreetHead, procedure.StreetParty}), At: "streets"}, verdicts("")...)
 	s := l.Ask
-	if l.When = a.condition(45); a.Chance(15) {
+	l.When = a.condition(45)
+	if a.Chance(15) {
 		s.Who, s.Sign = flow.Who{Role: procedure.DepartmentHead, At: "district"}, Pick(a.World, []procedure.Sign{procedure.Any, procedure.All, procedure.InTurn})
 		a.narrow(s)
 	}

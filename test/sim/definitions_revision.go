@@ -32,7 +32,8 @@ func (d *definitionCase) reviseAndMigrate() {
 	if last := slices.IndexFunc(next.Order, func(l flow.Line) bool { return l.Name == "done" }); last >= 0 {
 		next.Order = slices.Insert(next.Order, w.Between(0, last), a.approval(false))
 	}
-	if w.setRetired(kind, false); w.publish(w.draft(kind, &next)) {
+	w.setRetired(kind, false)
+	if w.publish(w.draft(kind, &next)) {
 		w.migrate(kind)
 	}
 }

@@ -133,7 +133,8 @@ func (d *definitionCase) resend(t *Turn) {
 	if !failed {
 		return
 	}
-	if t.Answer = flow.Retry; d.W.Chance(25) {
+	t.Answer = flow.Retry
+	if d.W.Chance(25) {
 		t.Answer = flow.SkipCall
 		return
 	}

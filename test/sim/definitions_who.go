@@ -36,7 +36,8 @@ func (c *Case) checkVotes(left procedure.Left) {
 		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || c.seat(t.ID).Missing() {
 			continue
 		}
-		switch seats++; {
+		seats++
+		switch {
 		case t.State != record.TaskDone:
 		case t.Answer == procedure.Object:
 			against++

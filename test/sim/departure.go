@@ -93,7 +93,8 @@ func driveDeparture(c *Case) Driver {
 			e, f := c.Events[seen].Event, form()
 			m.checkRecusal(c, e, []string{f.Name})
 			var data struct{ Stage, Answer, What string }
-			switch c.Decode(e.Data, &data); {
+			c.Decode(e.Data, &data)
+			switch {
 			case e.Type == procedure.StageLeft && data.Stage == "verify":
 				verified = data.Answer == string(procedure.Agree)
 			case e.Type == procedure.NoticePosted && data.What == "change":
@@ -101,7 +102,8 @@ func driveDeparture(c *Case) Driver {
 				if f.Cause == "resignation" && !f.adopted() && !deemed || f.Cause != "resignation" && !verified {
 					c.Failf("departure.unfounded", "%s is published as gone: %+v", f.Name, f)
 				}
-				if m.leave(f.Name); f.Cause == "death" {
+				m.leave(f.Name)
+				if f.Cause == "death" {
 					m.deceased = append(m.deceased, f.Name)
 				}
 				m.checkVacancy(c, e, []string{f.Name})

@@ -241,7 +241,8 @@ func (w *World) givePost(a *Actor) *Actor {
 // requestPost has the administrator give a post, and the operator approve it where it waits. It returns the post's id.
 func (w *World) requestPost(body Object) string {
 	var post record.Post
-	if w.Admin.Post("/posts", body).Into(&post); post.Waits {
+	w.Admin.Post("/posts", body).Into(&post)
+	if post.Waits {
 		w.approve(post.ID)
 	}
 	return post.ID

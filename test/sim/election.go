@@ -227,7 +227,8 @@ func (e *electionRun) newDay(t *Turn) {
 		t.Answer = procedure.Submit
 	}
 	t.Done = func(r *Response) {
-		if e.badDays++; r.OK() {
+		e.badDays++
+		if r.OK() {
 			e.late, e.badDays = false, 0
 		}
 	}

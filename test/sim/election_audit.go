@@ -241,7 +241,8 @@ func (a *electionAudit) counted(e procedure.Event) {
 			a.takeVotes(b, tally)
 		}
 	}
-	if a.last = result; result.State != "valid" {
+	a.last = result
+	if result.State != "valid" {
 		return
 	}
 	if poll.tied = result.Revote != nil; poll.tied {

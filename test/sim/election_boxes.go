@@ -142,7 +142,8 @@ func (p *paperPoll) fillDecision(t *Turn) {
 		fit = p.stationsWith(b, stageVoidBox, stageRepoll)
 	}
 	if measure == stageVoidBox && len(p.stationsWith(b, stageVoidBox))+1 == len(b.Sheets) {
-		if measure = "resume"; stage == stageVoidBox {
+		measure = "resume"
+		if stage == stageVoidBox {
 			fit = nil
 		}
 	}
@@ -204,7 +205,8 @@ func (p *paperPoll) checkBoxes() {
 		case procedure.BallotCounted:
 			var counted procedure.Counted
 			p.Decode(e.Data, &counted)
-			if l.counted = counted.Ballot; l.owed != nil {
+			l.counted = counted.Ballot
+			if l.owed != nil {
 				p.Failf("box.notice", "%s has no notice", l.owed.stage)
 			}
 			if held := p.stationsWith(p.ballots()[l.counted-1], stageSuspend); len(held) > 0 {
@@ -254,7 +256,8 @@ func (p *paperPoll) boxDecided(e procedure.Event) {
 		l.inForce[n] = map[string][]string{}
 	}
 	for _, station := range form.Boxes {
-		if list := l.inForce[n][station]; measure == stageRevokeBox {
+		list := l.inForce[n][station]
+		if measure == stageRevokeBox {
 			l.inForce[n][station] = list[:len(list)-1]
 		} else {
 			l.inForce[n][station] = append(list, measure)

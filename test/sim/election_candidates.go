@@ -111,7 +111,8 @@ func (e *electionRun) nominate(t *Turn) {
 	}
 	if w.Upset(8) {
 		t.Doubtful = true
-		switch p := &people[w.Rand.IntN(len(people))]; w.Between(1, 3) {
+		p := &people[w.Rand.IntN(len(people))]
+		switch w.Between(1, 3) {
 		case 1:
 			p.By, p.Signed = "voters", 9
 		case 2:
@@ -142,7 +143,8 @@ func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
 			people = append(people, e.newNominee(office, false))
 		}
 	}
-	if pair := w.Rand.Perm(len(people)); w.Chance(15) {
+	pair := w.Rand.Perm(len(people))
+	if w.Chance(15) {
 		people[pair[0]].Relative = people[pair[1]].Name
 	}
 	return people
@@ -168,7 +170,8 @@ func (e *electionRun) shortlist(t *Turn) {
 	}
 	if w.Upset(10) {
 		t.Doubtful = true
-		switch p := &people[w.Rand.IntN(len(people))]; w.Between(1, 3) {
+		p := &people[w.Rand.IntN(len(people))]
+		switch w.Between(1, 3) {
 		case 1:
 			*p = e.newNominee(p.Office, false)
 		case 2:

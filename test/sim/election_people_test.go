@@ -218,7 +218,8 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 				}
 				e.to("2026-11-03")
 				e.submit("decision", nil)
-				if notices := e.notices("补充更正公告"); corrected {
+				notices := e.notices("补充更正公告")
+				if corrected {
 					require.Len(t, notices, 1)
 					require.Contains(t, notices[0], "更正后共 9 人")
 				} else {

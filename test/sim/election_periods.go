@@ -36,7 +36,8 @@ func (p *electionPeriods) read(e procedure.Event) {
 	case procedure.NoticePosted:
 		var n procedure.Posted
 		p.c.Decode(e.Data, &n)
-		if p.posted(n, today); n.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
+		p.posted(n, today)
+		if n.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
 			delete(p.published, n.What)
 		}
 	case procedure.TaskAnswered:

@@ -163,7 +163,8 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *Response {
 		if !r.OK() {
 			return r
 		}
-		if typists = append(typists, by); p.recused(by) {
+		typists = append(typists, by)
+		if p.recused(by) {
 			p.Failf("recusal.sheet", "%s has a stake in the vote and enters its count", by.Name)
 		}
 	}
@@ -180,7 +181,8 @@ func (p *paperPoll) miswritten(b pollBallot, s pollSheet) pollSheet {
 	if len(o.Votes) == 0 {
 		return s
 	}
-	switch v := &o.Votes[w.Rand.IntN(len(o.Votes))]; w.Between(1, 6) {
+	v := &o.Votes[w.Rand.IntN(len(o.Votes))]
+	switch w.Between(1, 6) {
 	case 1:
 		s.Issued = mistypedCount(w, s.Issued)
 	case 2: // the wrong row: the ballots that were printed
@@ -215,7 +217,8 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	for i := len(sheets) - 1; i >= 0; i-- {
 		n := came / (i + 1)
 		if mobile := b.Sheets[i].Mobile; mobile > 0 {
-			if n = min(n, mobile); w.Upset(15) {
+			n = min(n, mobile)
+			if w.Upset(15) {
 				n = min(n+1, came)
 			}
 		}

@@ -28,7 +28,8 @@ func (e *electionRun) publishRoll(t *Turn) {
 		}
 		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"},
 			File{Field: "file", Name: "选民名单.csv", Content: []byte(table.String())}).Must()
-		if e.readRoll(); len(e.roll) != len(eligible) {
+		e.readRoll()
+		if len(e.roll) != len(eligible) {
 			e.Failf("election.roll.size", "%d eligible residents were imported, and the roll has %d", len(eligible), len(e.roll))
 		}
 	}

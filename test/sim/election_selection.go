@@ -109,7 +109,8 @@ func (e *electionRun) leave(t *Turn) {
 	}
 	e.leaveTried[t.Task.ID], e.leaveTried[t.Task.Stage] = true, true
 	e.furtherNominationFollows(t.Task.Stage)
-	if name := Pick(e.W, f.standing()).Name; e.W.Chance(50) {
+	name := Pick(e.W, f.standing()).Name
+	if e.W.Chance(50) {
 		t.Form["withdrawn"] = append(f.Withdrawn, name)
 	} else {
 		t.Form["deceased"] = append(f.Deceased, name)
@@ -118,7 +119,8 @@ func (e *electionRun) leave(t *Turn) {
 
 // furtherNominationFollows notes the stage after which people may be nominated. Once a ballot was valid, that is for open seats only.
 func (e *electionRun) furtherNominationFollows(stage string) {
-	if e.nominating, e.added = stage, nil; len(e.audit.valid) > 0 {
+	e.nominating, e.added = stage, nil
+	if len(e.audit.valid) > 0 {
 		e.nominating = "arrange"
 	}
 }

@@ -69,7 +69,8 @@ func (e *scriptedElection) writeIn(name string) {
 	for _, c := range e.board().Ballots[0].Contests {
 		var lines []Object
 		for _, candidate := range c.Candidates {
-			if lines = append(lines, Object{"name": candidate, "for": scriptedWinners[candidate]}); candidate == "主甲" {
+			lines = append(lines, Object{"name": candidate, "for": scriptedWinners[candidate]})
+			if candidate == "主甲" {
 				lines[len(lines)-1]["for"] = 10
 			}
 		}

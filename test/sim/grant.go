@@ -232,7 +232,8 @@ func (g *grantRun) review(t *Turn) {
 	g.list(t)
 	judges, sheets := []Object{{"name": "评委A"}, {"name": "评委B"}, {"name": "评委C"}}, []Object{}
 	for _, p := range g.proposals {
-		if p.points = w.Between(55, 95); !p.passed {
+		p.points = w.Between(55, 95)
+		if !p.passed {
 			continue
 		}
 		for _, j := range judges {
@@ -263,7 +264,8 @@ func (g *grantRun) check() {
 		if e.Type != procedure.StageLeft && (e.Type != procedure.NoticePosted || e.Actor.User != "") { // an operator may post a notice again
 			continue
 		}
-		switch g.Decode(e.Data, &data); {
+		g.Decode(e.Data, &data)
+		switch {
 		case data.What == "call":
 			g.rounds++
 			if g.W.Today().DaysUntil(g.form.Last) < 15 {
@@ -308,7 +310,8 @@ func (g *grantRun) checkList(notice string) {
 		if i > 0 && p.points > g.at(i).points {
 			g.Failf("grant.order", "%s stands behind a worse proposal", p.name)
 		}
-		if total += row.Fen; row.Fen == 0 {
+		total += row.Fen
+		if row.Fen == 0 {
 			continue
 		}
 		if !p.passed || p.points < 60 || row.Fen > p.asked {

@@ -71,7 +71,8 @@ func (p *projectRun) answer(t *Turn) {
 	case "first", "rest", "refund", "closing":
 		p.book.settle()
 	case "termination":
-		if t.Skip, t.Answer = false, procedure.Abandon; p.quit {
+		t.Skip, t.Answer = false, procedure.Abandon
+		if p.quit {
 			t.Answer = procedure.Submit
 		}
 	case "correction":
@@ -86,17 +87,20 @@ func (p *projectRun) answer(t *Turn) {
 		p.book.faulty = p.heard == 0 && w.Chance(35)
 		p.book.accept(p.form.Until)
 		t.takeProposed("checked")
-		if t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2; w.Upset(15) {
+		t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2
+		if w.Upset(15) {
 			t.Form["heard"], t.Form["satisfied"], t.Doubtful = 200, 200, true
 		}
 	case "settlement":
-		if p.book.register(); p.book.spent == nil {
+		p.book.register()
+		if p.book.spent == nil {
 			p.book.reaccept()
 			spent := p.form.Fen / 100 * int64(Pick(w, []int{100, w.Between(0, 30), w.Between(0, 100), w.Between(60, 100)}))
 			p.book.write("settlement", Object{"spent": spent, "day": w.Today().String(), "text": "票据已核对"}, false)
 			p.book.spent = &spent
 		}
-		if t.Form["spent"] = *p.book.spent; w.Upset(10) {
+		t.Form["spent"] = *p.book.spent
+		if w.Upset(10) {
 			t.Form["spent"], t.Doubtful = p.form.Fen, true
 		}
 	}
@@ -158,7 +162,8 @@ func (p *projectRun) check() {
 		var left procedure.Left
 		switch e.Type {
 		case procedure.StageLeft:
-			if p.Decode(e.Data, &left); left.Answer == procedure.Submit || left.Answer == procedure.Publish {
+			p.Decode(e.Data, &left)
+			if left.Answer == procedure.Submit || left.Answer == procedure.Publish {
 				p.passed(left.Stage)
 			}
 		case procedure.NoticePosted:

@@ -96,7 +96,8 @@ func (c *Case) checkSignatures(left procedure.Left) {
 		for _, a := range c.W.Holders("", seat.Role) {
 			units = append(units, a.Unit)
 		}
-		if slices.Sort(units); len(slices.Compact(units)) > 1 {
+		slices.Sort(units)
+		if len(slices.Compact(units)) > 1 {
 			c.Failf("countersign.cut", "%s has passed with one signature for all that hold the post", left.Title)
 		}
 	}
@@ -132,7 +133,8 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	var now cases.CaseDetail
 	c.W.Auditor.Get("/cases/" + c.Number).Into(&now)
 	var stored Object
-	if c.Decode(now.Filing.Form, &stored); reflect.DeepEqual(stored[field], form[field]) {
+	c.Decode(now.Filing.Form, &stored)
+	if reflect.DeepEqual(stored[field], form[field]) {
 		c.Failf("field.overtyped", "%s has changed %s", t.Task.Title, field)
 	}
 	return true
@@ -143,7 +145,8 @@ func (c *Case) sendTwice(first *Response) {
 	c.W.Observe()
 	answers := len(EventsOf[procedure.Answered](c, procedure.TaskAnswered))
 	again := first.repeat()
-	if c.W.Observe(); !again.OK() || len(EventsOf[procedure.Answered](c, procedure.TaskAnswered)) != answers {
+	c.W.Observe()
+	if !again.OK() || len(EventsOf[procedure.Answered](c, procedure.TaskAnswered)) != answers {
 		c.Failf("repeat.differs", "%s, sent again with its key → %s", again.request, again)
 	}
 }
@@ -170,7 +173,8 @@ func (c *Case) checkClosed(e cases.EventView) {
 		c.Failf("closed.takes", "a closed case answers an action with %s", r)
 	}
 	var v cases.Verification
-	if w.Auditor.Get("/cases/" + c.Number + "/verify").Into(&v); !v.OK {
+	w.Auditor.Get("/cases/" + c.Number + "/verify").Into(&v)
+	if !v.OK {
 		c.Failf("record.broken", "%+v", v.Broken)
 	}
 }

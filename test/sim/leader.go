@@ -59,7 +59,8 @@ func (c *Case) showToLeader() {
 }
 
 func (w *World) checkLeaderRefused(r *Response) {
-	if w.coverage.reach(leaderWrites); r.OK() {
+	w.coverage.reach(leaderWrites)
+	if r.OK() {
 		w.Fatalf("leader.writes", "", "%s is accepted from somebody who only reads", r.request)
 	}
 }

@@ -22,7 +22,8 @@ const paperInterval = 100
 // That takes a fifth of a run, so one seed in three leaves it out, as the fixed seeds do.
 func (c *Case) samplePapers() {
 	w := c.W
-	if c.steps++; w.Seed%3 == 1 || (w.Seed*37+c.steps)%paperInterval != 0 || len(c.Tasks) == 0 {
+	c.steps++
+	if w.Seed%3 == 1 || (w.Seed*37+c.steps)%paperInterval != 0 || len(c.Tasks) == 0 {
 		return
 	}
 	readers := append(w.whoMayAnswer(c.Tasks[w.requests%len(c.Tasks)].Holder), w.Auditor)

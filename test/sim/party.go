@@ -141,7 +141,8 @@ func (p *partyRun) meet(t *Turn) {
 	}
 	f.partyMeeting = partyMeeting{Held: w.Today(), Due: w.Between(15, 60)}
 	quorum := (4*f.Due + 4) / 5
-	if f.Present = w.Between(quorum, Pick(w, []int{quorum, f.Due})); w.Upset(10) {
+	f.Present = w.Between(quorum, Pick(w, []int{quorum, f.Due}))
+	if w.Upset(10) {
 		f.Present = quorum - 1
 	}
 	f.Issued, f.Returned = f.Present, f.Present
@@ -166,7 +167,8 @@ func (p *partyRun) meet(t *Turn) {
 	}
 	if w.Upset(20) {
 		t.Doubtful = true
-		switch v := &f.Votes[w.Rand.IntN(len(f.Votes))]; w.Between(1, 5) {
+		v := &f.Votes[w.Rand.IntN(len(f.Votes))]
+		switch w.Between(1, 5) {
 		case 1:
 			v.For = mistypedCount(w, v.For)
 		case 2:

@@ -113,14 +113,16 @@ func (a *partyAudit) answered(e procedure.Event) {
 	}
 	a.form = partyForm{}
 	c.Decode(e.Fields, &a.form)
-	switch f := a.form; answer.Stage {
+	f := a.form
+	switch answer.Stage {
 	case "recommend":
 		var names []string
 		for _, name := range f.People {
 			names = append(names, plainName(name))
 		}
 		slices.Sort(names)
-		if a.objected = false; 5*(len(slices.Compact(names))-f.Seats) < f.Seats {
+		a.objected = false
+		if 5*(len(slices.Compact(names))-f.Seats) < f.Seats {
 			c.Failf("party.margin", "%v stand for %d seats", f.People, f.Seats)
 		}
 	case "meeting":
@@ -138,7 +140,8 @@ func (a *partyAudit) answered(e procedure.Event) {
 // met: the meeting follows the display, and has voted on everybody who was approved.
 func (a *partyAudit) met(f partyForm) {
 	c := a.run.Case
-	if a.byPresent = false; !f.Held.After(a.displayEnd) {
+	a.byPresent = false
+	if !f.Held.After(a.displayEnd) {
 		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s", f.Held, a.displayEnd)
 	}
 	for _, name := range a.approved {
@@ -150,11 +153,13 @@ func (a *partyAudit) met(f partyForm) {
 }
 
 func (a *partyAudit) left(left procedure.Left) {
-	switch agreed := left.Answer == procedure.Agree; left.Stage {
+	agreed := left.Answer == procedure.Agree
+	switch left.Stage {
 	case "vetting":
 		a.objected = a.objected || left.Answer == procedure.Object
 	case "approve":
-		if a.approved = a.form.People; agreed && a.objected {
+		a.approved = a.form.People
+		if agreed && a.objected {
 			a.run.Failf("party.unvetted", "candidates are approved to whom a department has objected")
 		}
 	case "base":
@@ -177,7 +182,8 @@ func (a *partyAudit) posted(e procedure.Event) {
 		list, _, _ := strings.Cut(strings.TrimPrefix(plainName(e.Note), "委员："), "；")
 		published, members := strings.Split(list, "、"), a.form.count(a.byPresent).members
 		slices.Sort(published)
-		if slices.Sort(members); !slices.Equal(published, members) || !strings.Contains(plainName(e.Note), "书记："+plainName(a.form.Secretary)) {
+		slices.Sort(members)
+		if !slices.Equal(published, members) || !strings.Contains(plainName(e.Note), "书记："+plainName(a.form.Secretary)) {
 			c.Failf("party.notice.result", "%v are elected, and the notice says: %s", members, e.Note)
 		}
 	}

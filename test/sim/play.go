@@ -121,7 +121,8 @@ func (w *World) wait(open []*Case) {
 	}
 	for _, c := range open {
 		due := slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return !c.stage(t.Stage).Optional })
-		if c.idle++; !w.Calm || silent || timed && !due {
+		c.idle++
+		if !w.Calm || silent || timed && !due {
 			c.idle = 0
 		}
 		if c.idle > maxIdle {
@@ -150,7 +151,8 @@ func (c *Case) countStep() {
 	if !c.W.Calm || c.W.silence != nil && !c.W.silence.ended {
 		return
 	}
-	if c.calmSteps++; c.calmSteps > cmp.Or(c.model.MaxCalmSteps, 200) {
+	c.calmSteps++
+	if c.calmSteps > cmp.Or(c.model.MaxCalmSteps, 200) {
 		c.deadEnd()
 	}
 }

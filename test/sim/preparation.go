@@ -122,7 +122,8 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	p.state = func() int64 { return c.page().Head.Seq }
 	p.handOver = func(*cases.PreparationRef) *Response { return p.clerk.Do(http.MethodPut, path+"/preparation", p.body) }
 	if h.User == "" && isPreparedFor(h.Role) {
-		if w.prepare(p); p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
+		w.prepare(p)
+		if p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
 			p.refusal = nil // a stage that asks for a private field is not offered
 		}
 	} else if p.handOver(nil).OK() {

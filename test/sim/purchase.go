@@ -68,7 +68,8 @@ func filePurchase(w *World) {
 	case w.Chance(10):
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
-	if form["budget"] = budget; channel != "below_limit" && channel != "sole_source" {
+	form["budget"] = budget
+	if channel != "below_limit" && channel != "sole_source" {
 		reserve(w, form, budget)
 		if w.Chance(40) {
 			form["deposit"] = budget / 100
@@ -210,7 +211,8 @@ func (p *purchaseRun) answer(t *Turn) {
 	case "payment", "final_account":
 		p.book.settle()
 	case "termination":
-		if t.Skip, t.Answer = false, procedure.Abandon; p.book != nil && p.book.terminated {
+		t.Skip, t.Answer = false, procedure.Abandon
+		if p.book != nil && p.book.terminated {
 			t.Answer = procedure.Submit
 		}
 	case "correction":
@@ -243,7 +245,8 @@ func (p *purchaseRun) invite(t *Turn) {
 	w := p.W
 	p.postponeTerm(t, w.Today().AddDays(30))
 	t.takeProposed("open")
-	if delete(t.Form, "open_at"); p.hasField("open_at") && w.Chance(70) {
+	delete(t.Form, "open_at")
+	if p.hasField("open_at") && w.Chance(70) {
 		t.Form["open_at"] = Pick(w, []string{"09:30", "9点", "14：00"})
 	}
 	if t.Doubtful = w.Upset(8); t.Doubtful {
@@ -265,7 +268,8 @@ func (p *purchaseRun) chooseScoring(t *Turn) {
 	}
 	if f.scored() {
 		weight := w.Between(10, 30)
-		if t.Form["weight"] = weight; w.Chance(40) {
+		t.Form["weight"] = weight
+		if w.Chance(40) {
 			t.Form["criteria"] = []Object{{"name": "服务方案", "most": 40}, {"name": "人员", "most": 60 - weight}}
 		}
 	}
@@ -313,10 +317,12 @@ func (p *purchaseRun) sign(t *Turn) {
 		price := left / int64(n-i+1)
 		parts, left = append(parts, Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price}), left-price
 	}
-	if delete(t.Form, "advance"); p.hasField("advance") && w.Chance(25) {
+	delete(t.Form, "advance")
+	if p.hasField("advance") && w.Chance(25) {
 		t.Form["advance"] = p.winner.typed * int64(w.Between(1, 8)) / 10
 	}
-	if t.Form["parts"] = parts; w.Upset(6) {
+	t.Form["parts"] = parts
+	if w.Upset(6) {
 		parts[0]["price"], t.Doubtful = p.winner.typed+1000_00, true
 	}
 }
@@ -327,7 +333,8 @@ func (p *purchaseRun) perform() {
 	for _, l := range p.cancelled {
 		l.annul()
 	}
-	if p.cancelled = nil; p.book == nil {
+	p.cancelled = nil
+	if p.book == nil {
 		return
 	}
 	p.book.step()

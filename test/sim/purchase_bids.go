@@ -67,7 +67,8 @@ func (p *purchaseRun) handIn() {
 		case inTime && !w.Upset(25):
 			if r := p.sendOffer(b); b.submitted <= p.form.Budget || r.Status == http.StatusSeeOther {
 				r.mustPage()
-				if p.bids = append(p.bids, b); w.schemes(8) {
+				p.bids = append(p.bids, b)
+				if w.schemes(8) {
 					p.resetAlone(b.supplier)
 				}
 			}
@@ -81,7 +82,8 @@ func (p *purchaseRun) handIn() {
 		return true
 	})
 	if i := w.Rand.IntN(len(p.bids) + 1); inTime && i < len(p.bids) && p.bids[i].online && w.Upset(12) {
-		if b := p.bids[i]; w.Chance(60) {
+		if w.Chance(60) {
+			b := p.bids[i]
 			b.submitted = min(b.submitted, p.form.Budget) - 100_00
 			p.sendOffer(b).mustPage()
 			return
@@ -110,7 +112,8 @@ func (p *purchaseRun) open(t *Turn) {
 	for _, b := range p.bids {
 		b.qualified = !w.Upset(8) && (b.submitted <= p.form.Budget || p.hasField("correction"))
 		row := p.row(b)
-		if row["passed"] = b.qualified; p.hasField("correction") {
+		row["passed"] = b.qualified
+		if p.hasField("correction") {
 			row["price"] = b.submitted
 		}
 		p.registerMembers(t, b, row)
@@ -176,7 +179,8 @@ func (p *purchaseRun) evaluate(t *Turn) {
 			t.Doubtful = t.Doubtful || !b.valid
 		}
 	}
-	if t.Form["offers"] = offers; len(sheets) > 0 {
+	t.Form["offers"] = offers
+	if len(sheets) > 0 {
 		t.Form["sheets"] = sheets
 	}
 	p.tamperWithFinals(t, rows)
@@ -194,7 +198,8 @@ func (p *purchaseRun) committee(t *Turn) (names []string) {
 		names = append(names, fmt.Sprintf("评委%c", "ABCDE"[i]))
 		judges = append(judges, Object{"name": names[i], "expert": i > 0})
 	}
-	if t.Form["judges"] = judges; len(p.bids) == 0 || !w.Upset(5) {
+	t.Form["judges"] = judges
+	if len(p.bids) == 0 || !w.Upset(5) {
 		return names
 	}
 	tied := Pick(w, Pick(w, p.bids).firms())
@@ -209,10 +214,12 @@ func (p *purchaseRun) committee(t *Turn) (names []string) {
 
 func (p *purchaseRun) offerRow(t *Turn, b *bid) Object {
 	row := p.row(b)
-	if b.typed = b.price; !p.form.negotiated() && p.W.Upset(4) { // a slip, or a favour
+	b.typed = b.price
+	if !p.form.negotiated() && p.W.Upset(4) { // a slip, or a favour
 		b.typed, t.Doubtful = b.price-int64(p.W.Between(1, 9))*100_00, true
 	}
-	if row["price"] = b.typed; b.price < p.form.Budget*3/4 {
+	row["price"] = b.typed
+	if b.price < p.form.Budget*3/4 {
 		row["proof"] = "已听取说明，成本测算可信"
 	}
 	if !b.valid {

@@ -56,7 +56,8 @@ func (p *purchaseRun) awaitsFinals(t *Turn) bool {
 // callFinals opens a round, or moves the end of the running one.
 func (p *purchaseRun) callFinals(t *Turn) {
 	w, f := p.W, &p.finals
-	if t.Skip, t.Answer = false, procedure.Submit; w.Upset(10) || p.form.Channel != "talks" && p.form.Channel != "negotiation" {
+	t.Skip, t.Answer = false, procedure.Submit
+	if w.Upset(10) || p.form.Channel != "talks" && p.form.Channel != "negotiation" {
 		t.Answer = procedure.Abandon
 		return
 	}
@@ -84,7 +85,8 @@ func (p *purchaseRun) callFinals(t *Turn) {
 		if !r.OK() {
 			return
 		}
-		if f.until, f.paper = until, missing; !running {
+		f.until, f.paper = until, missing
+		if !running {
 			f.due = invited
 		}
 		if f.prices == nil {
@@ -123,7 +125,8 @@ func (p *purchaseRun) submitFinals() {
 			submit(fen).mustPage()
 			w.coverage.reach(finalPriceOnline)
 		}
-		if f.prices[b] = fen; w.Upset(20) && submit(fen+100).Status == http.StatusSeeOther {
+		f.prices[b] = fen
+		if w.Upset(20) && submit(fen+100).Status == http.StatusSeeOther {
 			p.Failf("purchase.final-changed", "%s has submitted twice", b.name)
 		}
 		return true
@@ -147,7 +150,8 @@ func (p *purchaseRun) tamperWithFinals(t *Turn, rows map[*bid]Object) {
 		return
 	}
 	b := p.bids[i]
-	if rows[b]["price"], t.Doubtful = b.price-100, true; p.W.Chance(50) {
+	rows[b]["price"], t.Doubtful = b.price-100, true
+	if p.W.Chance(50) {
 		offers, _ := t.Form["offers"].([]Object)
 		t.Form["offers"] = slices.DeleteFunc(offers, func(o Object) bool { return o["price"] == b.price-100 })
 	}

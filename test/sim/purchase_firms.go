@@ -123,7 +123,8 @@ func (p *purchaseRun) sendOffer(b *bid) *Response {
 	var files []File
 	for i, m := range b.members {
 		field := fmt.Sprintf("member%d_", i+1)
-		if fields[field+"share"] = fmt.Sprint(m.share); i > 0 {
+		fields[field+"share"] = fmt.Sprint(m.share)
+		if i > 0 {
 			fields[field+"name"], fields[field+"code"] = m.name, m.code
 		}
 		if m.small {
@@ -140,7 +141,8 @@ func (p *purchaseRun) registerMembers(t *Turn, b *bid, row Object) {
 		p.W.coverage.reach(consortiumBid)
 	}
 	if p.excluded(b) {
-		if b.qualified, row["passed"] = false, false; p.W.Upset(30) {
+		b.qualified, row["passed"] = false, false
+		if p.W.Upset(30) {
 			row["passed"], t.Doubtful = true, true
 		}
 	}

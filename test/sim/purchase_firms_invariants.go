@@ -92,7 +92,8 @@ func (p *purchaseRun) recordedBid(name, code string) *bid {
 
 // checkFirms holds the form against what has really happened, when a stage has been passed.
 func (p *purchaseRun) checkFirms(stage string) {
-	switch f := p.form; stage {
+	f := p.form
+	switch stage {
 	case "start", "change":
 		if f.Ceiling > f.Budget {
 			p.Failf("purchase.ceiling", "the ceiling %s is above the budget", yuan(f.Ceiling))

@@ -65,7 +65,8 @@ func (p *purchaseRun) entered(stage string) {
 	case "accepted":
 		p.checkAsked()
 	case "decide", "again":
-		if p.winner = nil; p.book != nil {
+		p.winner = nil
+		if p.book != nil {
 			p.cancelled, p.book = append(p.cancelled, p.book), nil
 		}
 	}
@@ -136,7 +137,8 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 	case "contract_change":
 		must = []string{yuan(p.book.added)}
 	case "terminated":
-		if must = []string{p.book.provider.name}; p.book.worth() > 0 { // without accepted work there is no settlement to state
+		must = []string{p.book.provider.name}
+		if p.book.worth() > 0 { // without accepted work there is no settlement to state
 			must = append(must, yuan(p.book.worth()))
 		}
 	}
@@ -255,7 +257,8 @@ func (p *purchaseRun) checkEnd() {
 		p.Failf("purchase.result-untrue", "terminated: %t; result: %s", p.book.terminated, p.CaseDetail.Case.Result)
 	}
 	p.book.checkArchived(p.Case)
-	if p.book.checkClosed(); !p.book.terminated && f.Approval == "" {
+	p.book.checkClosed()
+	if !p.book.terminated && f.Approval == "" {
 		p.W.noteBought(bought{p.CaseDetail.Case.Unit, f.Item, f.Channel, f.From.Year, f.Budget})
 	}
 }

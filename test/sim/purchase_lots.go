@@ -97,14 +97,16 @@ func (p *purchaseRun) answerContinued(t *Turn) {
 		lots := t.Form["lots"].([]any)
 		t.Form["lots"], t.Doubtful = lots[:len(lots)-1], true // they do not add up any more
 	case stage == "renewal_terms":
-		if t.Form["budget_line"] = "下一年度的社区服务经费"; w.Chance(20) {
+		t.Form["budget_line"] = "下一年度的社区服务经费"
+		if w.Chance(20) {
 			t.Form["budget"] = p.winner.price / 1000 * 900
 		}
 		p.keepTerm(t, procedure.Abandon)
 	case stage == "renewal_appraisal" && !t.allows(procedure.Agree):
 		t.Answer = procedure.Abandon
 	case stage == "signed" && renewal:
-		if p.keepTerm(t, "declined"); !t.allows(procedure.Submit) {
+		p.keepTerm(t, "declined")
+		if !t.allows(procedure.Submit) {
 			t.Answer = "declined"
 		}
 		p.winner.typed = min(p.winner.price, p.form.Budget) - int64(w.Between(0, 1))*100
@@ -119,7 +121,8 @@ func (p *purchaseRun) answerContinued(t *Turn) {
 // keepTerm lets a late renewal begin today and end as planned. It gives up where little of the year is left.
 func (p *purchaseRun) keepTerm(t *Turn, giveUp procedure.Answer) {
 	from := laterDay(p.form.From, p.W.Today())
-	if t.Form["from"], t.Form["until"] = from.String(), p.form.Until.String(); from.DaysUntil(p.form.Until) < 30 {
+	t.Form["from"], t.Form["until"] = from.String(), p.form.Until.String()
+	if from.DaysUntil(p.form.Until) < 30 {
 		t.Answer = giveUp
 	}
 }
@@ -180,7 +183,8 @@ func (p *purchaseRun) checkLots() {
 	var sum int64
 	for _, row := range rows {
 		lot := p.W.Case(row.Case)
-		if sum += row.Budget; lot == nil {
+		sum += row.Budget
+		if lot == nil {
 			p.Failf("lots.missing", "lot %d has no case, and nobody is told", row.No)
 			continue
 		}

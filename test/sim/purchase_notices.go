@@ -46,7 +46,8 @@ func (p *purchaseRun) placeNotice() {
 	p.clerk().Get(path).Into(&after)
 	now := after.Notices[at]
 	if refusal != "" {
-		if w.coverage.reach(placementRefused); !r.Says(refusal) || !slices.Equal(now.History, n.History) {
+		w.coverage.reach(placementRefused)
+		if !r.Says(refusal) || !slices.Equal(now.History, n.History) {
 			p.Failf("purchase.placement-mistaken", "%v → %s, and the case shows %+v", entry, r, now.History)
 		}
 		return

@@ -100,7 +100,8 @@ func (r *recallRun) answer(t *Turn) {
 			day = last
 		}
 		t.Form["mode"], t.Form["day"], t.Form["hours"], t.Form["stations"] = m.mode, day, "8:00 至 17:00", pollingStations(w, m.mode, voters)
-		switch t.Form["voters"] = voters; {
+		t.Form["voters"] = voters
+		switch {
 		case w.Upset(15):
 			t.Form["voters"], t.Doubtful = mistypedCount(w, voters), true
 		case w.Upset(5) && m.electedHere:
@@ -138,7 +139,8 @@ func (r *recallRun) check() {
 func (r *recallRun) posted(e procedure.Event) {
 	var n procedure.Posted
 	r.Decode(e.Data, &n)
-	switch m, f := r.community, r.form(); n.What {
+	m, f := r.community, r.form()
+	switch n.What {
 	case "vote":
 		if r.voters = m.rolls[m.mode]; r.voters == 0 {
 			r.voters = f.Voters

@@ -84,7 +84,8 @@ func (p *purchaseRun) correspond() {
 		case l.number == "" && !l.tried:
 			p.register(l)
 		case c != nil && !c.Open() && l.about != "question" && !l.followed:
-			if l.followed = true; w.Chance(65) {
+			l.followed = true
+			if w.Chance(65) {
 				received := w.Today()
 				if sent := addWorkingDays(l.received, 15); sent.Before(received) { // it has lain in the office
 					received = sent
@@ -157,7 +158,8 @@ func (p *purchaseRun) register(l *letter) {
 	}
 	l.tried = true
 	r := p.clerk().Post("/cases/"+p.Number+"/letters/"+p.findLetter(l), Object{"holds": l.about != "question"})
-	if p.findLetter(l); l.number == "" {
+	p.findLetter(l)
+	if l.number == "" {
 		p.Failf("remedy.letter-stuck", "a letter can be neither registered nor dismissed: %s", r)
 	}
 }
@@ -170,7 +172,8 @@ func driveRemedy(c *Case) Driver {
 		Step: c.samplePapers,
 		Answer: func(t *Turn) {
 			t.vary(w, 30)
-			if planned.take(t); t.allows("compensate") && w.Chance(45) {
+			planned.take(t)
+			if t.allows("compensate") && w.Chance(45) {
 				t.Answer = "compensate"
 			}
 		},

@@ -42,7 +42,8 @@ func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 		}
 	}
 	w.coverage.reach(secondPostHeld)
-	if w.Observe(); c.task(task.ID).State == record.TaskOpen {
+	w.Observe()
+	if c.task(task.ID).State == record.TaskOpen {
 		c.tryAnswerBy(c.task(task.ID), []*Actor{second})
 	}
 	return true

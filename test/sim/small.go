@@ -196,10 +196,12 @@ func (p *smallRun) perform(t *Turn) {
 	default:
 		p.idle = 0 // the task has no timer, and waiting for the delivery is no dead end
 	}
-	if t.Skip = l.open() && !w.Upset(20); !l.open() {
+	t.Skip = l.open() && !w.Upset(20)
+	if !l.open() {
 		l.close()
 	}
-	if t.Answer = procedure.Paid; l.terminated != w.Upset(10) {
+	t.Answer = procedure.Paid
+	if l.terminated != w.Upset(10) {
 		t.Answer = "ended"
 	}
 }

@@ -53,7 +53,8 @@ func (p *smallRun) check() {
 			p.form = p.current()
 			p.checkApplication()
 		case procedure.TaskAnswered:
-			if p.Decode(e.Data, &d); len(e.Fields) > 0 && slices.Contains([]string{"revision", "signing", "acceptance", "payment"}, d.Stage) {
+			p.Decode(e.Data, &d)
+			if len(e.Fields) > 0 && slices.Contains([]string{"revision", "signing", "acceptance", "payment"}, d.Stage) {
 				p.form = smallForm{}
 				p.Decode(e.Fields, &p.form)
 			}
@@ -83,7 +84,8 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 	}
 	for _, c := range w.Cases {
 		var f smallForm
-		if c.Decode(c.Filing.Form, &f); c == p.Case || !counts(c.Case.Unit, f.Item, f.From.Year) {
+		c.Decode(c.Filing.Form, &f)
+		if c == p.Case || !counts(c.Case.Unit, f.Item, f.From.Year) {
 			continue
 		}
 		if c.Open() {
@@ -148,7 +150,8 @@ func (p *smallRun) checkEntered(stage string, day calendar.Date) {
 		}
 	}
 	if begins {
-		if p.approved = f.Amount; stage == "acceptance" && p.total >= thirdTier {
+		p.approved = f.Amount
+		if stage == "acceptance" && p.total >= thirdTier {
 			p.Failf("small.no-contract", "a total of %s is bought without a contract", yuan(p.total))
 		}
 	}

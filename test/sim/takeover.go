@@ -102,7 +102,8 @@ func (k *takeover) session(unit string, role procedure.Role) *Client {
 			continue
 		}
 		var me auth.Me
-		if r.Into(&me); me.First != "" {
+		r.Into(&me)
+		if me.First != "" {
 			c.Do(http.MethodPut, "/session/password", Object{"old": secret, "new": password}).Must()
 			c.Get("/session").Into(&me)
 		}
@@ -151,7 +152,8 @@ func (k *takeover) newAccount() string {
 func (k *takeover) appoint(login, unit string, role procedure.Role) {
 	if r := k.w.Admin.Post("/posts", Object{"user": login, "unit": unit, "role": role, "from": k.w.Today().String()}); r.OK() {
 		var p record.Post
-		if r.Into(&p); !p.Waits {
+		r.Into(&p)
+		if !p.Waits {
 			k.posts = append(k.posts, p.ID)
 		}
 	}
@@ -197,7 +199,8 @@ func (k *takeover) importStaff(unit string, role procedure.Role) (login, secret 
 func (k *takeover) handOver(unit string, role procedure.Role) (login, secret string) {
 	w := k.w
 	var from *Actor
-	if holders := w.Holders(unit, role); slices.Contains(procedure.Separated(), role) {
+	holders := w.Holders(unit, role)
+	if slices.Contains(procedure.Separated(), role) {
 		from = holders[0]
 	} else {
 		from = w.givePost(w.newPerson(unit, role))

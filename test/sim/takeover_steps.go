@@ -68,14 +68,18 @@ func (p *purchaseRun) resetAlone(s *supplier) {
 	w, street := p.W, p.W.successor(p.Case.Case.Unit)
 	w.tryAlone(aloneSupplier, p.Number, func(k *takeover) bool {
 		var his []*Client
-		if clerk := p.clerk(); w.Chance(50) {
+		clerk := p.clerk()
+		if w.Chance(50) {
 			his = k.sessions(street, procedure.StreetOffice, procedure.StreetHead)
-		} else if his = []*Client{clerk.Client}; w.Chance(50) {
-			k.appoint(clerk.User, street, procedure.StreetHead)
 		} else {
-			head := w.givePost(w.newPerson(street, procedure.StreetHead))
-			k.posts = append(k.posts, head.PostID)
-			head.Post("/delegations", Object{"to": clerk.User, "begin": w.Today().String(), "end": w.Today().String()})
+			his = []*Client{clerk.Client}
+			if w.Chance(50) {
+				k.appoint(clerk.User, street, procedure.StreetHead)
+			} else {
+				head := w.givePost(w.newPerson(street, procedure.StreetHead))
+				k.posts = append(k.posts, head.PostID)
+				head.Post("/delegations", Object{"to": clerk.User, "begin": w.Today().String(), "end": w.Today().String()})
+			}
 		}
 		r := his[0].Post("/suppliers/"+s.code+"/reset", Object{})
 		if !r.OK() {

@@ -12,7 +12,8 @@ import (
 func forgetControls(t *testing.T, w *World) {
 	next := w.program.Handler
 	w.program.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if next.ServeHTTP(rw, r); strings.HasSuffix(r.URL.Path, "/session/password") {
+		next.ServeHTTP(rw, r)
+		if strings.HasSuffix(r.URL.Path, "/session/password") {
 			require.NoError(t, w.program.Store.DB().Write(t.Context()).Exec("DELETE FROM account_controls").Error)
 		}
 	})

@@ -58,7 +58,8 @@ func (c *Case) urgeStage(by *Actor) {
 	for _, e := range EventsOf[procedure.Urged](c, procedure.TaskUrged)[known:] {
 		got = append(got, e.Value.Task)
 	}
-	if slices.Sort(want); !slices.Equal(want, slices.Sorted(slices.Values(got))) {
+	slices.Sort(want)
+	if !slices.Equal(want, slices.Sorted(slices.Values(got))) {
 		c.Failf("urge.reach", "%v are to be urged, and %v are: %s", want, got, r)
 	}
 	if len(want) > 1 {
@@ -84,7 +85,8 @@ func (c *Case) mayUrge(task string, at time.Time, n int) bool {
 // checkUrge: nobody is urged more often than the limits allow, singly or with others.
 func (c *Case) checkUrge(e cases.EventView) {
 	var u procedure.Urged
-	if c.Decode(e.Data, &u); !c.mayUrge(u.Task, e.At, int(e.Seq)-1) {
+	c.Decode(e.Data, &u)
+	if !c.mayUrge(u.Task, e.At, int(e.Seq)-1) {
 		c.Failf("urge.limit", "%s is urged too soon, or too often in a day", c.task(u.Task).Title)
 	}
 }

@@ -127,7 +127,8 @@ func testRenewalYields(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	b.Unlock(seal.Ring{Keys: []seal.Key{{42}, storetest.SealKey}, First: storetest.SealKey})
 	for _, c := range b.SealedColumns() {
-		if renew := c.Renew; c.Table == "drafts" && c.Name == "title" {
+		renew := c.Renew
+		if c.Table == "drafts" && c.Name == "title" {
 			c.Renew = func(row []string, value string) (string, seal.Age) {
 				draft.Title = "新"
 				_, err := b.SaveDraft(ctx, draft)

@@ -214,7 +214,8 @@ func updateTodo(st *State, r *http.Request, owner string, in todoFields) (int, o
 	if i < 0 {
 		return refusal("todo.taskUpdate.paramError", "task not exist")
 	}
-	if st.Todos[i].Done = st.Todos[i].Done || in.Done; in.DueTime != 0 {
+	st.Todos[i].Done = st.Todos[i].Done || in.Done
+	if in.DueTime != 0 {
 		st.Todos[i].Due = in.DueTime
 	}
 	return http.StatusOK, object{"result": true}

@@ -13,12 +13,13 @@ import (
 	"golang.org/x/tools/go/analysis/unitchecker"
 
 	"gongzhi/tools/gormsql"
+	"gongzhi/tools/ifheader"
 	"gongzhi/tools/imports"
 	"gongzhi/tools/nofloat"
 	"gongzhi/tools/wallclock"
 )
 
 func main() {
-	own := []*analysis.Analyzer{imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer}
+	own := []*analysis.Analyzer{imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer}
 	unitchecker.Main(wanted(os.Args, own)...)
 }

@@ -48,7 +48,8 @@ func watchCommand(o *options) *cobra.Command {
 				}
 				return err
 			}
-			if err = w.followFeed(ctx, after, cursorFile); ctx.Err() != nil && api.persists {
+			err = w.followFeed(ctx, after, cursorFile)
+			if ctx.Err() != nil && api.persists {
 				return nil
 			} else if ctx.Err() != nil {
 				return errors.New("已停止等待，还没有连上服务器")

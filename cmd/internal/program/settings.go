@@ -74,7 +74,8 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 	}
 	maps.DeleteFunc(values, func(name, _ string) bool {
 		_, given := set[name]
-		if base, isFile := strings.CutSuffix(name, "_FILE"); strings.HasPrefix(name, "GONGZHI_") { // NAME and NAME_FILE are one setting
+		base, isFile := strings.CutSuffix(name, "_FILE")
+		if strings.HasPrefix(name, "GONGZHI_") { // NAME and NAME_FILE are one setting
 			given = given || set[name+"_FILE"] != "" || isFile && set[base] != ""
 		}
 		return given || name == "GOMEMLIMIT" || name == "GOGC" // the runtime has read these two already

@@ -31,7 +31,8 @@ func TestADistrictIsJoined(t *testing.T) {
 		{"staff import ~/good.csv --yes --passwords ~/first", "0 个单位、0 个账号、0 个岗位；1 个", ""},
 	} {
 		said, err := run("", strings.Fields(strings.ReplaceAll(step.args, "~", dir))...)
-		if all += said; step.refusal == "" {
+		all += said
+		if step.refusal == "" {
 			require.NoError(t, err, "%s: %s", step.args, said)
 		} else {
 			require.ErrorContains(t, err, step.refusal, step.args)

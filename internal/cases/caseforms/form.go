@@ -247,7 +247,8 @@ func (f form) list(s schema, values []any, path string) string {
 	item, separator := *cmp.Or(s.Items, &schema{}), "、"
 	texts := make([]string, len(values))
 	for i, v := range values {
-		if texts[i] = f.text(item, v, path); len(item.Properties) > 0 {
+		texts[i] = f.text(item, v, path)
+		if len(item.Properties) > 0 {
 			texts[i], separator = fmt.Sprintf("%d. %s", i+1, texts[i]), "\n"
 		}
 	}

@@ -196,7 +196,8 @@ func decisive(c document.Case, stage string, before int64) (ended []answer) {
 		case a.Stage != stage:
 		case e.Type == procedure.StageLeft:
 			prevailed := slices.DeleteFunc(slices.Clone(open), func(o answer) bool { return o.Answer != a.Answer })
-			if ended, open = open, nil; len(prevailed) > 0 {
+			ended, open = open, nil
+			if len(prevailed) > 0 {
 				ended = prevailed
 			}
 		case !slices.ContainsFunc(c.Tasks, func(t record.Task) bool { return t.ID == a.Task && t.Added != "" }):

@@ -39,7 +39,8 @@ func (w *writer) table(t *docx.Node, room int) {
 			continue
 		}
 		if len(held) > 0 && !slices.ContainsFunc(row.Kids, continues) && !(first && isHeader(held[0]) && isHeader(row)) {
-			if w.rows(props, grid, held, first, false); w.err != nil {
+			w.rows(props, grid, held, first, false)
+			if w.err != nil {
 				return
 			}
 			held, first = held[:0], false

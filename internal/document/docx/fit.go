@@ -80,7 +80,8 @@ func paragraphHeight(p *Node, width int) int {
 // HalfWidths returns the width of a text in half characters: letters and digits take one, Chinese characters two.
 func HalfWidths(text string) (n int) {
 	for _, r := range text {
-		if n++; r >= 0x2E80 {
+		n++
+		if r >= 0x2E80 {
 			n++
 		}
 	}

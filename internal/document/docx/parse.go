@@ -55,7 +55,8 @@ func parse(content []byte) (*Node, error) {
 		top := open[len(open)-1]
 		switch t := token.(type) {
 		case xml.StartElement:
-			if count++; count > maxNodes || len(open) > maxDepth {
+			count++
+			if count > maxNodes || len(open) > maxDepth {
 				return nil, errComplex
 			}
 			n, known := element(t)

@@ -79,7 +79,8 @@ func (p *packer) body(sections []Section, yield func(*Node) bool) {
 	for i, s := range sections {
 		last := ""
 		for n := range s.Body.Children {
-			if last = n.Name; !yield(n) {
+			last = n.Name
+			if !yield(n) {
 				return
 			}
 		}
@@ -223,7 +224,8 @@ func (e *encoder) node(n *Node) {
 
 func (e *encoder) more(n *Node) {
 	for k := range n.More {
-		if e.node(k); e.err != nil {
+		e.node(k)
+		if e.err != nil {
 			return
 		}
 	}

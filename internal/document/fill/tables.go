@@ -62,7 +62,8 @@ func (f *filler) divide(s *step, sc *scope, list reflect.Value, yield func(*docx
 	}
 	for i, cell := range cells {
 		own := &docx.Node{Name: cell.Name, Kids: cell.Kids}
-		if f.shares[own] = (share{i, len(cells)}); !yield(own) {
+		f.shares[own] = (share{i, len(cells)})
+		if !yield(own) {
 			return false
 		}
 	}

@@ -17,7 +17,8 @@ func Compile(source string) (*docx.File, error) {
 		if line = strings.Trim(line, " \t\r"); line == "" || strings.HasPrefix(line, "//") {
 			continue
 		}
-		if c.line(line); c.err != nil {
+		c.line(line)
+		if c.err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, c.err)
 		}
 	}
@@ -78,7 +79,8 @@ func (c *compiler) options(words, known string) options {
 	o := options{}
 	for word := range strings.FieldsSeq(words) {
 		name, value, _ := strings.Cut(word, "=")
-		if o[name] = value; !strings.Contains(known, " "+name+" ") {
+		o[name] = value
+		if !strings.Contains(known, " "+name+" ") {
 			c.fail("unknown option %s", name)
 		}
 	}

@@ -59,7 +59,8 @@ func (c *compiler) tableLine(line string) {
 		c.fail("a row starts with |")
 		return
 	}
-	if t.row += line + "\n"; strings.HasSuffix(line, "|") && len(t.row) > len("|\n") {
+	t.row += line + "\n"
+	if strings.HasSuffix(line, "|") && len(t.row) > len("|\n") {
 		c.row(strings.Split(t.row[1:len(t.row)-len("|\n")], "|"))
 		t.row = ""
 	}

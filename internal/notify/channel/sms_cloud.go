@@ -141,7 +141,8 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		if rest == nil && (ctx.Err() != nil || i > 0 && limited && time.Until(deadline) < s.client.Timeout) { //gongzhi:wallclock a context's deadline is real time
 			rest = &notify.Postponed{Reason: "这一批短信太多，稍后接着发"}
 		}
-		if errs[i] = rest; rest == nil {
+		errs[i] = rest
+		if rest == nil {
 			errs[i], rest = s.send(context.WithoutCancel(ctx), p)
 		}
 	}

@@ -261,7 +261,8 @@ func (c *Committee) leave(names ...string) {
 const Death = "death"
 
 func (c *Committee) depart(asked form) {
-	if c.leave(asked.Name); asked.Cause == Death {
+	c.leave(asked.Name)
+	if asked.Cause == Death {
 		c.Deceased = append(c.Deceased, asked.Name)
 	}
 }

@@ -58,7 +58,8 @@ func lastMinute(text string) (last int, ok bool) {
 		if minute > 59 || at > 24*60 {
 			return 0, false
 		}
-		if last = max(last, at); first < 0 {
+		last = max(last, at)
+		if first < 0 {
 			first = at
 		}
 	}

@@ -80,7 +80,8 @@ func (t *Term) Reckon(r TermRules) {
 		t.Postponed = Ruling{}
 		return
 	}
-	if t.Ends, t.Entry = t.Postponed.Until, (TermEntry{}); t.Told.Before(approved) { // the new end is announced once too
+	t.Ends, t.Entry = t.Postponed.Until, (TermEntry{})
+	if t.Told.Before(approved) { // the new end is announced once too
 		t.Told = calendar.Date{}
 	}
 }

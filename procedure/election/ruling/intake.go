@@ -66,7 +66,8 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.Accused, f.AgainstStreet = first.Accused, first.AgainstStreet; blank(f.By) || f.By == first.By {
+	f.Accused, f.AgainstStreet = first.Accused, first.AgainstStreet
+	if blank(f.By) || f.By == first.By {
 		f.By, f.Phone = first.By, cmp.Or(f.Phone, first.Phone)
 	}
 	return json.Marshal(f)
@@ -126,7 +127,8 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		}
 	}
 	hosts, err := committee.HostsOf(ctx, i, f.Community, who, now)
-	if facts.Host = hosts.Office; err == nil && facts.District {
+	facts.Host = hosts.Office
+	if err == nil && facts.District {
 		facts.Host, err = government(ctx, i, who.District)
 	}
 	if err != nil {

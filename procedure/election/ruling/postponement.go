@@ -291,7 +291,8 @@ func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ 
 	if facts.Host, err = government(ctx, i, who.District); err != nil {
 		return procedure.Filing{}, "", err
 	}
-	if facts.Title = facts.Names[0]; len(facts.Names) > 1 {
+	facts.Title = facts.Names[0]
+	if len(facts.Names) > 1 {
 		facts.Title += fmt.Sprintf("等 %d 个社区", len(facts.Names))
 	}
 	facts.Title += "换届延期"

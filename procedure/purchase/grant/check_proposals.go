@@ -85,7 +85,8 @@ func (k *checker) review() {
 func (k *checker) selection() {
 	f := k.form
 	ranked, err := f.ranked()
-	if k.ruled("grants", err); err != nil {
+	k.ruled("grants", err)
+	if err != nil {
 		return
 	}
 	if len(f.Grants) != len(ranked) {

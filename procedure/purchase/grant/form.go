@@ -230,7 +230,8 @@ func (f Form) lines() string {
 		line := fmt.Sprintf("%d. %s《%s》，%s 分，", i+1, g.Name, p.Title, g.Points)
 		switch {
 		case g.Fen > 0:
-			if line += "资助 " + rules.Yuan(g.Fen) + " 元"; g.Why != "" {
+			line += "资助 " + rules.Yuan(g.Fen) + " 元"
+			if g.Why != "" {
 				line += "（" + g.Why + "）"
 			}
 		case g.Why == "":

@@ -120,12 +120,14 @@ func Postings(filed []byte, events []procedure.Event, child procedure.Kind) (all
 		switch {
 		case e.Type == procedure.TaskAnswered:
 			var a procedure.Answered
-			if err = json.Unmarshal(e.Data, &a); a.Amends != nil && len(e.Fields) > 0 {
+			err = json.Unmarshal(e.Data, &a)
+			if a.Amends != nil && len(e.Fields) > 0 {
 				form = e.Fields
 			}
 		case e.Type == procedure.ChildOpened:
 			var c procedure.Child
-			if err = json.Unmarshal(e.Data, &c); c.Kind == child && c.Case != "" {
+			err = json.Unmarshal(e.Data, &c)
+			if c.Kind == child && c.Case != "" {
 				children = append(children, c.Case)
 			}
 		case e.Type == procedure.NoticePosted && e.Actor.User == "": // an operator only posts one again

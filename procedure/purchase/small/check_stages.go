@@ -107,7 +107,8 @@ func (k *checker) unmet(t Tier) {
 		lacks = append(lacks, noContract)
 	}
 	departure := t.name() + strings.Join(lacks, "；")
-	switch k.limitText("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500); {
+	k.limitText("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
+	switch {
 	case len(lacks) == 0:
 		k.derived["why_unmet"] = nil
 	case isReason(f.WhyUnmet):
@@ -127,7 +128,8 @@ func (k *checker) payment() {
 	case f.PaidOn.Before(f.AcceptedOn):
 		k.Warn("small.prepaid", "paid_on", "支付早于%s的验收。确实是先付款的，照实登记", f.AcceptedOn.Long())
 	}
-	switch k.RequireText("voucher", "凭证号", f.Voucher, 60); {
+	k.RequireText("voucher", "凭证号", f.Voucher, 60)
+	switch {
 	case strings.TrimSpace(f.Voucher) != "" && !strings.ContainsFunc(f.Voucher, unicode.IsDigit):
 		k.Block("small.voucher", "voucher", "“%.60s”里没有编号，请照支付凭证填写", f.Voucher)
 	case k.VoucherIn != "":

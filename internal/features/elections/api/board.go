@@ -72,7 +72,8 @@ func (s *Service) electionCases(ctx context.Context, f record.CaseFilter) ([]rec
 
 // everyCase are all cases of some kinds that the session may see.
 func (s *Service) everyCase(ctx context.Context, f record.CaseFilter) ([]record.Case, error) {
-	if f.Limit = 200; len(f.Kinds) == 0 {
+	f.Limit = 200
+	if len(f.Kinds) == 0 {
 		return nil, nil
 	}
 	var all []record.Case
@@ -247,7 +248,8 @@ func parts(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 			if of[i] != title || m.State == daySkipped {
 				continue
 			}
-			if part.Day = m.Day.String(); m.State == "done" {
+			part.Day = m.Day.String()
+			if m.State == "done" {
 				continue
 			}
 			if part.Next == "" {

@@ -188,7 +188,8 @@ func (f *CommitteeFigures) count(is electing.Profile, office rules.Office, woman
 	}
 	switch is.Party {
 	case "secretary":
-		if f.Party++; office == rules.Chair {
+		f.Party++
+		if office == rules.Chair {
 			f.Both++
 		}
 	case "member":

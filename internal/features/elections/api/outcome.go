@@ -234,7 +234,8 @@ func (p plannedElection) describe(row *ElectionRow, h count.Held) {
 // judge adds the votes that each office needs, and whether the result stands.
 func (v *CountedView) judge(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
-	if v.Confirmed = confirmed; !confirmed {
+	v.Confirmed = confirmed
+	if !confirmed {
 		text := "计票结果" + unconfirmedLabel + "，还没有公布。"
 		if r.State != rules.ElectionValid {
 			text += "按录入的数字，" + v.Text

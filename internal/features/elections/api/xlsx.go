@@ -61,7 +61,8 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsFileInput) (*r
 			return nil, err
 		}
 		if c.State.Open() {
-			if p.row.Case.Case = c; len(ballots) > 0 {
+			p.row.Case.Case = c
+			if len(ballots) > 0 {
 				p.describe(&p.row, count.Held{Ballot: ballots[len(ballots)-1]})
 				p.row.markRuled(rulings.About(c.Number))
 			}

@@ -70,7 +70,8 @@ func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []procedure.BallotB
 	for i, station := range b.Stations {
 		sheet := SheetAt(sheets, station.Name)
 		boxes[i] = b.Box(station.Name)
-		if boxes[i].Entered, boxes[i].Issued = sheet.First != nil, int64(handed[station.Name]); sheet.Agreed() {
+		boxes[i].Entered, boxes[i].Issued = sheet.First != nil, int64(handed[station.Name])
+		if sheet.Agreed() {
 			boxes[i].Issued = sheet.First.Count.Issued
 		}
 	}

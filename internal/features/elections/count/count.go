@@ -113,7 +113,8 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue
 		}
-		if stations++; h.Ballot.LeftOut(s) == "" {
+		stations++
+		if h.Ballot.LeftOut(s) == "" {
 			issued, returned = issued+s.First.Count.Issued, returned+s.First.Count.Returned
 		}
 	}

@@ -127,7 +127,8 @@ func (b Ballot) takingPart(signs bool) rules.CountSheet {
 		return rules.CountSheet{}
 	}
 	s := b.marked(voters, "", "")
-	if s.Issued = voters; signs {
+	s.Issued = voters
+	if signs {
 		s.SignedIn = voters
 	}
 	return s

@@ -118,7 +118,8 @@ func (r *reader) person(row *table.Row) *draft {
 	}
 	r.number(d)
 	d.home.Room = d.home.Door()
-	if v.Home = d.home.String(); d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.Faulty(colAddress) {
+	v.Home = d.home.String()
+	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.Faulty(colAddress) {
 		row.Reject(colRoom, "没有填写：每户派一名代表的，须写明是哪一户")
 	}
 	written := row.Require(colKind)
@@ -254,7 +255,8 @@ func (r *reader) compare() {
 			continue
 		}
 		home := &roll.Home{Place: d.home, Row: d.row, Code: d.voter.Name + "（" + d.voter.Home + "，" + d.voter.ID + "）"}
-		if names[d.row], homes.All = d.voter.Name, append(homes.All, home); d.row.IsStored() {
+		names[d.row], homes.All = d.voter.Name, append(homes.All, home)
+		if d.row.IsStored() {
 			continue
 		}
 		if no := d.row.Text(colHousehold); no != "" && households[no] != nil {

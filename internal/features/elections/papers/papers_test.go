@@ -106,7 +106,8 @@ func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
 		{Source{}.handover(), "{{本届}}", ""},
 	} {
 		c.kind.Template = c.markup
-		if _, err := c.kind.Open(nil); c.lacks == "" {
+		_, err := c.kind.Open(nil)
+		if c.lacks == "" {
 			require.NoError(t, err)
 		} else {
 			require.ErrorContains(t, err, c.lacks)

@@ -104,7 +104,8 @@ func (s Source) report() document.Kind {
 				d := document.Document[Report]{ID: a.ballot.id(), Title: a.ballot.title(title), At: a.At, Data: func(ctx context.Context) (Report, error) {
 					return s.fillReport(ctx, e, title, a, all[i+1:])
 				}}
-				if times[a.Ballot]++; times[a.Ballot] > 1 {
+				times[a.Ballot]++
+				if times[a.Ballot] > 1 {
 					d.ID, d.Title = fmt.Sprintf("%s-%d", d.ID, times[a.Ballot]), d.Title+"，重新确定的结果"
 				}
 				docs = append(docs, d)

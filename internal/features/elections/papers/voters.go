@@ -201,7 +201,8 @@ func (s Source) registerAt(ctx context.Context, e election, r round, station ele
 		for _, p := range e.Proxies {
 			reg.Voters = append(reg.Voters, Voter{No: procedure.RollNumber(p.VoterNo), Name: p.Voter, Agent: procedure.WithRollNumber(p.Agent, p.AgentNo)})
 		}
-		if reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...); len(e.Proxies) > 0 {
+		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
+		if len(e.Proxies) > 0 {
 			err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
 		}
 		return reg, err

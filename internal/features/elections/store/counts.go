@@ -106,7 +106,8 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 				return nil, err
 			}
 			held := all[row.CaseNumber]
-			if held.Ballot = b; b.Result != nil {
+			held.Ballot = b
+			if b.Result != nil {
 				held.Result = b.Result
 			}
 			all[row.CaseNumber] = held

@@ -75,7 +75,8 @@ func pathOf(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, let
 		if s.Key == "letters" && p.Platform != "" {
 			continue // the platform asks its own voters
 		}
-		switch s.State = "todo"; {
+		s.State = "todo"
+		switch {
 		case s.done:
 			s.State = "done"
 		case s.begun && p.State != ballot.Void:

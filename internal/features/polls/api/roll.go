@@ -221,7 +221,8 @@ func (h *Handlers) objections(ctx context.Context, m loadedPoll, about string) (
 	list = slices.Clone(list)
 	for i := range list {
 		o := &list[i]
-		if o.Who = ""; about == "result" { // it and its answer often state a home and its choice
+		o.Who = ""
+		if about == "result" { // it and its answer often state a home and its choice
 			o.Line, o.Text = "", withheldText
 			if o.Answer != "" {
 				o.Answer = withheldText

@@ -241,7 +241,8 @@ func TestExportsAreFew(t *testing.T) {
 	for range most + 1 {
 		n := 0
 		reads(func() ([]ballot.LeafRow, error) {
-			if n++; n > 1 {
+			n++
+			if n > 1 {
 				return nil, errors.New("disk")
 			}
 			full := make([]ballot.LeafRow, 10_000) // more than a page, and than what is held back

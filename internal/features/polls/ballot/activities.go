@@ -179,7 +179,8 @@ func rollLines(ctx context.Context, r Reader, number string, version int) iter.S
 		next, err := r.RollLines(ctx, number, version, "", page)
 		for ; err == nil && len(next) > 0; reading.Wait() {
 			part := next
-			if next = nil; len(part) == page {
+			next = nil
+			if len(part) == page {
 				reading.Go(func() { next, err = r.RollLines(ctx, number, version, part[page-1].Code, page) })
 			}
 			for _, l := range part {

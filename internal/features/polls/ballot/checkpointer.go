@@ -234,7 +234,8 @@ func (k *Checkpointer) forget(limit int64) {
 	leaves := int64(0)
 	for i := len(k.recent) - 1; i >= 0; i-- {
 		size, _ := k.ledgers[k.recent[i]].view()
-		if leaves += size; leaves > limit && i < len(k.recent)-1 {
+		leaves += size
+		if leaves > limit && i < len(k.recent)-1 {
 			for _, number := range k.recent[:i+1] {
 				delete(k.ledgers, number)
 			}

@@ -121,7 +121,8 @@ func TestProofRefusesForgeries(t *testing.T) {
 	s := vote(t, 9)
 	var tracker string
 	for i := range 9 {
-		if text := s.cast(i, ballot.Yes); i == 4 {
+		text := s.cast(i, ballot.Yes)
+		if i == 4 {
 			tracker = ballot.Tracker(text)
 		}
 	}

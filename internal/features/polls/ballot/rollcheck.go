@@ -155,7 +155,8 @@ func (r rowReader) readPlace() {
 		l.Use = use(r.require(fieldUse))
 	}
 	if r.Has[r.at[fieldAddress]] && r.cell(fieldBuilding).Text == "" {
-		if r.require(fieldAddress); row.Faulty(r.at[fieldAddress]) {
+		r.require(fieldAddress)
+		if row.Faulty(r.at[fieldAddress]) {
 			return
 		}
 	}

@@ -83,12 +83,14 @@ func layoutOf(c rules.Counting, limits Limits) (layout, error) {
 	}
 	l := layout{spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true}}
 	for f, column := range all {
-		if l.at[f] = -1; column.Head != "" {
+		l.at[f] = -1
+		if column.Head != "" {
 			column.Shared = c != rules.ByResident && slices.Contains(ofHome, field(f))
 			l.at[f], l.spec.Columns = len(l.spec.Columns), append(l.spec.Columns, column)
 		}
 	}
-	if l.spec.Subject = l.at[fieldNames]; c == rules.ByOwner {
+	l.spec.Subject = l.at[fieldNames]
+	if c == rules.ByOwner {
 		l.spec.Caution = "房屋不列入，总人数和总面积就少算这一处；业主换了人的，请改写成现在的业主。"
 		l.spec.Outcomes = []table.Outcome{
 			{Label: "还没有交付，由建设单位投票", Column: l.at[fieldDelivered], Text: table.No},

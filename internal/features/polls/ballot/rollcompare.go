@@ -103,7 +103,8 @@ func (k *checker) compareBuyers() {
 		case d.line.Buyer == "":
 			keyless++
 		default:
-			if keyed++; first < 0 {
+			keyed++
+			if first < 0 {
 				first = i
 			}
 		}

@@ -99,7 +99,8 @@ func (r rowReader) readHolding() {
 	if len(l.Owners) == 0 {
 		return
 	}
-	switch joint := len(l.Owners) > 1; r.get(fieldHolding) {
+	joint := len(l.Owners) > 1
+	switch r.get(fieldHolding) {
 	case "单独":
 		if joint {
 			r.reject(fieldHolding, "单独所有却有 %d 名业主", len(l.Owners))

@@ -45,7 +45,8 @@ func (l Line) wall() WallLine {
 	for i, o := range l.Owners {
 		names[i] = identity.MaskName(o.Name)
 	}
-	if w.Names = strings.Join(names, "、"); l.Developer {
+	w.Names = strings.Join(names, "、")
+	if l.Developer {
 		w.Names = DeveloperName
 	}
 	for _, speaker := range []string{l.Voter, l.Guardian} {

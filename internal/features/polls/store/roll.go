@@ -75,7 +75,8 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 			v, err = newest.version()
 			return err
 		}
-		if p.Roll++; v.Version != 0 && v.Version != p.Roll {
+		p.Roll++
+		if v.Version != 0 && v.Version != p.Roll {
 			return db.Conflict(ballot.CodeRoll, "清册刚刚有了新的一版，没有导入。请重新选择文件核对")
 		}
 		if p.Exposure, err = db.Encode(v.Exposure); err != nil {

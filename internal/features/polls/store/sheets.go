@@ -180,7 +180,8 @@ func (p *pollBallots) enter(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, erro
 		doc.FirstBy = c.By
 		doc.Second = nil
 		doc.State = ballot.SheetOnce
-		if doc.Channel = ""; c.Channel == ballot.Door {
+		doc.Channel = ""
+		if c.Channel == ballot.Door {
 			doc.Channel = ballot.Door
 		}
 		return nil, nil

@@ -84,7 +84,8 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
 		for _, f := range offers.Body.Finals {
-			if name := fmt.Sprintf("第 %d 次采购第 %d 轮最后报价", round, f.Round); f.State == "open" {
+			if f.State == "open" {
+				name := fmt.Sprintf("第 %d 次采购第 %d 轮最后报价", round, f.Round)
 				list.Add(part, cases.ArchiveFile{Name: name, What: "已经开启", At: f.From, Link: page, Label: name, Content: textFile(finalLines(name, f)...)})
 			}
 		}

@@ -159,7 +159,8 @@ func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	if at := slices.IndexFunc(rows, func(r ContractRow) bool { return r.ID == in.After }); in.After != "" {
+	at := slices.IndexFunc(rows, func(r ContractRow) bool { return r.ID == in.After })
+	if in.After != "" {
 		rows = rows[at+1:]
 	}
 	page := record.Page[ContractRow]{Items: rows[:min(in.Limit, len(rows))]}

@@ -132,7 +132,8 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	if err := s.addReceipts(ctx, own, who); err != nil {
 		return err
 	}
-	switch v.Path, v.Status = own[0].Path, lotStatus(c, v.Lot); {
+	v.Path, v.Status = own[0].Path, lotStatus(c, v.Lot)
+	switch {
 	case own[0].Taking:
 		v.Status = own[0].Until + " 截止"
 	case v.Winner != "" && v.Terminated:

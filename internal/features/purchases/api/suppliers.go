@@ -143,7 +143,8 @@ func (s *Service) supplierPage(handle supplierHandler, known, takesFiles bool) g
 				files = rest.MaxFile
 			}
 			form, unread := rest.ReadForm(g, s.Clock.Wall(), files)
-			if v.form = form; files > 0 {
+			v.form = form
+			if files > 0 {
 				v.unread = unread
 			} else if err == nil && (who != nil || !known) {
 				err = unread

@@ -51,7 +51,8 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 		what := "递交"
 		for _, f := range formers[i] {
 			acts = append(acts, offerAct{of[i], r.No, f.At, what, f.Fingerprint})
-			if what = "重新递交，代替了原来的一份"; !f.Replaced {
+			what = "重新递交，代替了原来的一份"
+			if !f.Replaced {
 				acts, what = append(acts, offerAct{of[i], r.No, f.Ended, "撤回", f.Fingerprint}), "递交"
 			}
 		}

@@ -105,7 +105,8 @@ func (s *Service) everyEvent(ctx context.Context, number string) (all []procedur
 	const page = 500
 	for {
 		events, err := s.Reader.Events(ctx, number, int64(len(all)), page)
-		if all = append(all, events...); err != nil || len(events) < page {
+		all = append(all, events...)
+		if err != nil || len(events) < page {
 			return all, err
 		}
 	}

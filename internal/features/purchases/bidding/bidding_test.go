@@ -37,7 +37,8 @@ func TestReadCodeFindsTypingErrors(t *testing.T) {
 	for i := range right {
 		for _, sign := range "0123456789ABCDEFGHJKLMNPQRTUWXY" {
 			wrong := right[:i] + string(sign) + right[i+1:]
-			if _, err := bidding.ReadCode(wrong); wrong != right {
+			_, err := bidding.ReadCode(wrong)
+			if wrong != right {
 				refused(t, err, bidding.CodeCode)
 			}
 		}

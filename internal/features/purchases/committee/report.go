@@ -85,7 +85,8 @@ func (r Report) WriteInto(form json.RawMessage) (json.RawMessage, error) {
 		if err != nil {
 			return nil, err
 		}
-		if fields[name] = raw; string(raw) == "null" || string(raw) == "[]" {
+		fields[name] = raw
+		if string(raw) == "null" || string(raw) == "[]" {
 			delete(fields, name)
 		}
 	}

@@ -253,7 +253,8 @@ func (b *Book) payBy(milestone int, paid int64) calendar.Date {
 		if e.Acceptance == nil || e.Acceptance.Milestone != milestone {
 			continue
 		}
-		if paid -= b.value(*e.Acceptance); paid < 0 {
+		paid -= b.value(*e.Acceptance)
+		if paid < 0 {
 			return e.Acceptance.PayBy
 		}
 	}

@@ -375,7 +375,8 @@ func TestLedgerBalances(t *testing.T) {
 				require.NotNil(t, procedure.AsError(err), "%v", err)
 				continue
 			}
-			if b = next; added {
+			b = next
+			if added {
 				admitted[e.What()]++
 				balanced(t, b)
 			}

@@ -99,10 +99,11 @@ func (b *Book) ForCase() *procedure.ContractBook {
 		if (e.Supplement != nil || e.Change != nil) && !b.Undone(e.Seq) {
 			told.Changes = append(told.Changes, b.Line(e, nil))
 		}
-		if subject := b.Subject(e); e.Undo != nil && (subject.Supplement != nil || subject.Change != nil) {
+		subject := b.Subject(e)
+		if e.Undo != nil && (subject.Supplement != nil || subject.Change != nil) {
 			told.Changes = append(told.Changes, purchasing.Revoked+b.Line(subject, nil))
 		}
-		if subject := b.Subject(e); e.Corrects {
+		if e.Corrects {
 			told.Corrections = append(told.Corrections, procedure.BookCorrection{Milestone: b.Booked(subject.milestone()).Name, Acceptance: subject.Acceptance != nil,
 				Text: fmt.Sprintf("合同 %s 第 %d 笔：%s", b.Number, e.Seq, procedure.FullStop(b.Line(e, nil)))})
 		}

@@ -111,7 +111,8 @@ func (t Terms) matchParts(parts []Milestone) error {
 		case m.Advance:
 			advance -= m.Sum()
 		case at >= 0:
-			if sums[at] += m.Sum(); last[at] == nil || m.Due.After(last[at].Due) {
+			sums[at] += m.Sum()
+			if last[at] == nil || m.Due.After(last[at].Due) {
 				last[at] = &t.Milestones[i]
 			}
 		}

@@ -131,7 +131,8 @@ func (b *Book) milestone(place int, s Stage) ocdsMilestone {
 		switch {
 		case e.milestone() != place:
 		case s.Advance && e.Payment != nil:
-			if done += e.Payment.Fen; e.Payment.Day.Start().After(last) {
+			done += e.Payment.Fen
+			if e.Payment.Day.Start().After(last) {
 				last = e.Payment.Day.Start()
 			}
 		case e.Acceptance != nil:

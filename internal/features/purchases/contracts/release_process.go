@@ -135,7 +135,8 @@ func (p *process) announce(n purchasing.Notice) (tags []string) {
 	}
 	for _, public := range n.Awards {
 		a := p.newAward(public)
-		if a.at, a.lot = second(n.At), n.Lot; n.Step == purchasing.Awarded {
+		a.at, a.lot = second(n.At), n.Lot
+		if n.Step == purchasing.Awarded {
 			a.notices = p.document(n, "awardNotice")
 		}
 		p.awards = append(p.awards, a)
@@ -164,7 +165,8 @@ func (p *process) invite(n purchasing.Notice) (tag string) {
 	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, cny(cmp.Or(n.Ceiling, n.Budget)), "services", period(n.Term)
 	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, cny(n.Budget)
 	defer p.sumLots()
-	if t.Method, t.Details = method(n.Channel, true), n.Channel.Label(); n.Step == purchasing.Contracted {
+	t.Method, t.Details = method(n.Channel, true), n.Channel.Label()
+	if n.Step == purchasing.Contracted {
 		t.Details, t.Rationale = "续签", n.Renewal
 	} else if n.Renewal != "" {
 		t.Description = strings.TrimSpace(t.Description + "\n续签：" + n.Renewal)

@@ -70,7 +70,8 @@ func TestTerminationSettles(t *testing.T) {
 				p.does(Entry{Return: &Return{Fen: c.back * 100, Day: p.today, Voucher: "T1"}})
 			}
 			require.Equal(t, (c.freed+c.back)*100, p.book.Released())
-			if last := p.book.Entries[len(p.book.Entries)-1]; c.back > 0 {
+			last := p.book.Entries[len(p.book.Entries)-1]
+			if c.back > 0 {
 				require.Equal(t, "退回预付款", p.book.What(last))
 			}
 			sums := p.book.Balances

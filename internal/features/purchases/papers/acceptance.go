@@ -67,7 +67,8 @@ func (f file) acceptances(books []book) (all []paper[Acceptance]) {
 				p := f.certificate(b, act, a.Milestone, times[a.Milestone]+1)
 				p.id = fmt.Sprintf("%s-%d", b.id, e.Seq)
 				p.data.fill(b.Stages[a.Milestone-1], *a)
-				if all = append(all, p); !b.Undone(e.Seq) {
+				all = append(all, p)
+				if !b.Undone(e.Seq) {
 					times[a.Milestone]++
 				}
 			}

@@ -129,7 +129,8 @@ func withBooks[T any](s Source, papers func(file, []book) []paper[T]) func(conte
 // signedHead is the head of a contract or an agreement.
 func (f file) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.head(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
-	if h.Day = day(c.SignedOn); !c.TerminatedOn.IsZero() && h.Status == "" {
+	h.Day = day(c.SignedOn)
+	if !c.TerminatedOn.IsZero() && h.Status == "" {
 		h.Status = fmt.Sprintf(ended, day(c.TerminatedOn)) + "。以下是签订时的文本"
 	}
 	return h

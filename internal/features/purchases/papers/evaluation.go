@@ -232,7 +232,8 @@ func (f file) summaries() (all []paper[Summary]) {
 		for _, m := range e.Members {
 			d.Members = append(d.Members, m.Name)
 		}
-		if d.Results = results(e, len(d.Members)); !e.Day.IsZero() {
+		d.Results = results(e, len(d.Members))
+		if !e.Day.IsZero() {
 			d.Day = day(e.Day)
 		}
 		all = append(all, paper[Summary]{Act: e.Act, id: strconv.Itoa(e.Round), title: "评分汇总表", data: d})

@@ -37,7 +37,8 @@ type Store interface {
 func Current(all []Placement) map[string]Placement {
 	current := map[string]Placement{}
 	for _, p := range all {
-		if current[p.Notice] = p; p.Day.IsZero() {
+		current[p.Notice] = p
+		if p.Day.IsZero() {
 			delete(current, p.Notice)
 		}
 	}

@@ -39,7 +39,8 @@ func answers(c document.Case) (since []record.Task, revision *record.Task) {
 	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool { return t.State != record.TaskDone || t.Added != "" })
 	slices.SortFunc(done, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })
 	for _, t := range done {
-		if since = append(since, t); t.Stage == purchasing.SmallRevision && t.Answer == procedure.Submit {
+		since = append(since, t)
+		if t.Stage == purchasing.SmallRevision && t.Answer == procedure.Submit {
 			since, revision = nil, &t
 		}
 	}

@@ -90,7 +90,8 @@ func book(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	if b.Head = head; head != row.Head {
+	b.Head = head
+	if head != row.Head {
 		b.Broken = whole + 1
 	}
 	return b, nil

@@ -101,7 +101,8 @@ func (k *checker) acceptance() {
 		case !c.Passed && strings.TrimSpace(c.Note) == "":
 			k.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
 		}
-		if seen[name] = true; !c.Passed {
+		seen[name] = true
+		if !c.Passed {
 			refused++
 		}
 	}

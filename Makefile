@@ -131,7 +131,7 @@ step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
 
 .PHONY: lint
-lint: need-go web/node_modules/.package-lock.json ## format, vet, staticcheck, our own checks, workflowcheck, the console's linter
+lint: need-go web/node_modules/.package-lock.json ## format, vet, staticcheck, our own checks, workflowcheck, the console's linter and formatter
 	@tools/scripts/steps lint-format lint-vet lint-workflows lint-tools lint-web
 
 # The Go team's list of known holes is a module too. Its version is fixed, so that a commit that has passed goes on passing.
@@ -147,8 +147,9 @@ scan: need-go ## look for known holes in the Go packages that the programs impor
 		-db="file://$$(tools/scripts/module-dir golang.org/x/vulndb@$(VULNDB))/data/osv" ./cmd/...
 
 .PHONY: fmt
-fmt: ## format the Go code
+fmt: web/node_modules/.package-lock.json ## format the Go code and the console
 	gofmt -w $$($(GO_FILES))
+	npm --prefix web run format
 
 .PHONY: unit
 unit: $(TOOLS)/kubernetes.json ## every Go test that needs no database server and no running system

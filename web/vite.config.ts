@@ -32,7 +32,11 @@ export function compressAll({ brotli = false } = {}): Plugin {
     closeBundle() {
       for (const entry of readdirSync(dist, { recursive: true, withFileTypes: true })) {
         const file = join(entry.parentPath, entry.name);
-        if (/\.(css|html|js|json|svg)$/.test(entry.name) && entry.name !== "placeholder.html" && !existsSync(`${file}.gz`)) {
+        if (
+          /\.(css|html|js|json|svg)$/.test(entry.name) &&
+          entry.name !== "placeholder.html" &&
+          !existsSync(`${file}.gz`)
+        ) {
           writeFileSync(`${file}.gz`, gzipSync(readFileSync(file), { level: 9 }));
           if (brotli) {
             writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file)));

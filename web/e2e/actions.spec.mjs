@@ -132,7 +132,9 @@ describe("the actions of a case", () => {
     await act(page, "前加签", to("区政府办", "示例-严办", "请先看经费口径。"));
     await event(page, "示例-张财 前加签：交 示例-严办（区政府办）");
     await event(page, "请先看经费口径。");
-    await waits(page, "区财政局").getByText(/等加签或.*先办/).waitFor();
+    await waits(page, "区财政局")
+      .getByText(/等加签或.*先办/)
+      .waitFor();
     // Whoever waits for a signer cannot decide yet, and is told so.
     await panel(page)
       .getByRole("button", { name: /^办理：/ })

@@ -55,8 +55,14 @@ it("shows the form of the task that was opened", () =>
       [/^委托投票/, "#f_proxies", "#f_withdrawn"],
       [/^候选人退出/, "#f_withdrawn", "#f_proxies"],
     ]) {
-      await page.getByRole("region", { name: task }).getByRole("button", { name: /^办理：/ }).click();
-      await drawer.locator(`[id^=${own.slice(1)}]`).first().waitFor({ state: "attached" });
+      await page
+        .getByRole("region", { name: task })
+        .getByRole("button", { name: /^办理：/ })
+        .click();
+      await drawer
+        .locator(`[id^=${own.slice(1)}]`)
+        .first()
+        .waitFor({ state: "attached" });
       assert.equal(await drawer.locator(`[id^=${other.slice(1)}], #f_day`).count(), 0);
       await drawer.getByRole("button", { name: "暂不办理" }).click();
       await drawer.waitFor({ state: "hidden" });
@@ -89,7 +95,10 @@ it("opens an amendment with one button, and keeps a day that was refused", async
   });
   await at.visit("wide", async (page) => {
     await enter(page, street, `/cases/${number}`);
-    await page.getByRole("region", { name: /^变更选举日/ }).getByRole("button", { name: /^办理：/ }).click();
+    await page
+      .getByRole("region", { name: /^变更选举日/ })
+      .getByRole("button", { name: /^办理：/ })
+      .click();
     assert.match(await page.locator("#f_day").inputValue(), /^9999-12-31/);
     assert.equal(await page.getByRole("dialog").locator("textarea").inputValue(), "台风预警，推迟举行。");
     await typeDay(page, "2026-11-29");

@@ -24,7 +24,10 @@ const at = serving(async (url) => {
 async function fileMany(n, title) {
   const numbers = [];
   while (numbers.length < n) {
-    const some = Array.from({ length: Math.min(10, n - numbers.length) }, (_, i) => `${title}之 ${numbers.length + i + 1}`);
+    const some = Array.from(
+      { length: Math.min(10, n - numbers.length) },
+      (_, i) => `${title}之 ${numbers.length + i + 1}`,
+    );
     numbers.push(...(await Promise.all(some.map((t) => play.file({ title: t })))));
   }
   return numbers;
@@ -55,7 +58,9 @@ describe("批量处置", () => {
     await both(page, "batch-new");
     await page.getByRole("button", { name: "选定并预演" }).click();
     await page.getByText("共 8 件，将处置 8 件。还没有做任何事。").waitFor();
-    await line(page, late[0]).getByText(/催办：「形式审查」，现由.+办理。/).waitFor();
+    await line(page, late[0])
+      .getByText(/催办：「形式审查」，现由.+办理。/)
+      .waitFor();
     await both(page, "batch-draft");
     // One is accepted in the meantime: it does not wait there any more when its turn comes.
     await play.answer("office.qian", late[7], "formal-review", "accept", { opinion: "材料齐全，予以受理。" });
@@ -106,7 +111,11 @@ describe("批量处置", () => {
     };
     assert.ok(await soon(shown, 30_000), "the page does not say where it stands");
     await only(page, "将处置");
-    await page.locator(".batch-item").first().getByText(/催办：「形式审查」，现由.+办理。/).waitFor();
+    await page
+      .locator(".batch-item")
+      .first()
+      .getByText(/催办：「形式审查」，现由.+办理。/)
+      .waitFor();
     await both(page, "batch-stopped");
     const later = await counted();
     assert.ok(later.done <= done + 1 && later.done + later.planned === many, "it does not stand still");
@@ -117,7 +126,10 @@ describe("批量处置", () => {
     await page.getByText("没有这种结果的办件").waitFor();
     await only(page, `已办 ${many} 件`);
     await page.getByRole("button", { name: "加载更多" }).click();
-    await page.locator(".batch-item").nth(many - 1).waitFor();
+    await page
+      .locator(".batch-item")
+      .nth(many - 1)
+      .waitFor();
     assert.equal(await page.locator(".batch-item", { hasText: "已催办。" }).count(), many);
     for (const what of ["停止", "继续执行", "执行完：每一件都有了结果。"]) {
       await page.locator(".incident-history", { hasText: what }).waitFor();

@@ -69,10 +69,14 @@ export async function target({ flags = [], env = {}, port = 0, install } = {}) {
   }
   const data = mkdtempSync(`${tmpdir()}/gongzhi-e2e-`);
   install?.(data);
-  const child = spawn(program, ["up", ...(install ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags], {
-    env: { GOGC: "400", ...process.env, ...env },
-    stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
-  });
+  const child = spawn(
+    program,
+    ["up", ...(install ? [] : ["--demo"]), "--data", data, "--listen", `127.0.0.1:${port}`, ...flags],
+    {
+      env: { GOGC: "400", ...process.env, ...env },
+      stdio: ["ignore", "pipe", openSync(`${artifacts}gongzhi-${spec}.log`, "w")],
+    },
+  );
   const ended = new Promise((resolve) => child.once("exit", resolve));
   const url = await new Promise((resolve, reject) => {
     let said = "";

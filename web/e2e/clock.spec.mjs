@@ -35,7 +35,10 @@ it("stops on the way to a mistyped year", () =>
 it("goes to the morning after the next deadline", () =>
   at.visit("wide", async (page) => {
     const play = new Play(at.url);
-    await play.ask("tjj.sun", "POST", "/cases", { kind: "admission", form: { ...sample, start: "2027-01-11", end: "2027-01-29" } });
+    await play.ask("tjj.sun", "POST", "/cases", {
+      kind: "admission",
+      form: { ...sample, start: "2027-01-11", end: "2027-01-29" },
+    });
     await enter(page, "office.qian");
     await page.reload(); // the page knows the new deadline at once
     await page.getByRole("button", { name: /^快进到下一个期限/ }).click();

@@ -64,7 +64,11 @@ describe("外部系统", () => {
       await shot(page, "connections-call");
       await button(page, "在第 2 步后面加一步").click();
       await button(page, /^等外部系统答复 /).click();
-      await page.getByRole("list", { name: "预演的经过" }).getByText(/「等处理结果」/).first().waitFor();
+      await page
+        .getByRole("list", { name: "预演的经过" })
+        .getByText(/「等处理结果」/)
+        .first()
+        .waitFor();
       await page.locator(".def-side[aria-busy=false]").getByText("检查通过").waitFor();
       await seen(page, "connections-stage");
       await button(page, "发布…").click();
@@ -76,7 +80,10 @@ describe("外部系统", () => {
   });
 
   it("gets the case once it accepts it again, and reports the result", async () => {
-    const { number } = await play.ask("sq0101.tao", "POST", "/cases", { kind, form: { matter: "修路灯", reason: "不外传" } });
+    const { number } = await play.ask("sq0101.tao", "POST", "/cases", {
+      kind,
+      form: { matter: "修路灯", reason: "不外传" },
+    });
     status = 401;
     await play.answer("jd01.jin", number, "review", "agree");
     await at.visit("phone", async (page) => {
@@ -84,20 +91,32 @@ describe("外部系统", () => {
       await page.getByText("处理没有送到「城运平台」的内容").first().waitFor();
       await shot(page, "connections-failed");
       status = 200;
-      await page.getByText(/^现在等 城运平台/).first().waitFor({ timeout: 60_000 });
+      await page
+        .getByText(/^现在等 城运平台/)
+        .first()
+        .waitFor({ timeout: 60_000 });
       await page.setViewportSize(sizes.wide);
       await shot(page, "connections-waiting");
 
       const { token } = await play.ask("jd01.jin", "POST", "/service-accounts/platform/tokens", {});
-      const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json", "Idempotency-Key": randomUUID() };
+      const headers = {
+        Authorization: `Bearer ${token}`,
+        "Content-Type": "application/json",
+        "Idempotency-Key": randomUUID(),
+      };
       const { items } = await (await fetch(`${base}/api/v1/tasks?box=todo`, { headers })).json();
       const body = JSON.stringify({ action: "answer", answer: "done" });
-      assert.ok((await fetch(`${base}/api/v1/tasks/${items[0].task.id}/actions`, { method: "POST", headers, body })).ok);
+      assert.ok(
+        (await fetch(`${base}/api/v1/tasks/${items[0].task.id}/actions`, { method: "POST", headers, body })).ok,
+      );
       await page.getByText("街道已同意").first().waitFor();
     });
     const calls = received.filter((r) => r.body.type === "case.call");
     assert.ok(calls.length > 1);
     assert.equal(new Set(calls.map((c) => c.id)).size, 1);
-    assert.deepEqual(calls[0].body.data.fields.map((f) => f.text), ["修路灯"]);
+    assert.deepEqual(
+      calls[0].body.data.fields.map((f) => f.text),
+      ["修路灯"],
+    );
   });
 });

@@ -15,7 +15,11 @@ for (const size of ["wide", "phone"]) {
       await enter(page, organiser, "/launch/consent");
       const findings = page.getByRole("complementary", { name: "校核结果" });
       // The chairman of the owners' committee proposes as such; the questions of law are one line until somebody asks.
-      await page.locator("#f_proposer", { hasText: "业委会或者物管会" }).or(page.locator(".ant-select", { hasText: "业委会或者物管会" })).first().waitFor();
+      await page
+        .locator("#f_proposer", { hasText: "业委会或者物管会" })
+        .or(page.locator(".ant-select", { hasText: "业委会或者物管会" }))
+        .first()
+        .waitFor();
       await page.getByText("按民法典特别事项计票").waitFor();
       assert.equal(await page.getByText("同一业主有多套房屋时").count(), 0, "the details of law are open");
       await findings.getByText("如果现在提交").waitFor();
@@ -77,7 +81,14 @@ describe("a poll of residents", { concurrency: 1 }, () => {
       (await vote.ask(director, "GET", `/cases/${vote.number}`)).tasks.some((t) => t.stage === "deliberation"),
     );
     await at.visit("wide", (page) =>
-      answer(page, director, "组织协商，形成方案", "协商形成方案，核定清册", paper("协商记录.txt"), "consent-deliberation"),
+      answer(
+        page,
+        director,
+        "组织协商，形成方案",
+        "协商形成方案，核定清册",
+        paper("协商记录.txt"),
+        "consent-deliberation",
+      ),
     );
   });
 
@@ -108,20 +119,33 @@ describe("a poll of residents", { concurrency: 1 }, () => {
       await vote.until("the meeting", async () =>
         (await vote.ask(director, "GET", `/cases/${vote.number}`)).tasks.some((t) => t.stage === "meeting"),
       );
-      await answer(page, director, "召集居民会议或者居民代表会议，登记决定", "会议通过", paper("会议记录.txt"), "consent-meeting");
+      await answer(
+        page,
+        director,
+        "召集居民会议或者居民代表会议，登记决定",
+        "会议通过",
+        paper("会议记录.txt"),
+        "consent-meeting",
+      );
       const { deadlines, case: before } = await vote.until("居务公开", async () => {
         const d = await vote.ask(director, "GET", `/cases/${vote.number}`);
         return d.deadlines.some((k) => k.clock === "display") && d;
       });
       assert.equal(before.state, "running");
       const { deadline } = deadlines.find((k) => k.clock === "display");
-      const days = (Date.parse(deadline.day) - Date.parse(new Date(Date.parse(deadline.anchor) + 8 * 3600_000).toISOString().slice(0, 10))) / 86_400_000;
+      const days =
+        (Date.parse(deadline.day) -
+          Date.parse(new Date(Date.parse(deadline.anchor) + 8 * 3600_000).toISOString().slice(0, 10))) /
+        86_400_000;
       assert.ok(days >= 15, `on display for ${days} days`);
       await enter(page, director, `/cases/${vote.number}?tab=notices`);
       await page.getByText("居民会议决定公告").first().waitFor();
       await both(page, "consent-display");
       await vote.pass("display");
-      await vote.until("the gate", async () => (await vote.ask(director, "GET", `/cases/${vote.number}`)).case.state === "executing");
+      await vote.until(
+        "the gate",
+        async () => (await vote.ask(director, "GET", `/cases/${vote.number}`)).case.state === "executing",
+      );
     }));
 
   it("is carried out in public and appraised by residents", () =>

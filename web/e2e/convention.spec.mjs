@@ -52,14 +52,19 @@ for (const size of ["wide", "phone"]) {
         await play.comes(chair, number, "assembly");
 
         await enter(page, chair, `/cases/${number}`);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         const { now } = await play.ask(chair, "GET", "/clock");
         await page.locator("#f_held").fill(now.slice(0, 10));
         await page.locator("#f_held").press("Enter");
         await mended(page, "#f_eligible", "1640", "请填写应到人数");
         await page.locator("#f_present").fill("902");
         await page.locator("#f_yes").fill("655");
-        await page.locator(".act input[type=file]").setInputFiles({ name: "签到表.txt", mimeType: "text/plain", buffer: Buffer.from("签到") });
+        await page
+          .locator(".act input[type=file]")
+          .setInputFiles({ name: "签到表.txt", mimeType: "text/plain", buffer: Buffer.from("签到") });
         await page.getByText("签到表.txt").first().waitFor();
         await shot(page, `convention-assembly-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();

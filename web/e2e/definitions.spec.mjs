@@ -226,7 +226,10 @@ describe("事项设计", () => {
       await proven(page);
       await seen(page, "definitions-linked");
       await button(page, "发布…").click();
-      await page.getByRole("dialog").getByText(/没有哪一步看它的结果/).waitFor();
+      await page
+        .getByRole("dialog")
+        .getByText(/没有哪一步看它的结果/)
+        .waitFor();
     });
   });
 });

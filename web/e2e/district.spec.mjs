@@ -11,13 +11,16 @@ import { Play } from "./play.mjs";
 
 let play;
 let cases;
-const at = serving(async (url) => {
-  play = new Play(url);
-  while ((await (await fetch(`${url}/api/v1/demo/accounts`)).json())[0].busy) {
-    await pause(500);
-  }
-  cases = (await play.ask("audit.dou", "GET", "/cases?limit=200")).items;
-}, { flags: ["--past"] });
+const at = serving(
+  async (url) => {
+    play = new Play(url);
+    while ((await (await fetch(`${url}/api/v1/demo/accounts`)).json())[0].busy) {
+      await pause(500);
+    }
+    cases = (await play.ask("audit.dou", "GET", "/cases?limit=200")).items;
+  },
+  { flags: ["--past"] },
+);
 
 const numberOf = (words) => cases.find((c) => c.title.includes(words)).number;
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -39,7 +42,10 @@ describe("a district at work", () => {
     const kindsOf = (all) => new Set(all.map((c) => c.kind));
     // No election of the demonstration has a result or a term that ends, so nobody has ruled on one.
     const rulings = ["election-complaint", "election-void", "election-postponement"];
-    assert.deepEqual(new Set([...kindsOf(cases), ...rulings]), kindsOf(await play.ask("audit.dou", "GET", "/procedures")));
+    assert.deepEqual(
+      new Set([...kindsOf(cases), ...rulings]),
+      kindsOf(await play.ask("audit.dou", "GET", "/procedures")),
+    );
     assert.match((await play.ask("ops.bai", "GET", "/clock")).now, /^2026-09-07/);
     const kinds = (await play.ask("ops.bai", "GET", "/incidents")).items.map((i) => i.kind);
     assert.equal(kinds.filter((k) => k === "unmanned").length, 1);
@@ -61,7 +67,9 @@ describe("a district at work", () => {
     assert.equal((await play.ask("sq0101.tao", "GET", "/session")).posts.length, 2);
     for (const { login } of suggested) {
       const { menu } = await play.ask(login, "GET", "/session");
-      for (const page of ["cases", "polls", "elections", "contracts", "notices", "registers"].filter((p) => menu.includes(p))) {
+      for (const page of ["cases", "polls", "elections", "contracts", "notices", "registers"].filter((p) =>
+        menu.includes(p),
+      )) {
         assert.ok((await play.ask(login, "GET", `/${page}`)).items.length > 0, `${login}: ${page}`);
       }
     }
@@ -195,7 +203,10 @@ describe("a district at work", () => {
       ? ["office.gu", "office.xu", "徐明", "社区菜场价格牌更换"]
       : ["sq0103.qi", "sq0103.cheng", "示例-程", "家庭医生义诊日"];
     await enter(page, "admin.shui", `/admin/users?text=${leaves}`);
-    await page.locator("main").getByRole("button", { name: /^示例-/ }).click();
+    await page
+      .locator("main")
+      .getByRole("button", { name: /^示例-/ })
+      .click();
     await page.getByRole("button", { name: "交接工作…" }).click();
     await find(page, page.getByLabel("接手的人"), name);
     await page.locator("#handover-reason").fill("调往市里。");
@@ -220,7 +231,10 @@ describe("a district at work", () => {
     await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next, null, 2)));
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
     await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
-    await page.getByText(/请写明.*依据的本地文件和文号/).first().waitFor();
+    await page
+      .getByText(/请写明.*依据的本地文件和文号/)
+      .first()
+      .waitFor();
     await seen(page, "district-rules");
     await page.getByRole("button", { name: "放弃修改" }).click();
   });

@@ -104,7 +104,10 @@ async function type(page, returned) {
     await page.keyboard.press("Enter");
   }
   assert.equal(await page.getByLabel("委员 示例-葛成 赞成", { exact: true }).inputValue(), "751");
-  await page.getByText(/还有 \d+ 张没有着落/).first().waitFor();
+  await page
+    .getByText(/还有 \d+ 张没有着落/)
+    .first()
+    .waitFor();
   await page.keyboard.insertText("空白票没有登记，领票只登记了一部分");
   await page.getByRole("button", { name: "提交计票单" }).click();
   await page.getByRole("button", { name: "提交计票单" }).waitFor({ state: "detached" });
@@ -186,7 +189,10 @@ it("lists the communities whose terms end soon, and opens their renewal", async 
 it("has a count sheet entered by two people, and says where they differ", async () => {
   await at.visit("wide", async (page) => {
     await enter(page, organiser, board());
-    await page.getByRole("region", { name: /^选举 / }).getByRole("button", { name: "预览" }).click();
+    await page
+      .getByRole("region", { name: /^选举 / })
+      .getByRole("button", { name: "预览" })
+      .click();
     await page.getByText("唱票人：").first().waitFor(); // signs the paper from which both read
     await shot(page, "election-sheet-print-wide");
     await page.goBack();
@@ -222,7 +228,8 @@ it("has a count sheet entered by two people, and says where they differ", async 
 });
 
 it("has the result confirmed and filed, and the certificates printed", async () => {
-  const certificates = (page) => page.getByRole("list", { name: "文书" }).getByRole("listitem").filter({ hasText: "当选证书" });
+  const certificates = (page) =>
+    page.getByRole("list", { name: "文书" }).getByRole("listitem").filter({ hasText: "当选证书" });
   const act = taking(new Play(at.url), { number, form: {} });
   await act(organiser, "count", "submit");
   await act(witness, "witness", "agree", { opinion: "已当面核对封存的选票。" });

@@ -55,7 +55,10 @@ async function firstLoad(path, most) {
 async function message(signedIn) {
   const page = await browser.newPage({ locale: "zh-CN", viewport: sizes.phone, baseURL: server.url });
   const bytes = await throttle(page);
-  for (const [cache, most] of [["empty", 4000], ["warm", 1500]]) {
+  for (const [cache, most] of [
+    ["empty", 4000],
+    ["warm", 1500],
+  ]) {
     const number = await play.file();
     const { tasks } = await play.ask("office.qian", "GET", `/cases/${number}`);
     if (signedIn) {

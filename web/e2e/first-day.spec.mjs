@@ -23,7 +23,8 @@ const roles = { 社区主任: "community.director", 社区党组织书记: "part
 
 /** The commands of the handbook's 第一个管理员. */
 function install(data) {
-  const gongzhi = (...args) => execFileSync(program, [...args, "--data", data], { input: admin.password, stdio: "pipe" });
+  const gongzhi = (...args) =>
+    execFileSync(program, [...args, "--data", data], { input: admin.password, stdio: "pipe" });
   gongzhi("migrate");
   gongzhi("unit", "add", "LH", "临河区", "district");
   gongzhi("user", "add", admin.login, "示例-首任", "--unit", "LH");
@@ -66,7 +67,10 @@ async function submit(page) {
 
 /** Answers the case's task on the desk that is open; `complete` fills in what the answer needs. */
 async function decide(page, number, answer, complete = async () => {}) {
-  await page.locator(".task", { hasText: number }).getByRole("button", { name: /^办理：/ }).click();
+  await page
+    .locator(".task", { hasText: number })
+    .getByRole("button", { name: /^办理：/ })
+    .click();
   await page.locator(".answer-label").getByText(answer, { exact: true }).click();
   await complete();
   await page.locator(".act-buttons").getByRole("button", { name: answer }).click();
@@ -119,11 +123,16 @@ describe("a district's first day", { concurrency: 1 }, () => {
     }
     await page.getByRole("button", { name: "按回答重新核对" }).click();
     await page.getByText(/^将增加 160 个单位、\d+ 个账号、614 个岗位。$/).waitFor();
-    await page.getByText(/只在街道里找法律顾问/).first().waitFor();
+    await page
+      .getByText(/只在街道里找法律顾问/)
+      .first()
+      .waitFor();
     await page.getByRole("button", { name: "确认导入" }).click();
     const saved = page.waitForEvent("download");
     await page.getByRole("link", { name: "下载初始密码" }).click();
-    for (const [, login, password] of readFileSync(await (await saved).path(), "utf8").matchAll(/账号 (\S+)\s初始密码 (\S+)/g)) {
+    for (const [, login, password] of readFileSync(await (await saved).path(), "utf8").matchAll(
+      /账号 (\S+)\s初始密码 (\S+)/g,
+    )) {
       passwords.set(login, password);
     }
     for (const login of logins) {
@@ -138,7 +147,10 @@ describe("a district's first day", { concurrency: 1 }, () => {
 
   step("names the one vacant post and has it filled, and shows the district's rules", async (page) => {
     await enter(page, admin.login, "/admin/setup");
-    await page.getByText(/等 5 个街道还没有法律顾问/).first().waitFor();
+    await page
+      .getByText(/等 5 个街道还没有法律顾问/)
+      .first()
+      .waitFor();
     assert.deepEqual(await page.locator(".setup-lacks").allInnerTexts(), ["缺法律顾问"]);
     await both(page, "first-day-setup");
     await page.getByRole("button", { name: "任命法律顾问" }).click();
@@ -146,7 +158,10 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await find(page, dialog.getByLabel("谁"), "lawyer");
     await chooseUnit(page, dialog.getByRole("combobox", { name: "单位" }), "东关街道");
     await dialog.getByRole("button", { name: /^任\s?职$/ }).click();
-    await page.getByText(/等 4 个街道还没有法律顾问/).first().waitFor();
+    await page
+      .getByText(/等 4 个街道还没有法律顾问/)
+      .first()
+      .waitFor();
 
     await go(page, "/admin/rules");
     await page.getByRole("heading", { name: "临河区的规则：还没有修改过" }).waitFor();
@@ -187,7 +202,12 @@ describe("a district's first day", { concurrency: 1 }, () => {
   step("lets the head of a community propose a vote, and record the Party's advice as its secretary", async (page) => {
     await enter(page, head, "/launch/consent");
     await page.getByText(`以「${community} · 社区主任」的名义发起`).waitFor();
-    await fill(page, { estate: "新华花园", title: "外墙与屋面改造", question: "是否同意改造方案？", effect: "更换屋面防水，从维修资金列支。" });
+    await fill(page, {
+      estate: "新华花园",
+      title: "外墙与屋面改造",
+      question: "是否同意改造方案？",
+      effect: "更换屋面防水，从维修资金列支。",
+    });
     cases.consent = await submit(page);
 
     await go(page, "/desk");
@@ -206,7 +226,13 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await fill(page, { title: "居家养老服务", item: "居家养老服务", need: "为独居老人送餐、助浴。" });
     await choose(page, page.locator("#f_nature"), "政府职责范围内、适合由社会力量提供的服务");
     await pickCommunity(page, "#f_communities");
-    await fill(page, { from: inDays(150), until: inDays(500), budget: "960000", budget_line: "居家养老服务", start: inDays(45) });
+    await fill(page, {
+      from: inDays(150),
+      until: inDays(500),
+      budget: "960000",
+      budget_line: "居家养老服务",
+      start: inDays(45),
+    });
     await page.getByRole("radio", { name: /^不预留/ }).check();
     await fill(page, { kept_why: "按政策优先由社会组织承接" });
     await fill(page, { contact_name: "示例-周六", contact_phone: "010-5550100", contact_address: "东关路 1 号" });
@@ -216,33 +242,48 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await decide(page, cases.election, "写明审计结果并公布", () => page.locator("#opinion").fill("审计没有发现问题。"));
   });
 
-  step("gives the head of a community the tasks of both his posts on one desk, and records the post of each", async (page) => {
-    const { active } = await play.ask(head, "GET", "/session");
-    const form = { term: 5, day: inDays(45), seats: 3 };
-    cases.party = (await play.ask(head, "POST", "/cases", { kind: "party", form })).number;
-    await taskOf(cases.party, "reply", "open");
-    await play.answer(street, cases.party, "reply", "agree", { form: { ...form, departments: ["LH-JW"] } });
-    const tasks = [
-      ["party", "recommend", "社区党组织书记", "提交联审", () => fill(page, { people: "示例-丁、示例-戊、示例-己、示例-庚、" })],
-      ["admission", "community-hearing", "社区主任", "同意"],
-      ["purchase", "voices", "社区主任", "需要这项服务"],
-      ["election", "committee", "社区主任", "公布选举委员会名单", () => fill(page, { organisers: "示例-甲、示例-乙、示例-丙、" })],
-    ];
-    await enter(page, head);
-    for (const [kind, , post] of tasks) {
-      await page.locator(".task", { hasText: cases[kind] }).getByText(post, { exact: true }).waitFor();
-    }
-    await page.getByRole("tab", { name: "待办 5" }).waitFor(); // with the roll of the vote
-    await both(page, "first-day-desk");
-    for (const [kind, stage, post, answer, complete] of tasks) {
-      await go(page, "/desk");
-      await decide(page, cases[kind], answer, complete);
-      await taskOf(cases[kind], stage, "done");
-      const events = await play.ask(head, "GET", `/cases/${cases[kind]}/events`);
-      assert.equal(events.findLast((e) => e.actor?.user === head).actor.role, roles[post], kind);
-    }
-    assert.equal((await play.ask(head, "GET", "/session")).active.id, active.id, "the post was switched");
-  });
+  step(
+    "gives the head of a community the tasks of both his posts on one desk, and records the post of each",
+    async (page) => {
+      const { active } = await play.ask(head, "GET", "/session");
+      const form = { term: 5, day: inDays(45), seats: 3 };
+      cases.party = (await play.ask(head, "POST", "/cases", { kind: "party", form })).number;
+      await taskOf(cases.party, "reply", "open");
+      await play.answer(street, cases.party, "reply", "agree", { form: { ...form, departments: ["LH-JW"] } });
+      const tasks = [
+        [
+          "party",
+          "recommend",
+          "社区党组织书记",
+          "提交联审",
+          () => fill(page, { people: "示例-丁、示例-戊、示例-己、示例-庚、" }),
+        ],
+        ["admission", "community-hearing", "社区主任", "同意"],
+        ["purchase", "voices", "社区主任", "需要这项服务"],
+        [
+          "election",
+          "committee",
+          "社区主任",
+          "公布选举委员会名单",
+          () => fill(page, { organisers: "示例-甲、示例-乙、示例-丙、" }),
+        ],
+      ];
+      await enter(page, head);
+      for (const [kind, , post] of tasks) {
+        await page.locator(".task", { hasText: cases[kind] }).getByText(post, { exact: true }).waitFor();
+      }
+      await page.getByRole("tab", { name: "待办 5" }).waitFor(); // with the roll of the vote
+      await both(page, "first-day-desk");
+      for (const [kind, stage, post, answer, complete] of tasks) {
+        await go(page, "/desk");
+        await decide(page, cases[kind], answer, complete);
+        await taskOf(cases[kind], stage, "done");
+        const events = await play.ask(head, "GET", `/cases/${cases[kind]}/events`);
+        assert.equal(events.findLast((e) => e.actor?.user === head).actor.role, roles[post], kind);
+      }
+      assert.equal((await play.ask(head, "GET", "/session")).active.id, active.id, "the post was switched");
+    },
+  );
 
   step("shows the street's leader how the cases stand, and a number opens its list", async (page) => {
     await enter(page, leader, "/");

@@ -20,10 +20,18 @@ const button = (within, name) => within.getByRole("button", { name, exact: true 
 /** Does some work in a new browser behind nginx, and expects no script error, no missing asset and no request outside the base path. */
 async function behindNginx({ size = "wide", strips = false }, work) {
   const stop = await startNginx({ port, portals, upstream: at.url, strips });
-  const context = await at.browser.newContext({ ignoreHTTPSErrors: true, locale: "zh-CN", reducedMotion: "reduce", viewport: sizes[size] });
+  const context = await at.browser.newContext({
+    ignoreHTTPSErrors: true,
+    locale: "zh-CN",
+    reducedMotion: "reduce",
+    viewport: sizes[size],
+  });
   const problems = [];
   context.on("request", (r) => leaves(r.url()) && problems.push(`outside the base path: ${r.url()}`));
-  context.on("response", (r) => r.url().includes("/assets/") && r.status() >= 400 && problems.push(`${r.status()} ${r.url()}`));
+  context.on(
+    "response",
+    (r) => r.url().includes("/assets/") && r.status() >= 400 && problems.push(`${r.status()} ${r.url()}`),
+  );
   context.on("weberror", (e) => problems.push(`script: ${e.error().message}`));
   try {
     await work(await context.newPage(), context, problems);
@@ -35,7 +43,9 @@ async function behindNginx({ size = "wide", strips = false }, work) {
 }
 
 async function linksStay(page) {
-  const links = await page.locator("[href], [src], form[action]").evaluateAll((all) => all.map((e) => String(e.href ?? e.src ?? e.action)));
+  const links = await page
+    .locator("[href], [src], form[action]")
+    .evaluateAll((all) => all.map((e) => String(e.href ?? e.src ?? e.action)));
   assert.deepEqual(links.filter(leaves), [], page.url());
 }
 
@@ -67,7 +77,10 @@ for (const [strips, code] of [
       const stream = page.waitForResponse(`${home}/api/v1/stream`);
       await signIn(page, "admin.shui");
       assert.equal((await stream).status(), 200);
-      assert.deepEqual((await context.cookies()).map((c) => [c.name, c.path]), [["__Secure-gongzhi", `${base}/`]]);
+      assert.deepEqual(
+        (await context.cookies()).map((c) => [c.name, c.path]),
+        [["__Secure-gongzhi", `${base}/`]],
+      );
       for (const path of ["/cases", "/reports", "/definitions", "/admin/rules", "/admin/staff"]) {
         await open(page, path, "main .panel");
       }
@@ -80,7 +93,14 @@ for (const [strips, code] of [
       for (const path of ["/bs", "/v", "/ps", "/gys", "/gys/login", "/gys/register"]) {
         await open(page, path);
       }
-      const typed = { code, name: `示例服务社 ${code}`, contact: "示例-林", phone: "13900001234", password: "Fuwu-2026-she!", again: "Fuwu-2026-she!" };
+      const typed = {
+        code,
+        name: `示例服务社 ${code}`,
+        contact: "示例-林",
+        phone: "13900001234",
+        password: "Fuwu-2026-she!",
+        again: "Fuwu-2026-she!",
+      };
       for (const [name, value] of Object.entries(typed)) {
         await page.locator(`input[name=${name}]`).fill(value);
       }
@@ -162,7 +182,9 @@ it("works in the frame of a listed portal, and in no other", () =>
 
     // The cookie is sent from other sites now, but they cannot write with it.
     const refusal = page.waitForResponse(`${home}/api/v1/me/messages/read-all`);
-    await page.setContent(`<form method="post" action="${home}/api/v1/me/messages/read-all"><button>send</button></form>`);
+    await page.setContent(
+      `<form method="post" action="${home}/api/v1/me/messages/read-all"><button>send</button></form>`,
+    );
     await page.getByText("send").click();
     assert.equal((await (await refusal).json()).code, "csrf.refused");
 

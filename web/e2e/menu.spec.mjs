@@ -97,7 +97,9 @@ describe("the menu on a phone", () => {
     at.visit("phone", async (page) => {
       const moving = () =>
         page.evaluate(() => {
-          const styles = [...document.querySelectorAll("*")].flatMap((e) => [null, "::before", "::after"].map((p) => getComputedStyle(e, p)));
+          const styles = [...document.querySelectorAll("*")].flatMap((e) =>
+            [null, "::before", "::after"].map((p) => getComputedStyle(e, p)),
+          );
           return styles.filter((s) => s.animationName !== "none" || /[1-9]/.test(s.transitionDuration)).length;
         });
       await enter(page, "sq0101.tao");
@@ -114,13 +116,17 @@ describe("the menu on a phone", () => {
 
 it("a visit fails on an answer of 500 and on a missing asset, and not on a refusal", async () => {
   const asking = (path, status) =>
-    at.visit("wide", async (page) => {
-      await page.goto("/v");
-      await page.route(`**${path}`, (route) => route.fulfill({ status }));
-      const said = page.waitForEvent("console");
-      await page.evaluate((p) => fetch(p).then(() => {}), path);
-      await said;
-    }, { own: true });
+    at.visit(
+      "wide",
+      async (page) => {
+        await page.goto("/v");
+        await page.route(`**${path}`, (route) => route.fulfill({ status }));
+        const said = page.waitForEvent("console");
+        await page.evaluate((p) => fetch(p).then(() => {}), path);
+        await said;
+      },
+      { own: true },
+    );
   await assert.rejects(asking("/api/v1/clock", 500), /the page made errors/);
   await assert.rejects(asking("/assets/gone.js", 404), /the page made errors/);
   await asking("/api/v1/clock", 403);

@@ -42,14 +42,19 @@ test("on a phone one signs in and answers without the console", () =>
     await page.getByText("请填写意见或理由").waitFor();
     await page.locator(".choice", { hasText: "必要性" }).click();
     await page.getByRole("button", { name: "请补充经费来源说明。" }).click();
-    await page.locator("input[type=file]").setInputFiles({ name: "说明.txt", mimeType: "text/plain", buffer: Buffer.from("说明") });
+    await page
+      .locator("input[type=file]")
+      .setInputFiles({ name: "说明.txt", mimeType: "text/plain", buffer: Buffer.from("说明") });
     await page.getByRole("link", { name: "说明.txt" }).waitFor();
     await shot(page, "message-form");
     await page.locator(".act [type=submit]").click();
     await page.getByText("已提交").waitFor();
     const { tasks } = await play.ask("office.qian", "GET", `/cases/${number}`);
     assert.deepEqual([tasks[0].opinion, tasks[0].disputed], ["请补充经费来源说明。", ["need"]]);
-    assert.deepEqual(scripts.filter((url) => /\/(index|components)-/.test(url)), []);
+    assert.deepEqual(
+      scripts.filter((url) => /\/(index|components)-/.test(url)),
+      [],
+    );
 
     await page.goto(link);
     await page.getByText("您已经办理：退回申请单位补正").waitFor();
@@ -81,7 +86,10 @@ test("when a colleague answers first, the opinion stays and the page says who di
     await page.locator(".answer", { hasText: "不予受理" }).click();
     await page.locator("#opinion").fill("不属于区级事项。");
     await play.answer("office.xu", number, "formal-review", "accept");
-    await page.locator(".act-foot").getByText(/徐明.*已经办理：受理/).waitFor();
+    await page
+      .locator(".act-foot")
+      .getByText(/徐明.*已经办理：受理/)
+      .waitFor();
     await page.locator(".act [type=submit]").click();
     await page.getByText("已保存为草稿").waitFor();
     assert.equal(await page.locator("#opinion").inputValue(), "不属于区级事项。");
@@ -97,7 +105,11 @@ test("a wide screen gets the page of the case, with the task open", () =>
 
 test("the joint meeting sees the burden on a phone, and sets the scope of a conditional admission", () =>
   visit("phone", async (page) => {
-    const number = await play.file({ communities: ["0101"], payer: "社区自筹", demands: { ledger: true, appraisal: true } });
+    const number = await play.file({
+      communities: ["0101"],
+      payer: "社区自筹",
+      demands: { ledger: true, appraisal: true },
+    });
     await play.answer("office.qian", number, "formal-review", "accept");
     await play.answer("jd01.jin", number, "street-hearing", "agree");
     await play.answer("sq0101.tao", number, "community-hearing", "object", { opinion: "现有人手无法承担。" });
@@ -119,5 +131,8 @@ test("the joint meeting sees the burden on a phone, and sets the scope of a cond
     await page.locator(".act [type=submit]").click();
     await page.getByText("已办理：附条件准入").waitFor();
     const { filing } = await play.ask("lxh.zhao", "GET", `/cases/${number}`);
-    assert.deepEqual([filing.form.fen, filing.form.payer, filing.versions[0].form.fen], [1_200_000, "区统计局", 960_000]);
+    assert.deepEqual(
+      [filing.form.fen, filing.form.payer, filing.versions[0].form.fen],
+      [1_200_000, "区统计局", 960_000],
+    );
   }));

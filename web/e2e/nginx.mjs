@@ -50,14 +50,17 @@ function listens(port) {
 export async function startNginx({ port, portals, upstream, strips }) {
   const program = execFileSync(inProject("tools/scripts/need-nginx"), { encoding: "utf8" }).trim();
   const dir = mkdtempSync(`${tmpdir()}/gongzhi-nginx-`);
-  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem";
+  const request =
+    "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem";
   execFileSync("openssl", request.split(" "), { cwd: dir, stdio: "ignore" });
   const example = readFileSync(inProject("deploy/proxy/nginx-base-path.conf"), "utf8")
     .replace("listen 443", `listen 127.0.0.1:${port}`)
     .replaceAll("/etc/ssl/gongzhi", dir)
     .replace("http://127.0.0.1:8080", upstream + (strips ? "/" : ""));
   const frame = `<iframe src="https://localhost:${port}${base}/desk" width="1200" height="700"></iframe>`;
-  const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${dir}/${name};`);
+  const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
+    (name) => `${name}_temp_path ${dir}/${name};`,
+  );
   writeFileSync(
     `${dir}/nginx.conf`,
     `daemon off; master_process off; pid ${dir}/pid; events {}

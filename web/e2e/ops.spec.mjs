@@ -39,7 +39,6 @@ async function remedy(page, name, fill) {
   await drawer(page).locator(".ops-form .ant-btn-primary").click();
 }
 
-
 describe("运行监控", () => {
   const visit = (name, work) => it(name, () => at.visit("wide", work));
 
@@ -51,7 +50,9 @@ describe("运行监控", () => {
     await page.getByRole("button", { name: /^超期未办/ }).click();
     await page.waitForURL("**/ops?kind=overdue");
     await look(page, late);
-    await drawer(page).locator(".sentence-large", { hasText: /超期 \d+ 个工作日未办「形式审查」/ }).waitFor();
+    await drawer(page)
+      .locator(".sentence-large", { hasText: /超期 \d+ 个工作日未办「形式审查」/ })
+      .waitFor();
     await drawer(page).locator(".incident-cases a").waitFor();
     await both(page, "ops-incident");
     await remedy(page, "催办");
@@ -77,18 +78,32 @@ describe("运行监控", () => {
     const lines = (row) => panel("程序与队列").getByRole("row").filter({ hasText: row });
     for (const queue of ["办件", "例行"]) {
       for (const kind of ["流程", "动作"]) {
-        await lines(queue).filter({ hasText: kind }).filter({ hasText: /[1-9]\d* 个/ }).waitFor();
+        await lines(queue)
+          .filter({ hasText: kind })
+          .filter({ hasText: /[1-9]\d* 个/ })
+          .waitFor();
       }
     }
-    await panel("程序与队列").getByText(/ · 进程 \d+/).waitFor();
-    await panel("程序与队列").getByText(/取「办件」「例行」，\d+ 秒前来取过/).waitFor();
-    await panel("数据库").getByText(/SQLite 3\.\d+/).waitFor();
-    await panel("数据库").locator("li", { hasText: "数据滞后" }).getByText(/^\d+ 秒$/).waitFor();
+    await panel("程序与队列")
+      .getByText(/ · 进程 \d+/)
+      .waitFor();
+    await panel("程序与队列")
+      .getByText(/取「办件」「例行」，\d+ 秒前来取过/)
+      .waitFor();
+    await panel("数据库")
+      .getByText(/SQLite 3\.\d+/)
+      .waitFor();
+    await panel("数据库")
+      .locator("li", { hasText: "数据滞后" })
+      .getByText(/^\d+ 秒$/)
+      .waitFor();
     await panel("流程引擎").getByText("gongzhi", { exact: true }).waitFor();
     assert.equal(await page.locator(".ops-trouble-down").count(), 0, "the worker is alive");
     await both(page, "health");
     await page.setViewportSize(sizes.phone);
-    await lines(/办件\s*流程任务/).filter({ hasText: /[1-9]\d* 个\s*\d+ 秒前/ }).waitFor();
+    await lines(/办件\s*流程任务/)
+      .filter({ hasText: /[1-9]\d* 个\s*\d+ 秒前/ })
+      .waitFor();
     await panel("数据库").getByText("数据滞后").waitFor();
     await page.setViewportSize(sizes.wide);
 
@@ -111,7 +126,9 @@ describe("运行监控", () => {
       await panel(where).getByText(words).waitFor();
       await verdict.getByText(words).waitFor();
     }
-    await panel("数据库").getByText(/SQLite 3\.\d+/).waitFor();
+    await panel("数据库")
+      .getByText(/SQLite 3\.\d+/)
+      .waitFor();
     await both(page, "health-ill");
     await page.unroute("**/api/v1/ops/health");
     await go(page, `/cases/${late}?tab=inside`);

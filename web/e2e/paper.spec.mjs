@@ -13,33 +13,37 @@ const at = serving(async (url) => {
 
 describe("a draft", () => {
   it("is made by the first change, not by looking at an empty form", () =>
-    at.visit("wide", async (page) => {
-      const writes = [];
-      page.on("request", (r) => {
-        if (r.url().includes("/api/v1/drafts") && r.method() !== "GET") {
-          writes.push(r.method());
-        }
-      });
-      await page.clock.install();
-      await enter(page, "tjj.sun", "/launch/admission");
-      await page.getByText("填写后自动保存").waitFor();
-      await page.locator(".form-submit", { hasText: "还不能提交" }).waitFor();
-      await page.clock.runFor(60_000);
-      assert.deepEqual(writes, [], "an empty form was saved");
-      await page.locator("#f_title").fill("第一次改动");
-      await page.clock.runFor(5_000);
-      await page.waitForURL("**draft=*");
-      assert.deepEqual(writes, ["POST"]);
-      // Opened again, it is not saved again before it is changed.
-      await page.reload();
-      await page.waitForFunction(() => document.querySelector("#f_title")?.value === "第一次改动");
-      await page.clock.runFor(60_000);
-      assert.deepEqual(writes, ["POST"], "an unchanged draft was saved");
-      await page.locator("#f_title").fill("第二次改动");
-      await page.clock.runFor(5_000);
-      await page.getByText(/^已保存 \d\d:\d\d$/).waitFor();
-      assert.deepEqual(writes, ["POST", "PUT"]);
-    }, { own: true }));
+    at.visit(
+      "wide",
+      async (page) => {
+        const writes = [];
+        page.on("request", (r) => {
+          if (r.url().includes("/api/v1/drafts") && r.method() !== "GET") {
+            writes.push(r.method());
+          }
+        });
+        await page.clock.install();
+        await enter(page, "tjj.sun", "/launch/admission");
+        await page.getByText("填写后自动保存").waitFor();
+        await page.locator(".form-submit", { hasText: "还不能提交" }).waitFor();
+        await page.clock.runFor(60_000);
+        assert.deepEqual(writes, [], "an empty form was saved");
+        await page.locator("#f_title").fill("第一次改动");
+        await page.clock.runFor(5_000);
+        await page.waitForURL("**draft=*");
+        assert.deepEqual(writes, ["POST"]);
+        // Opened again, it is not saved again before it is changed.
+        await page.reload();
+        await page.waitForFunction(() => document.querySelector("#f_title")?.value === "第一次改动");
+        await page.clock.runFor(60_000);
+        assert.deepEqual(writes, ["POST"], "an unchanged draft was saved");
+        await page.locator("#f_title").fill("第二次改动");
+        await page.clock.runFor(5_000);
+        await page.getByText(/^已保存 \d\d:\d\d$/).waitFor();
+        assert.deepEqual(writes, ["POST", "PUT"]);
+      },
+      { own: true },
+    ));
 
   it("keeps the opinion of a decision that came too late, and leads to its case", () =>
     at.visit("wide", async (page) => {
@@ -105,50 +109,54 @@ describe("the approval form", () => {
       content: `${"引导调查员入户，说明登记用途，核对地址和联系人。".repeat(30)}${ending}`,
     });
     await play.answer("jd01.jin", number, "street-hearing", "agree_if", { opinion });
-    await at.visit("wide", async (page) => {
-      await enter(page, "tjj.sun", `/cases/${number}/print`);
-      await page.locator(".doc table").first().waitFor();
-      await page.getByText("9,600.00 元").waitFor();
-      await page.evaluate(() => document.fonts.ready);
+    await at.visit(
+      "wide",
+      async (page) => {
+        await enter(page, "tjj.sun", `/cases/${number}/print`);
+        await page.locator(".doc table").first().waitFor();
+        await page.getByText("9,600.00 元").waitFor();
+        await page.evaluate(() => document.fonts.ready);
 
-      const bytes = await page.pdf({ preferCSSPageSize: true, printBackground: true });
-      writeFileSync(`${artifacts}approval.pdf`, bytes);
-      const paper = readPdf(bytes);
-      assert.deepEqual(paper.size, [595, 842], "the sheet is not A4");
-      assert.equal(paper.pages, 2, "the form does not fit on two sheets");
-      const text = plain(paper.text);
-      for (const words of [
-        "社区工作准入审批表",
-        number,
-        "梧桐里街道",
-        "示例-金街",
-        "灯塔社区",
-        "9,600.00元",
-        "（盖章）",
-        "末条摘要",
-        "第 1 页 共 2 页",
-        "第 2 页 共 2 页",
-      ]) {
-        assert.ok(text.includes(plain(words)), `the paper does not say ${words}`);
-      }
-      assert.equal(text.split(number).length - 1, 3, "the number is in the heading and in the margin of each page");
-      assert.ok(text.includes(plain(ending)), "the content of the application is cut off");
-      assert.ok(text.includes(plain(opinion.slice(-11))), "the opinion is cut off");
-      assert.ok(!text.includes("回到办件"), "a button is on the paper");
+        const bytes = await page.pdf({ preferCSSPageSize: true, printBackground: true });
+        writeFileSync(`${artifacts}approval.pdf`, bytes);
+        const paper = readPdf(bytes);
+        assert.deepEqual(paper.size, [595, 842], "the sheet is not A4");
+        assert.equal(paper.pages, 2, "the form does not fit on two sheets");
+        const text = plain(paper.text);
+        for (const words of [
+          "社区工作准入审批表",
+          number,
+          "梧桐里街道",
+          "示例-金街",
+          "灯塔社区",
+          "9,600.00元",
+          "（盖章）",
+          "末条摘要",
+          "第 1 页 共 2 页",
+          "第 2 页 共 2 页",
+        ]) {
+          assert.ok(text.includes(plain(words)), `the paper does not say ${words}`);
+        }
+        assert.equal(text.split(number).length - 1, 3, "the number is in the heading and in the margin of each page");
+        assert.ok(text.includes(plain(ending)), "the content of the application is cut off");
+        assert.ok(text.includes(plain(opinion.slice(-11))), "the opinion is cut off");
+        assert.ok(!text.includes("回到办件"), "a button is on the paper");
 
-      // The same sheet at the width of the paper: nothing sticks out of it, and no cell hides what it holds.
-      await page.emulateMedia({ media: "print" });
-      await page.setViewportSize({ width: 688, height: 1009 });
-      const outside = await page.evaluate(() => {
-        const sheet = document.querySelector(".doc section");
-        const edge = sheet.getBoundingClientRect().right + 1;
-        return [...sheet.querySelectorAll("*")]
-          .filter((e) => e.getBoundingClientRect().right > edge || e.scrollWidth > e.clientWidth + 1)
-          .filter((e) => getComputedStyle(e).display !== "inline")
-          .map((e) => e.outerHTML.slice(0, 80));
-      });
-      assert.deepEqual(outside, [], "something sticks out of the paper");
-    }, { own: true });
+        // The same sheet at the width of the paper: nothing sticks out of it, and no cell hides what it holds.
+        await page.emulateMedia({ media: "print" });
+        await page.setViewportSize({ width: 688, height: 1009 });
+        const outside = await page.evaluate(() => {
+          const sheet = document.querySelector(".doc section");
+          const edge = sheet.getBoundingClientRect().right + 1;
+          return [...sheet.querySelectorAll("*")]
+            .filter((e) => e.getBoundingClientRect().right > edge || e.scrollWidth > e.clientWidth + 1)
+            .filter((e) => getComputedStyle(e).display !== "inline")
+            .map((e) => e.outerHTML.slice(0, 80));
+        });
+        assert.deepEqual(outside, [], "something sticks out of the paper");
+      },
+      { own: true },
+    );
   });
 });
 

@@ -26,18 +26,31 @@ for (const size of ["wide", "phone"]) {
         await play.comes(secretary, number, "meeting");
 
         await enter(page, secretary, `/cases/${number}`);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         await page.locator("#f_votes_3_for").waitFor(); // nobody types the names again
         const { now } = await play.ask(secretary, "GET", "/clock");
         await page.locator("#f_held").fill(now.slice(0, 10));
         await page.locator("#f_held").press("Enter");
-        for (const [field, n] of Object.entries({ due: 40, present: 36, issued: 36, returned: 36, votes_0_for: 34, votes_1_for: 30, votes_2_for: 25 })) {
+        for (const [field, n] of Object.entries({
+          due: 40,
+          present: 36,
+          issued: 36,
+          returned: 36,
+          votes_0_for: 34,
+          votes_1_for: 30,
+          votes_2_for: 25,
+        })) {
           await page.locator(`#f_${field}`).fill(String(n));
         }
         await page.getByText("请填写示例-江岸的赞成票").first().waitFor();
         await page.locator("#f_votes_3_for").fill("15");
         await page.getByText("示例-丁一、示例-王槐、示例-田荫当选").first().waitFor();
-        await page.locator(".act input[type=file]").setInputFiles({ name: "计票单.txt", mimeType: "text/plain", buffer: Buffer.from("计票") });
+        await page
+          .locator(".act input[type=file]")
+          .setInputFiles({ name: "计票单.txt", mimeType: "text/plain", buffer: Buffer.from("计票") });
         await page.getByText("计票单.txt").first().waitFor();
         await shot(page, `party-meeting-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();

@@ -118,7 +118,10 @@ for (const size of ["wide", "phone"]) {
         for (const code of codes) {
           assert.match(code, /^([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}$/);
         }
-        const type = await page.locator(".paper-text").first().evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
+        const type = await page
+          .locator(".paper-text")
+          .first()
+          .evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
         assert.ok(type >= 16, `old eyes do not read a letter of ${type} pixels`);
         const letters = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
         assert.deepEqual([letters.pages, letters.size], [15, [595, 842]], "a letter is not one sheet of A4");

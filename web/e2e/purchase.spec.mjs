@@ -33,18 +33,29 @@ async function completes(login, number, stage, answer, more, opinion) {
 
 /** Publishes the notice with its scoring rules; on the wide screen with factors beside the price. */
 async function publishes(page, size) {
-  await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+  await page
+    .locator(".actions")
+    .getByRole("button", { name: /^办理：/ })
+    .click();
   await page.getByText("开标以后不能再改").first().waitFor();
   await page.locator("#f_place").fill("街道办事处 301 室");
   await page.locator("#f_weight").fill("20");
   await page.locator("#f_deduction").fill("10");
   const table = page.locator(".act fieldset", { hasText: "价格以外的评审因素" }).first();
-  for (const [i, [name, most]] of (size === "wide" ? [["服务方案", "50"], ["同类业绩", "30"]] : []).entries()) {
+  for (const [i, [name, most]] of (size === "wide"
+    ? [
+        ["服务方案", "50"],
+        ["同类业绩", "30"],
+      ]
+    : []
+  ).entries()) {
     await table.getByRole("button", { name: "增加一项" }).click();
     await page.locator(`#f_criteria_${i}_name`).fill(name);
     await page.locator(`#f_criteria_${i}_most`).fill(most);
   }
-  await page.locator(".act input[type=file]").setInputFiles({ name: "磋商文件.txt", mimeType: "text/plain", buffer: Buffer.from("文件") });
+  await page
+    .locator(".act input[type=file]")
+    .setInputFiles({ name: "磋商文件.txt", mimeType: "text/plain", buffer: Buffer.from("文件") });
   await page.getByText("磋商文件.txt").first().waitFor();
   await page.getByText("开标以后不能再改").first().waitFor({ state: "detached" });
   await shot(page, `purchase-notice-${size}`);
@@ -121,7 +132,9 @@ for (const size of ["wide", "phone"]) {
       await play.answer(who.office, number, "intent", "publish");
       await play.answer(who.review, number, "general", "agree");
       await completes(who.review, number, "focused", "agree");
-      await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + 30 * day).toISOString() });
+      await play.ask("ops.bai", "POST", "/clock/jump", {
+        to: new Date(Date.parse(await now()) + 30 * day).toISOString(),
+      });
       await play.comes(who.office, number, "start");
       await at.visit(size, async (page) => {
         await enter(page, who.office, `/cases/${number}`);
@@ -135,7 +148,10 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("对磋商文件提出质疑的最后一天").waitFor();
         await shot(page, `purchase-days-${size}`);
         assert.equal(await overflow(page), 0);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         for (const [i, name] of ["示例-安康", "示例-暖阳"].entries()) {
           await page.locator(".act").getByRole("button", { name: "增加一项" }).last().click();
           await page.locator(`#f_bidders_${i}_name`).fill(name);
@@ -151,7 +167,10 @@ for (const size of ["wide", "phone"]) {
     it("ranks the offers by price and points", () =>
       at.visit(size, async (page) => {
         await enter(page, who.office, `/cases/${number}`);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         await page.getByLabel("示例-安康的报价").fill("400000"); // nobody types the suppliers again
         await page.getByLabel("示例-暖阳的报价").fill("864000");
         await page.getByLabel("评审人员的姓名").fill("示例-岑评、示例-卞评、示例-邵评");
@@ -160,7 +179,9 @@ for (const size of ["wide", "phone"]) {
           await page.getByLabel("抽取的专家").nth(i).check();
         }
         await marks(page, size);
-        await page.locator(".act input[type=file]").setInputFiles({ name: "评审报告.txt", mimeType: "text/plain", buffer: Buffer.from("报告") });
+        await page
+          .locator(".act input[type=file]")
+          .setInputFiles({ name: "评审报告.txt", mimeType: "text/plain", buffer: Buffer.from("报告") });
         await page.getByText("评审报告.txt").first().waitFor();
         await page.getByText("请在评审现场书面说明").first().waitFor(); // less than half of the other offer
         await page.getByLabel("报价过低的说明和审查意见").fill("自有食堂和车辆，成本资料齐全。");
@@ -173,7 +194,10 @@ for (const size of ["wide", "phone"]) {
     it("holds the signing for a challenge", async () => {
       await at.visit(size, async (page) => {
         await enter(page, who.head, `/cases/${number}`);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         await page.locator(".act").getByText("1. 示例-安康 400,000.00 元").first().waitFor(); // the head sees for whom he decides
         await page.locator(".act .eval-first").getByText("96.20").waitFor();
         await shot(page, `purchase-decision-${size}`);
@@ -203,17 +227,24 @@ for (const size of ["wide", "phone"]) {
 
     it("signs once it is answered, and hands the contract to its book", async () => {
       await completes(who.head, letter, "answer", "object", undefined, "经复核，评分无误。");
-      await play.ask("ops.bai", "POST", "/clock/jump", { to: new Date(Date.parse(await now()) + 18 * day).toISOString() });
+      await play.ask("ops.bai", "POST", "/clock/jump", {
+        to: new Date(Date.parse(await now()) + 18 * day).toISOString(),
+      });
       await play.comes(who.office, number, "signed");
       const { budget, until } = await form(who.office, number);
       assert.equal(budget, 96_000_000);
       const paper = await later(-1);
       await at.visit(size, async (page) => {
         await enter(page, who.office, `/cases/${number}`);
-        await page.locator(".actions").getByRole("button", { name: /^办理：/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：/ })
+          .click();
         await page.locator("#f_parts_0_price").waitFor();
         await date(page, "#f_signed_on", paper);
-        await page.locator(".act input[type=file]").setInputFiles({ name: "合同.txt", mimeType: "text/plain", buffer: Buffer.from("合同") });
+        await page
+          .locator(".act input[type=file]")
+          .setInputFiles({ name: "合同.txt", mimeType: "text/plain", buffer: Buffer.from("合同") });
         await page.getByText("合同.txt").first().waitFor();
         await shot(page, `purchase-signing-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();
@@ -252,11 +283,17 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("解除后释放的预算").waitFor();
         await shot(page, `contract-terminated-${size}`);
         await page.getByRole("link", { name: "采购办件" }).click();
-        await page.locator(".actions").getByRole("button", { name: /^办理：确认合同已经解除/ }).click();
+        await page
+          .locator(".actions")
+          .getByRole("button", { name: /^办理：确认合同已经解除/ })
+          .click();
         await page.locator(".act textarea").last().fill("供应商停业。");
         await shot(page, `purchase-termination-${size}`);
         await page.locator(".act-buttons").getByRole("button", { name: "合同已解除，停止履行" }).click();
-        await page.getByText(/没有履行的部分不再履行。/).first().waitFor();
+        await page
+          .getByText(/没有履行的部分不再履行。/)
+          .first()
+          .waitFor();
       }));
   });
 }
@@ -284,13 +321,19 @@ describe("小额采购", () => {
       const number = decodeURIComponent(page.url().split("/").at(-1));
       await play.answer(head, number, "approval", "agree");
 
-      await page.locator(".actions").getByRole("button", { name: /^办理：.*验收/ }).click();
+      await page
+        .locator(".actions")
+        .getByRole("button", { name: /^办理：.*验收/ })
+        .click();
       await page.locator(".answers").waitFor();
       assert.equal(await page.locator(".answers input:checked").count(), 0, "no verdict is preselected");
       await page.locator(".answers").getByText("验收合格", { exact: true }).click();
       await page.getByText("实际金额与批准的相同").first().waitFor(); // the day and the sum are proposed
       await answer("验收合格");
-      await page.locator(".actions").getByRole("button", { name: /^办理：付款/ }).click();
+      await page
+        .locator(".actions")
+        .getByRole("button", { name: /^办理：付款/ })
+        .click();
       await page.getByText("应付示例-声远 3,000.00 元").first().waitFor();
       await page.locator("#f_voucher").fill("记-0031");
       await shot(page, "small-purchase-payment");

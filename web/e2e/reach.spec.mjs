@@ -39,7 +39,8 @@ const at = serving(
 );
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const arrives = async (start) => assert.ok(await soon(() => texts.some((t) => t.startsWith(start)), 60_000), texts.join("\n"));
+const arrives = async (start) =>
+  assert.ok(await soon(() => texts.some((t) => t.startsWith(start)), 60_000), texts.join("\n"));
 
 it("names who cannot be reached, until the staff table has his number", () =>
   at.visit("wide", async (page) => {
@@ -106,11 +107,18 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
   await at.visit("wide", async (page) => {
     await enter(page, "ops.bai", "/ops?kind=undelivered");
     await button(page, "立即检测").click();
-    await page.locator(".ops-item", { hasText: /短信发不出去.*GONGZHI_SMS_SIGN/ }).getByRole("button").click();
+    await page
+      .locator(".ops-item", { hasText: /短信发不出去.*GONGZHI_SMS_SIGN/ })
+      .getByRole("button")
+      .click();
     await page.getByRole("dialog").getByText(number).first().waitFor();
     await both(page, "reach-incident");
     code = "success";
-    await page.getByRole("dialog").getByRole("button", { name: /^重新发送/ }).first().click();
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: /^重新发送/ })
+      .first()
+      .click();
     await page.locator("#remedy-reason").fill("签名已经改好。");
     await page.locator(".ops-form .ant-btn-primary").click();
     await arrives(`${resident} 您的事项（编号${number}）已办结。`);

@@ -44,7 +44,11 @@ describe("期限看板和效能报表", () => {
 
   visit("reports how long stages took on their diagram, and exports it", async (page) => {
     await enter(page, "ops.bai", "/reports");
-    await page.locator(".sentence-large", { hasText: /办理 [1-9]\d* 次，涉及 [1-9]\d* 件办件：.*九成(当日|在 [1-9]\d* 个工作日内)办完/ }).waitFor();
+    await page
+      .locator(".sentence-large", {
+        hasText: /办理 [1-9]\d* 次，涉及 [1-9]\d* 件办件：.*九成(当日|在 [1-9]\d* 个工作日内)办完/,
+      })
+      .waitFor();
     const stage = page.locator(".heat-stage", { hasText: "形式审查" });
     assert.match((await stage.textContent()) ?? "", /期限 3 个工作日.*[1-9]\d* 次.*用到期限的一半以内/);
     await page.locator(".ant-table-row", { hasText: "形式审查" }).first().getByRole("button").click();

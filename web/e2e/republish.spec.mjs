@@ -90,7 +90,9 @@ describe("补公示", () => {
     await page.locator("#days").fill("14");
     await page.locator("#remedy-reason").fill("公示天数不足，从今天起重新公示。");
     assert.equal(await page.locator("#days").inputValue(), "15", "fewer would mend nothing");
-    await drawer(page).locator("strong", { hasText: `公示至 ${await lastDay(15)}` }).waitFor();
+    await drawer(page)
+      .locator("strong", { hasText: `公示至 ${await lastDay(15)}` })
+      .waitFor();
     await both(page, "republish-incident");
     await drawer(page).locator(".ops-form .ant-btn-primary").click();
     await drawer(page).locator(".ops-outcome-good", { hasText: "原因已消除" }).waitFor();

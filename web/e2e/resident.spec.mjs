@@ -28,7 +28,9 @@ async function tabTo(page, element) {
       if (document.activeElement === document.body) {
         return Number.POSITIVE_INFINITY; // after the last element the focus is in the browser's own bar
       }
-      const { outlineStyle, outlineWidth } = getComputedStyle(document.activeElement.closest("label") ?? document.activeElement);
+      const { outlineStyle, outlineWidth } = getComputedStyle(
+        document.activeElement.closest("label") ?? document.activeElement,
+      );
       return outlineStyle === "none" ? 0 : Number.parseFloat(outlineWidth);
     });
     assert.ok(outline >= 3, "the focus cannot be seen");
@@ -51,9 +53,9 @@ describe("the measures", () => {
         document
           .querySelector("main")
           .insertAdjacentHTML(
-          "beforeend",
-          '<p style="color:#999;font-size:18px">看不清</p><p style="font-size:17px">太小</p><button style="font-size:18px;height:59px">太矮</button><img>',
-        );
+            "beforeend",
+            '<p style="color:#999;font-size:18px">看不清</p><p style="font-size:17px">太小</p><button style="font-size:18px;height:59px">太矮</button><img>',
+          );
       });
       const found = (await violations(page)).map((v) => v.split(":")[0]);
       assert.deepEqual(found.sort(), ["color-contrast", "image-alt"]);
@@ -108,7 +110,12 @@ for (const size of ["wide", "phone"]) {
       await heading(page, "外墙与屋面改造").waitFor();
       await fitForAll(page);
       const text = await page.locator("main").innerText();
-      for (const shown of ["预算 60 万元", "同意至少 12 人（全体 15 人都参与时）；只有 10 人参与时，至少 8 人。", "满 90 日才可以再次表决", " 24:00"]) {
+      for (const shown of [
+        "预算 60 万元",
+        "同意至少 12 人（全体 15 人都参与时）；只有 10 人参与时，至少 8 人。",
+        "满 90 日才可以再次表决",
+        " 24:00",
+      ]) {
         assert.ok(text.includes(shown), `the public page does not say: ${shown}`);
       }
       await shot(page, `resident-public-${size}`);

@@ -27,7 +27,10 @@ export async function reads(page, vote) {
   ]) {
     await result.getByRole("region", { name }).getByText(test).waitFor();
   }
-  assert.equal(await page.getByRole("link", { name: "计票结果公示（可打印）" }).getAttribute("href"), `/gs/${vote.number}`);
+  assert.equal(
+    await page.getByRole("link", { name: "计票结果公示（可打印）" }).getAttribute("href"),
+    `/gs/${vote.number}`,
+  );
   await both(page, "notice-result");
   const poster = readPdf(await page.pdf({ preferCSSPageSize: true, path: `${artifacts}notice-result.pdf` }));
   assert.equal(poster.pages, 1);

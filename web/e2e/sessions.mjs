@@ -46,6 +46,8 @@ export function codeOf(key, steps) {
   const bits = [...key].map((c) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(c).toString(2).padStart(5, "0")).join("");
   const time = Buffer.alloc(8);
   time.writeBigUInt64BE(BigInt(Math.floor(Date.now() / 30_000) + steps));
-  const sum = createHmac("sha1", Buffer.from(bits.match(/.{8}/g).map((b) => Number.parseInt(b, 2)))).update(time).digest();
+  const sum = createHmac("sha1", Buffer.from(bits.match(/.{8}/g).map((b) => Number.parseInt(b, 2))))
+    .update(time)
+    .digest();
   return String((sum.readUInt32BE(sum[19] & 15) & 0x7fffffff) % 1_000_000).padStart(6, "0");
 }

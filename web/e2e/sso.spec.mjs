@@ -22,50 +22,58 @@ const env = {
 };
 
 let play;
-const at = serving((url) => {
-  play = new Play(url);
-  const show = (html) => (ctx, form) => Object.assign(ctx, { body: html(form) });
-  const provider = new Provider(issuer, {
-    clients: [
-      {
-        client_id: "gongzhi",
-        client_secret: env.GONGZHI_OIDC_CLIENT_SECRET,
-        redirect_uris: [`${url}/login/sso`],
-        post_logout_redirect_uris: [`${url}/login`],
-        backchannel_logout_uri: `${url}/sso/logout`,
-        backchannel_logout_session_required: true,
+const at = serving(
+  (url) => {
+    play = new Play(url);
+    const show = (html) => (ctx, form) => Object.assign(ctx, { body: html(form) });
+    const provider = new Provider(issuer, {
+      clients: [
+        {
+          client_id: "gongzhi",
+          client_secret: env.GONGZHI_OIDC_CLIENT_SECRET,
+          redirect_uris: [`${url}/login/sso`],
+          post_logout_redirect_uris: [`${url}/login`],
+          backchannel_logout_uri: `${url}/sso/logout`,
+          backchannel_logout_session_required: true,
+        },
+      ],
+      pkce: { required: () => true },
+      claims: { profile: ["name", "preferred_username", "groups"] },
+      findAccount: (_, sub) => ({
+        accountId: sub,
+        claims: () => ({
+          sub,
+          name: "示例-新来",
+          preferred_username: sub,
+          groups: sub.startsWith("jd") ? ["streets"] : [],
+        }),
+      }),
+      fetch: (to, { dispatcher: _, ...options }) => fetch(to, options), // its one client is on this machine
+      features: {
+        devInteractions: { enabled: false },
+        backchannelLogout: { enabled: true },
+        rpInitiatedLogout: {
+          logoutSource: show((form) => `${form}<button form="op.logoutForm" name="logout" value="yes">leave</button>`),
+          postLogoutSuccessSource: show(() => "<p>gone</p>"),
+        },
       },
-    ],
-    pkce: { required: () => true },
-    claims: { profile: ["name", "preferred_username", "groups"] },
-    findAccount: (_, sub) => ({
-      accountId: sub,
-      claims: () => ({ sub, name: "示例-新来", preferred_username: sub, groups: sub.startsWith("jd") ? ["streets"] : [] }),
-    }),
-    fetch: (to, { dispatcher: _, ...options }) => fetch(to, options), // its one client is on this machine
-    features: {
-      devInteractions: { enabled: false },
-      backchannelLogout: { enabled: true },
-      rpInitiatedLogout: {
-        logoutSource: show((form) => `${form}<button form="op.logoutForm" name="logout" value="yes">leave</button>`),
-        postLogoutSuccessSource: show(() => "<p>gone</p>"),
-      },
-    },
-  });
-  const serve = provider.callback();
-  city.on("request", async (q, r) => {
-    const accountId = new URL(q.url, issuer).searchParams.get("who");
-    if (!q.url.startsWith("/interaction/")) {
-      serve(q, r);
-    } else if (accountId) {
-      const grant = new provider.Grant({ accountId, clientId: "gongzhi" });
-      grant.addOIDCScope("openid profile");
-      await provider.interactionFinished(q, r, { login: { accountId }, consent: { grantId: await grant.save() } });
-    } else {
-      r.setHeader("Content-Type", "text/html").end('<form><input name="who"></form>');
-    }
-  });
-}, { env });
+    });
+    const serve = provider.callback();
+    city.on("request", async (q, r) => {
+      const accountId = new URL(q.url, issuer).searchParams.get("who");
+      if (!q.url.startsWith("/interaction/")) {
+        serve(q, r);
+      } else if (accountId) {
+        const grant = new provider.Grant({ accountId, clientId: "gongzhi" });
+        grant.addOIDCScope("openid profile");
+        await provider.interactionFinished(q, r, { login: { accountId }, consent: { grantId: await grant.save() } });
+      } else {
+        r.setHeader("Content-Type", "text/html").end('<form><input name="who"></form>');
+      }
+    });
+  },
+  { env },
+);
 
 const button = (page) => page.getByRole("button", { name: "用统一身份认证登录" });
 

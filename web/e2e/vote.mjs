@@ -50,8 +50,15 @@ export const poll = {
 
 /** The households of that poll: fifteen in two buildings. */
 export function households() {
-  const lines = Array.from({ length: 15 }, (_, i) => `${i < 12 ? 1 : 2}-1-${101 + i},${i < 12 ? 1 : 2},1,${101 + i},示例-住户${i + 1}`);
-  return { name: "清册.csv", mimeType: "text/csv", buffer: Buffer.from(`\uFEFF${["编号,楼栋,单元,房号,户代表", ...lines].join("\r\n")}\r\n`) };
+  const lines = Array.from(
+    { length: 15 },
+    (_, i) => `${i < 12 ? 1 : 2}-1-${101 + i},${i < 12 ? 1 : 2},1,${101 + i},示例-住户${i + 1}`,
+  );
+  return {
+    name: "清册.csv",
+    mimeType: "text/csv",
+    buffer: Buffer.from(`\uFEFF${["编号,楼栋,单元,房号,户代表", ...lines].join("\r\n")}\r\n`),
+  };
 }
 
 export class Vote extends Play {

@@ -32,7 +32,9 @@ const at = serving(
   async (url) => {
     play = new Play(url);
     const program = `${artifacts}workplace-vendor`;
-    execFileSync("go", ["build", "-o", program, "./test/workplacetest/cmd"], { cwd: new URL("../..", import.meta.url) });
+    execFileSync("go", ["build", "-o", program, "./test/workplacetest/cmd"], {
+      cwd: new URL("../..", import.meta.url),
+    });
     mock = spawn(program, ["-vendor", vendor, "-listen", address, "-product", url]);
     await once(mock.stdout, "data");
   },

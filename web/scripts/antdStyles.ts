@@ -104,7 +104,10 @@ export function stylesAreMade(): Plugin {
           const writes = /^gen(StyleHooks|SubStyleComponent|ComponentStyleHook)$/.test(callee?.name ?? "");
           return writes && given?.[1] ? [given[1]] : [];
         });
-        const short = writers.reduceRight((text, { start, end }) => `${text.slice(0, start)}() => []${text.slice(end)}`, code);
+        const short = writers.reduceRight(
+          (text, { start, end }) => `${text.slice(0, start)}() => []${text.slice(end)}`,
+          code,
+        );
         return writers.length > 0 ? { code: short, map: null } : null;
       },
     },

@@ -30,8 +30,14 @@ export function More({ entries }: { entries: MenuEntry[] }) {
           <ul className="more-entries">
             {entries.map((e) => (
               <li key={e.key}>
-                <NavLink to={e.to} onClick={close} className={({ isActive }) => (isActive ? "entry entry-on" : "entry")}>
-                  <span aria-hidden><e.Icon /></span>
+                <NavLink
+                  to={e.to}
+                  onClick={close}
+                  className={({ isActive }) => (isActive ? "entry entry-on" : "entry")}
+                >
+                  <span aria-hidden>
+                    <e.Icon />
+                  </span>
                   <span>{e.label}</span>
                 </NavLink>
               </li>

@@ -41,7 +41,9 @@ function MenuList({ entries, children }: { entries: MenuEntry[]; children?: Reac
       {entries.map((e) => (
         <li key={e.key}>
           <NavLink to={e.to} className={({ isActive }) => (isActive ? "entry entry-on" : "entry")}>
-            <span aria-hidden><e.Icon /></span>
+            <span aria-hidden>
+              <e.Icon />
+            </span>
             <span>{e.label}</span>
           </NavLink>
         </li>

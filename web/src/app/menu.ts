@@ -46,7 +46,8 @@ export function isAt(entry: MenuEntry, pathname: string): boolean {
 
 /** Whether a path is below a restricted menu entry that the user lacks. */
 export function isForbidden(me: Me, pathname: string): boolean {
-  const closed = (e: MenuEntry) => ["overview", "ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
+  const closed = (e: MenuEntry) =>
+    ["overview", "ops", "definitions", "admin"].includes(e.key) && !me.menu.includes(e.key);
   return entries.some((e) => closed(e) && isAt(e, pathname));
 }
 

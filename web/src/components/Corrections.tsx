@@ -22,27 +22,29 @@ export function Corrections({ filing, last, closedAt }: Props) {
   }));
   return (
     <>
-      {(last ? corrected.slice(-1) : corrected).filter((v) => v.changes.length > 0).map((v) => (
-        <section key={v.version} className="corrections" aria-label={`申请表第 ${v.version} 版`}>
-          <h3>
-            {v.changes.some((c) => c.before) ? `更改了 ${v.changes.length} 处` : `填写了 ${v.changes.length} 项`}{" "}
-            <span className="muted">
-              第 {v.version} 版 · {v.by} · {longMoment(v.at)}
-            </span>
-          </h3>
-          <dl>
-            {v.changes.map((c) => (
-              <div key={c.field}>
-                <dt>{c.title}</dt>
-                <dd>
-                  {c.before && <del className="pre">{c.before}</del>}
-                  <ins className={c.before ? "pre" : "pre corrections-new"}>{c.after || "未填"}</ins>
-                </dd>
-              </div>
-            ))}
-          </dl>
-        </section>
-      ))}
+      {(last ? corrected.slice(-1) : corrected)
+        .filter((v) => v.changes.length > 0)
+        .map((v) => (
+          <section key={v.version} className="corrections" aria-label={`申请表第 ${v.version} 版`}>
+            <h3>
+              {v.changes.some((c) => c.before) ? `更改了 ${v.changes.length} 处` : `填写了 ${v.changes.length} 项`}{" "}
+              <span className="muted">
+                第 {v.version} 版 · {v.by} · {longMoment(v.at)}
+              </span>
+            </h3>
+            <dl>
+              {v.changes.map((c) => (
+                <div key={c.field}>
+                  <dt>{c.title}</dt>
+                  <dd>
+                    {c.before && <del className="pre">{c.before}</del>}
+                    <ins className={c.before ? "pre" : "pre corrections-new"}>{c.after || "未填"}</ins>
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
     </>
   );
 }

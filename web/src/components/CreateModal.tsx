@@ -58,7 +58,13 @@ export function CreateModal<V>({
       }}
       destroyOnHidden
     >
-      <Form form={form} layout="vertical" initialValues={initial} onFinish={(v) => save.mutate(v)} onKeyDown={preventSubmitOnDate}>
+      <Form
+        form={form}
+        layout="vertical"
+        initialValues={initial}
+        onFinish={(v) => save.mutate(v)}
+        onKeyDown={preventSubmitOnDate}
+      >
         {children}
         {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       </Form>

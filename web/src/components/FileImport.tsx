@@ -40,7 +40,16 @@ interface Props<R> {
  * Uploads a spreadsheet for a dry run, asks about ambiguities and shows the report. The import is stored only after the
  * user confirms it.
  */
-export function FileImport<R extends Summary>({ title, hint, label, tables, source, adding, check, children }: Props<R>) {
+export function FileImport<R extends Summary>({
+  title,
+  hint,
+  label,
+  tables,
+  source,
+  adding,
+  check,
+  children,
+}: Props<R>) {
   const input = useRef<HTMLInputElement>(null);
   const [read, setRead] = useState<Upload & { report: R }>();
   const [add, setAdd] = useState(false);
@@ -115,7 +124,9 @@ export function FileImport<R extends Summary>({ title, hint, label, tables, sour
               questions={read.report.questions}
               busy={reading.isPending}
               onChange={setStale}
-              onAnswered={(answers) => reading.mutate({ file: read.file, add, answers: { ...read.answers, ...answers } })}
+              onAnswered={(answers) =>
+                reading.mutate({ file: read.file, add, answers: { ...read.answers, ...answers } })
+              }
             />
             {!open && <TableSummary name={read.file.name} of={read.report} />}
             {!open && children({ ...read, onDone: done })}

@@ -25,7 +25,8 @@ export interface Import extends Upload {
 }
 
 /** The multipart body of a dry run of a roll import. */
-export const checkForm = (v: Upload) => formOf({ file: v.file, answers: JSON.stringify(v.answers), add: String(v.add) });
+export const checkForm = (v: Upload) =>
+  formOf({ file: v.file, answers: JSON.stringify(v.answers), add: String(v.add) });
 
 /** The multipart body of a roll import, for polls and elections. */
 export const importForm = (v: Import) =>

@@ -142,7 +142,16 @@ function NewObjection({
     >
       <div className="form-pair">
         <Field label="谁提出的">
-          {(id) => <Input id={id} value={who} maxLength={50} placeholder={whoExample} required onChange={(e) => setWho(e.target.value)} />}
+          {(id) => (
+            <Input
+              id={id}
+              value={who}
+              maxLength={50}
+              placeholder={whoExample}
+              required
+              onChange={(e) => setWho(e.target.value)}
+            />
+          )}
         </Field>
         <Field label={lineLabel}>
           {(id) => (

@@ -27,7 +27,10 @@ function ReturnButton({ of: p, onReturned }: { of: Preparation; onReturned: () =
   const [reason, setReason] = useState("");
   const send = useMutation({
     mutationFn: () =>
-      api.POST("/api/v1/preparations/{id}/return", { params: { header: once(), path: { id: p.id } }, body: { reason } }),
+      api.POST("/api/v1/preparations/{id}/return", {
+        params: { header: once(), path: { id: p.id } },
+        body: { reason },
+      }),
     onSuccess: () => {
       client.invalidateQueries({ queryKey: preparationsKey });
       client.invalidateQueries({ queryKey: ["case"] });

@@ -22,7 +22,13 @@ export function RowsTable({ field, schema, rows, widgets, unitName = String, pap
       <td key={name} data-title={s.title} className={s.type === "integer" ? "num rows-number" : undefined}>
         {papers && row[name] && widgets[`${field}.${name}`] === "file"
           ? papers(row, name)
-          : valueText(s, row[name] ?? (s.type === "boolean" ? unticked : undefined), `${field}.${name}`, widgets, unitName)}
+          : valueText(
+              s,
+              row[name] ?? (s.type === "boolean" ? unticked : undefined),
+              `${field}.${name}`,
+              widgets,
+              unitName,
+            )}
       </td>
     ));
   return (

@@ -38,7 +38,9 @@ export function DueTag({ day, due, left, card, paused, expected, optional }: Due
     return <span className="due due-none">需要时再办</span>;
   }
   if (expected) {
-    return <span className="due due-none">{`${expected < today ? "原预计" : "预计"} ${shortDay(expected, year)}前`}</span>;
+    return (
+      <span className="due due-none">{`${expected < today ? "原预计" : "预计"} ${shortDay(expected, year)}前`}</span>
+    );
   }
   if (!left) {
     return <span className="due due-none">{day ? `${shortDay(day, year)}${limit}` : "无期限"}</span>;

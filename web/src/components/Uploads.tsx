@@ -137,7 +137,13 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
 function FileLink({ file }: { file: Attachment }) {
   if (file.type === "application/pdf") {
     return (
-      <a href={`${attachmentUrl(file.id)}?inline=true`} target="_blank" rel="noreferrer" className="file-name" title="在新窗口打开">
+      <a
+        href={`${attachmentUrl(file.id)}?inline=true`}
+        target="_blank"
+        rel="noreferrer"
+        className="file-name"
+        title="在新窗口打开"
+      >
         {file.name}
       </a>
     );

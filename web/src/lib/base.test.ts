@@ -15,12 +15,15 @@ const mistakes = [
   /location\.origin/g,
 ];
 
-const found = (text: string) => mistakes.flatMap((m) => [...text.matchAll(m)].map(({ index }) => text.slice(index, index + 60)));
+const found = (text: string) =>
+  mistakes.flatMap((m) => [...text.matchAll(m)].map(({ index }) => text.slice(index, index + 60)));
 
 describe("URLs of the console", () => {
   it("go through withBase or fullUrl", () => {
     expect(Object.keys(sources).length).toBeGreaterThan(100);
-    expect(Object.entries(sources).flatMap(([file, text]) => found(text).map((place) => `${file}: ${place}`))).toEqual([]);
+    expect(Object.entries(sources).flatMap(([file, text]) => found(text).map((place) => `${file}: ${place}`))).toEqual(
+      [],
+    );
   });
 
   it.each([

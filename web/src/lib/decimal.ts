@@ -21,11 +21,17 @@ export function parseDecimal(typed: string, places: number, unit = ""): ParsedDe
   const match = /\d/.test(number) ? plain.exec(number) : null;
   if (!match) {
     const example = places > 0 ? "，小数点用“.”，如 86.5" : "";
-    return { ok: false, message: /^[-−]\d/.test(number) ? "不能是负数" : `请只写数字${unit && `，单位是${unit}`}${example}` };
+    return {
+      ok: false,
+      message: /^[-−]\d/.test(number) ? "不能是负数" : `请只写数字${unit && `，单位是${unit}`}${example}`,
+    };
   }
   const decimals = (match[2] ?? "").replace(/0+$/, "");
   if (decimals.length > places) {
-    return { ok: false, message: places > 0 ? `最多 ${places} 位小数，现在写了 ${decimals.length} 位` : "请写整数，不带小数" };
+    return {
+      ok: false,
+      message: places > 0 ? `最多 ${places} 位小数，现在写了 ${decimals.length} 位` : "请写整数，不带小数",
+    };
   }
   const value = Number((match[1] ?? "").replace(/,/g, "") + decimals.padEnd(places, "0"));
   return Number.isSafeInteger(value) ? { ok: true, value } : { ok: false, message: "数字太大" };

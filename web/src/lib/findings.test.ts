@@ -3,7 +3,10 @@ import type { Finding } from "../api/types";
 import { applySuggestions, currentFindings, stillRefused, withEmptyFields } from "./findings";
 
 it("fills what is empty, and follows its own proposal", () => {
-  expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({ matter: "扫码率", reason: "negative" });
+  expect(applySuggestions({ matter: "扫码率" }, { reason: "negative" }, {})).toEqual({
+    matter: "扫码率",
+    reason: "negative",
+  });
   expect(applySuggestions({ reason: "off_list" }, { reason: "negative" }, { reason: "off_list" })).toEqual({
     reason: "negative",
   });
@@ -11,9 +14,9 @@ it("fills what is empty, and follows its own proposal", () => {
 
 it("leaves what a person has chosen or cleared", () => {
   const chosen = { reason: "unfunded", words: [] };
-  expect(applySuggestions(chosen, { reason: "negative", words: ["下载率"] }, { reason: "off_list", words: ["下载"] })).toBe(
-    chosen,
-  );
+  expect(
+    applySuggestions(chosen, { reason: "negative", words: ["下载率"] }, { reason: "off_list", words: ["下载"] }),
+  ).toBe(chosen);
 });
 
 it("reaches into lists without touching the form it was given", () => {
@@ -43,7 +46,8 @@ it("forgets what the server refused at a field once the field is changed", () =>
 it("counts every required field that is empty, once", () => {
   const schema = { required: ["communities", "term", "day"], properties: { term: { title: "第几届" } } };
   const first: Finding = { level: "block", code: "form.required", field: "communities", message: "请选择社区" };
-  const messages = (findings: Finding[]) => withEmptyFields(findings, { day: "2027-03-01" }, schema, {}).map((f) => f.message);
+  const messages = (findings: Finding[]) =>
+    withEmptyFields(findings, { day: "2027-03-01" }, schema, {}).map((f) => f.message);
   expect(messages([first])).toEqual(["请选择社区", "请填写「第几届」"]);
   expect(messages([])).toEqual([]);
 });
@@ -51,6 +55,8 @@ it("counts every required field that is empty, once", () => {
 it("counts a field that is needed only while it is shown", () => {
   const hints = { needed: ["party_day"], when: { party_day: { parts: "both" } } };
   const fields = (parts: string) =>
-    withEmptyFields([{ level: "block", code: "form.required", field: "term", message: "" }], { parts }, {}, hints).map((f) => f.field);
+    withEmptyFields([{ level: "block", code: "form.required", field: "term", message: "" }], { parts }, {}, hints).map(
+      (f) => f.field,
+    );
   expect([fields("both"), fields("committee")]).toEqual([["term", "party_day"], ["term"]]);
 });

@@ -39,7 +39,9 @@ export function withEmptyFields(findings: Finding[], form: FormData, schema: Fie
     return findings;
   }
   const named = (field: string) => blocks.some((f) => f.field?.split(".")[0] === field);
-  const empty = [...(schema.required ?? []), ...(hints.needed ?? [])].filter((f) => form[f] === undefined && isAsked(f, form, hints) && !named(f));
+  const empty = [...(schema.required ?? []), ...(hints.needed ?? [])].filter(
+    (f) => form[f] === undefined && isAsked(f, form, hints) && !named(f),
+  );
   const missing = (field: string): Finding => ({
     level: "block",
     code: "form.required",
@@ -50,7 +52,11 @@ export function withEmptyFields(findings: Finding[], form: FormData, schema: Fie
 }
 
 /** Drops the server's errors on fields that have changed since they were sent. */
-export function stillRefused<T extends { path: string }>(refused: T[], sent: FormData | undefined, form: FormData): T[] {
+export function stillRefused<T extends { path: string }>(
+  refused: T[],
+  sent: FormData | undefined,
+  form: FormData,
+): T[] {
   return refused.filter(({ path }) => {
     const [part, field] = path.split(".");
     return part !== "form" || field === undefined || same(sent?.[field], form[field]);
@@ -61,7 +67,11 @@ export function stillRefused<T extends { path: string }>(refused: T[], sent: For
  * Applies the values that the check suggests to fields that are empty or still hold the previous suggestion. Values
  * that the user entered or cleared stay.
  */
-export function applySuggestions(form: FormData, proposed: Record<string, unknown>, last: Record<string, unknown>): FormData {
+export function applySuggestions(
+  form: FormData,
+  proposed: Record<string, unknown>,
+  last: Record<string, unknown>,
+): FormData {
   let filled: unknown = form;
   for (const [field, value] of Object.entries(proposed)) {
     const path = field.split(".");

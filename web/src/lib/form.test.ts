@@ -58,7 +58,11 @@ describe("conditions", () => {
     expect(isAsked("start", { title: "事" }, hints)).toBe(true);
     expect(isAsked("content", {}, hints)).toBe(true);
     const unlessLots = { when: { ceiling: { lots: null } } };
-    expect([undefined, [], [{ title: "助餐" }]].map((lots) => isAsked("ceiling", { lots }, unlessLots))).toEqual([true, true, false]);
+    expect([undefined, [], [{ title: "助餐" }]].map((lots) => isAsked("ceiling", { lots }, unlessLots))).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
   it("neither asks for nor sends what a later stage asks for", () => {
     const now: FormHints = { later: ["start"], settled: ["title"] };
@@ -159,7 +163,13 @@ it("says what differs between two wordings, as a person reads both", () => {
 it("names only the units that a change removes or adds", () => {
   const schema = { properties: { communities: { title: "涉及社区", type: "array" } } };
   const changed = (communities: string[]) =>
-    changesOf(schema, { widgets: { communities: "units:community" } }, { communities: ["甲", "乙", "丙"] }, { communities }, String);
+    changesOf(
+      schema,
+      { widgets: { communities: "units:community" } },
+      { communities: ["甲", "乙", "丙"] },
+      { communities },
+      String,
+    );
   expect(changed(["甲", "乙"])).toMatchObject([{ before: "丙", after: "其余 2 个不变" }]);
   expect(changed(["甲", "丁"])).toMatchObject([{ before: "乙、丙", after: "增加丁；其余 1 个不变" }]);
 });

@@ -166,12 +166,19 @@ export function valueText(
 const isSetTable = (field: string) => field.startsWith("Sets_");
 
 /** The sums of the money columns of a table, by column; of units and periods also those of the numbers. */
-export function totalsOf(schema: FieldSchema, rows: unknown, field: string, widgets: Record<string, string>): Record<string, number> {
+export function totalsOf(
+  schema: FieldSchema,
+  rows: unknown,
+  field: string,
+  widgets: Record<string, string>,
+): Record<string, number> {
   const all = (Array.isArray(rows) ? rows : []) as Record<string, unknown>[];
   const amounts = Object.entries(schema.items?.properties ?? {}).flatMap(([column, s]) =>
     widgets[`${field}.${column}`] === "money" || (isSetTable(field) && s.type === "integer") ? column : [],
   );
-  return Object.fromEntries(amounts.map((column) => [column, all.reduce((sum, row) => sum + (Number(row[column]) || 0), 0)]));
+  return Object.fromEntries(
+    amounts.map((column) => [column, all.reduce((sum, row) => sum + (Number(row[column]) || 0), 0)]),
+  );
 }
 
 export interface Line {
@@ -215,14 +222,17 @@ export function changesOf(
   unitName: (code: string) => string,
 ): Change[] {
   const fields = sectionsOf(schema, hints).flatMap((s) => s.fields);
-  const otherFiles = (field: string) => hints.widgets?.[field] === "file" && String(before[field] ?? "") !== String(after[field] ?? "");
+  const otherFiles = (field: string) =>
+    hints.widgets?.[field] === "file" && String(before[field] ?? "") !== String(after[field] ?? "");
   // A form that was filed without a field says the same as one that has its default.
   const old = linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(before, after)), unitName);
   return linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(after, before)), unitName)
     .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text ?? "", after: l.text }))
     .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（换了文件）` } : c))
     .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
-    .map((c) => (hints.widgets?.[c.field]?.startsWith("units:") ? changedUnits(c, before[c.field], after[c.field], unitName) : c));
+    .map((c) =>
+      hints.widgets?.[c.field]?.startsWith("units:") ? changedUnits(c, before[c.field], after[c.field], unitName) : c,
+    );
 }
 
 /** Names only the units that were removed or added, if others stay. */
@@ -234,17 +244,23 @@ function changedUnits(change: Change, before: unknown, after: unknown, unitName:
   if (kept.length === 0) {
     return change;
   }
-  const names = (codes: string[]) => codes.filter((code) => !kept.includes(code)).map((code) => unitName(code)).join("、");
+  const names = (codes: string[]) =>
+    codes
+      .filter((code) => !kept.includes(code))
+      .map((code) => unitName(code))
+      .join("、");
   const added = names(after);
   return { ...change, before: names(before), after: `${added && `增加${added}；`}其余 ${kept.length} 个不变` };
 }
 
 /** A form without the rows of units and periods that another version has too. */
 function withoutSameRows(form: Record<string, unknown>, other: Record<string, unknown>): Record<string, unknown> {
-  const tables = Object.keys(form).filter(isSetTable).map((table) => {
-    const known = new Set([other[table] ?? []].flat().map((row) => JSON.stringify(row)));
-    return [table, [form[table]].flat().filter((row) => !known.has(JSON.stringify(row)))];
-  });
+  const tables = Object.keys(form)
+    .filter(isSetTable)
+    .map((table) => {
+      const known = new Set([other[table] ?? []].flat().map((row) => JSON.stringify(row)));
+      return [table, [form[table]].flat().filter((row) => !known.has(JSON.stringify(row)))];
+    });
   return { ...form, ...Object.fromEntries(tables) };
 }
 

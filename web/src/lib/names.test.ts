@@ -3,7 +3,9 @@ import { actorTitle, clockState, holderTitle } from "./names";
 
 it("gives a name one pair of brackets", () => {
   expect(holderTitle({ user_name: "吴敏（社区主任）", unit_name: "新华社区" })).toBe("吴敏（社区主任，新华社区）");
-  expect(actorTitle({ name: "吴敏（副主任）", post: "副主任", preparer_name: "赵某" })).toBe("吴敏（副主任，赵某 代拟）");
+  expect(actorTitle({ name: "吴敏（副主任）", post: "副主任", preparer_name: "赵某" })).toBe(
+    "吴敏（副主任，赵某 代拟）",
+  );
 });
 
 it("says whether a count ended in time", () => {

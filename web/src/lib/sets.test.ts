@@ -9,7 +9,13 @@ const table: FieldSchema = {
 const widgets = { "Sets_report.unit": "unit:community" };
 const row = (unit: string, homes: number) => ({ unit, homes });
 const changes = (before: unknown[], after: unknown[]) =>
-  changesOf({ properties: { Sets_report: table } }, { widgets }, { Sets_report: before }, { Sets_report: after }, (code) => `${code}社区`);
+  changesOf(
+    { properties: { Sets_report: table } },
+    { widgets },
+    { Sets_report: before },
+    { Sets_report: after },
+    (code) => `${code}社区`,
+  );
 
 it("adds up the numbers of units, and not those of an ordinary table", () => {
   const rows = [row("甲", 3), row("乙", 4)];

@@ -37,7 +37,8 @@ describe("stage bar", () => {
   });
   it("does not count a later stage that repeats itself", () => {
     const corrected = [round("formal-review", "受理", 1, at), round("correction", "受理", 1, at)];
-    const roundsOf = (...more: ReturnType<typeof round>[]) => segmentsOf(defs, [...corrected, ...more], "受理", "")[0]?.rounds;
+    const roundsOf = (...more: ReturnType<typeof round>[]) =>
+      segmentsOf(defs, [...corrected, ...more], "受理", "")[0]?.rounds;
     expect(roundsOf(round("correction", "受理", 2))).toBe(1);
     expect(roundsOf(round("decision", "审定", 1, at), round("correction", "受理", 2))).toBe(2);
   });

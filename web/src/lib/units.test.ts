@@ -4,7 +4,16 @@ import { districtUnits, labelled, nameAt, ownUnits, unitGroups } from "./units";
 
 function unit(path: string, level: string, name: string, more: Partial<Unit> = {}): Unit {
   const codes = path.split("/");
-  return { code: codes.at(-1) ?? "", parent: codes.at(-2), district: codes[1], path: `/${path}/`, level, name, disabled: false, ...more };
+  return {
+    code: codes.at(-1) ?? "",
+    parent: codes.at(-2),
+    district: codes[1],
+    path: `/${path}/`,
+    level,
+    name,
+    disabled: false,
+    ...more,
+  };
 }
 
 const units = labelled([
@@ -41,7 +50,9 @@ it("groups communities by street, with namesakes told apart", () => {
 });
 
 it("names a unit as it was called at the time", () => {
-  const renamed = unit("YT/LH", "district", "临河区", { former: [{ name: "临河县", path: "", until: "2026-10-01T09:00:00+08:00" }] });
+  const renamed = unit("YT/LH", "district", "临河区", {
+    former: [{ name: "临河县", path: "", until: "2026-10-01T09:00:00+08:00" }],
+  });
   expect(nameAt(renamed, "2026-10-01T00:59:00Z")).toBe("临河县");
   expect(nameAt(renamed, "2026-10-01T01:01:00Z")).toBe("临河区");
   expect(nameAt(renamed)).toBe("临河区");

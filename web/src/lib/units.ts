@@ -23,7 +23,9 @@ function homesOf(units: Unit[], posts: { unit: string }[]): Unit[] {
 export function districtUnits(units: Unit[], posts: { unit: string }[]): Unit[] {
   const homes = homesOf(units, posts);
   return units.filter((u) =>
-    homes.some((home) => (home.district ? u.district === home.district : u.path.split("/")[1] === home.path.split("/")[1])),
+    homes.some((home) =>
+      home.district ? u.district === home.district : u.path.split("/")[1] === home.path.split("/")[1],
+    ),
   );
 }
 

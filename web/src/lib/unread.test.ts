@@ -18,7 +18,9 @@ async function run(form: FormData) {
 }
 
 it("keeps unread text from the server, and blocks its field", async () => {
-  expect(await run({ title: "音响", amount: "1200,50元", from: "下周", quotes: [{ price: 1 }, { price: "1,2元" }] })).toEqual({
+  expect(
+    await run({ title: "音响", amount: "1200,50元", from: "下周", quotes: [{ price: 1 }, { price: "1,2元" }] }),
+  ).toEqual({
     sent: { title: "音响", quotes: [{ price: 1 }, {}] },
     said: ["amount 请先确认「金额」", "from 请先确认「开始」", "quotes.1.price 请先确认「报价」"],
   });

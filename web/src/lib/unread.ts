@@ -17,7 +17,9 @@ export async function checkReadable<T extends { findings: Finding[] }>(
       return value.map((item, i) => readable(item, of?.items, [...path, String(i)]));
     }
     if (typeof value === "object" && value !== null) {
-      return Object.fromEntries(Object.entries(value).map(([key, v]) => [key, readable(v, of?.properties?.[key], [...path, key])]));
+      return Object.fromEntries(
+        Object.entries(value).map(([key, v]) => [key, readable(v, of?.properties?.[key], [...path, key])]),
+      );
     }
     if (typeof value === "string" && value && (of?.type === "integer" || (of?.format === "date" && !parseDay(value)))) {
       const message = `请先确认「${of.title ?? (of.format === "date" ? "日期" : "金额")}」`;
@@ -27,5 +29,8 @@ export async function checkReadable<T extends { findings: Finding[] }>(
     return value;
   };
   const result = await check(readable(form, schema, []) as FormData);
-  return { ...result, findings: [...unread, ...result.findings.filter((f) => !unread.some((u) => u.field === f.field))] };
+  return {
+    ...result,
+    findings: [...unread, ...result.findings.filter((f) => !unread.some((u) => u.field === f.field))],
+  };
 }

@@ -74,10 +74,7 @@ export function Check({ receipt, verifier, now }: Props) {
           type="button"
           className="r-button"
           onClick={() =>
-            saveText(
-              `表决回执-${receipt.tracker}.json`,
-              `${JSON.stringify({ receipt, proof, verifier }, null, 2)}\n`,
-            )
+            saveText(`表决回执-${receipt.tracker}.json`, `${JSON.stringify({ receipt, proof, verifier }, null, 2)}\n`)
           }
         >
           保存核验文件

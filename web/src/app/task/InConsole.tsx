@@ -51,7 +51,11 @@ export default function InConsole() {
   }, []);
   return (
     <div className="ant-alert ant-alert-info stack" role="status">
-      <p>{answering ? "这样办理还要看材料或者填表，请到完整页面里办。写好的意见会带过去。" : "这件待办要看材料或者填表，正在打开完整页面…"}</p>
+      <p>
+        {answering
+          ? "这样办理还要看材料或者填表，请到完整页面里办。写好的意见会带过去。"
+          : "这件待办要看材料或者填表，正在打开完整页面…"}
+      </p>
       <a ref={link} className="ant-btn ant-btn-primary" href={consoleUrl()} data-pending="正在打开完整页面…">
         打开完整页面
       </a>

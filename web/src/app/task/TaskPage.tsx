@@ -30,7 +30,9 @@ export function TaskPage() {
         <a href={withBase("/desk")}>工作台</a>
       </header>
       <main className="stack" onInput={noteAnswering} onClickCapture={noteAnswering}>
-        <Loaded query={query}>{(detail) => <Task key={task} detail={detail} task={task} loading={query.isFetching} />}</Loaded>
+        <Loaded query={query}>
+          {(detail) => <Task key={task} detail={detail} task={task} loading={query.isFetching} />}
+        </Loaded>
       </main>
     </div>
   );
@@ -70,7 +72,13 @@ function Task({ detail, task, loading }: { detail: CaseDetail; task: string; loa
           {onward}
         </div>
       ) : (
-        <TaskPane detail={detail} task={task} onDone={finish} onClose={() => window.location.assign(desk)} onward={onward} />
+        <TaskPane
+          detail={detail}
+          task={task}
+          onDone={finish}
+          onClose={() => window.location.assign(desk)}
+          onward={onward}
+        />
       )}
     </>
   );

@@ -49,7 +49,9 @@ export function batchesOf(documents: CaseDocument[]): Batch[] {
     const all = documents.filter((d) => d.kind === kind);
     const own = all.filter((d) => !d.used);
     const ready = own.filter((d) => d.at);
-    const waiting = own.filter((d) => own.find((o) => o.case === d.case) === d && !ready.some((r) => r.case === d.case));
+    const waiting = own.filter(
+      (d) => own.find((o) => o.case === d.case) === d && !ready.some((r) => r.case === d.case),
+    );
     return { kind, title: all[0]?.kind_title ?? "", ready, waiting, used: all.filter((d) => d.used) };
   });
 }

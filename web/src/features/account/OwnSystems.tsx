@@ -4,7 +4,11 @@ import { api, data } from "../../api/client";
 
 /** Leads to the service accounts that the user is responsible for, monitors or audits. Others see nothing. */
 export function OwnSystems() {
-  const query = useQuery({ queryKey: ["systems"], queryFn: () => data(api.GET("/api/v1/service-accounts")), staleTime: 0 });
+  const query = useQuery({
+    queryKey: ["systems"],
+    queryFn: () => data(api.GET("/api/v1/service-accounts")),
+    staleTime: 0,
+  });
   const own = query.data?.items ?? [];
   if (own.length === 0) {
     return null;

@@ -40,7 +40,9 @@ export function PasswordForm({ onChanged }: { onChanged: () => void }) {
           { required: true, message: "请再填一次" },
           ({ getFieldValue }) => ({
             validator: (_, v) =>
-              !v || v === getFieldValue("new") ? Promise.resolve() : Promise.reject(new Error("两次填写的新密码不一样")),
+              !v || v === getFieldValue("new")
+                ? Promise.resolve()
+                : Promise.reject(new Error("两次填写的新密码不一样")),
           }),
         ]}
       >

@@ -55,7 +55,16 @@ interface FormProps {
 }
 
 /** The answers of one task, or one other action, with what the user must know and say. */
-export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不办理", preparing, outcome, children }: FormProps) {
+export function ActForm({
+  detail,
+  offers,
+  onDone,
+  onClose,
+  closeLabel = "暂不办理",
+  preparing,
+  outcome,
+  children,
+}: FormProps) {
   const { message } = App.useApp();
   const act = useAct(detail.case.number, preparing);
   const task = detail.tasks.find((t) => t.id === offers[0]?.task);
@@ -88,7 +97,9 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
   const kept = offers[0]?.action === "answer" ? (task?.kept ?? written) : undefined;
   const [opinion, setOpinion] = useState(memory.text || (kept?.opinion ?? ""));
   const [files, setFiles] = useState<Attachment[]>(memory.files.length > 0 ? memory.files : (kept?.attachments ?? []));
-  const [input, setInput] = useState<ActInput>(() => (chosen ? { ...defaultInput(chosen), ...preparedInput(prepared) } : {}));
+  const [input, setInput] = useState<ActInput>(() =>
+    chosen ? { ...defaultInput(chosen), ...preparedInput(prepared) } : {},
+  );
   const [tried, setTried] = useState(false);
   const [attaching, setUploading] = useState(false);
   const uploading = useUploadingPapers() || attaching;
@@ -107,7 +118,18 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
             ...missingIn(chosen, { ...input, opinion }, files.length),
           ]
         : [{ field: "answers", text: "请选择办理结果" }],
-    [chosen, opens, linked.judged, linked.findings, corrects, correction.judged, correction.findings, input, opinion, files.length],
+    [
+      chosen,
+      opens,
+      linked.judged,
+      linked.findings,
+      corrects,
+      correction.judged,
+      correction.findings,
+      input,
+      opinion,
+      files.length,
+    ],
   );
 
   const submit = async () => {
@@ -201,7 +223,9 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
         {!facts && (!corrects || decides) && <CaseSummary detail={detail} />}
         {informs && offers.length > 1 && <CaseWarnings detail={detail} />}
         {isAnswer && <AnswerWarnings detail={detail} />}
-        {corrects && correction.prefilled && <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />}
+        {corrects && correction.prefilled && (
+          <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
+        )}
         {!decides && form}
         {opens && (
           <Suspense fallback={<p className="muted">正在打开表格…</p>}>
@@ -281,7 +305,9 @@ export function ActForm({ detail, offers, onDone, onClose, closeLabel = "暂不�
       </div>
       <div className="act-foot">
         <div role="alert">
-          {act.isPaused && <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />}
+          {act.isPaused && (
+            <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />
+          )}
           {outcome && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
             missing={tried ? missing.map((m) => m.text) : []}

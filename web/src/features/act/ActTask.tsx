@@ -22,7 +22,13 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
   const [first] = offers;
   // A task that ends or moves while its form is open keeps that form, so that a refusal can be read and what was typed can be copied.
   const user = useMe().user.id;
-  const ended = first?.action === "answer" ? outcomeOf(latest.tasks.find((t) => t.id === first.task), user) : undefined;
+  const ended =
+    first?.action === "answer"
+      ? outcomeOf(
+          latest.tasks.find((t) => t.id === first.task),
+          user,
+        )
+      : undefined;
   const [detail, setDetail] = useState(latest);
   if (!ended && detail !== latest) {
     setDetail(latest);
@@ -44,7 +50,9 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
     );
   }
   const ways =
-    first?.action === "answer" ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action)) : [];
+    first?.action === "answer"
+      ? detail.actions.filter((a) => a.task === first.task && a.allowed && handing.includes(a.action))
+      : [];
   return (
     <ActForm detail={detail} offers={offers} onDone={onDone} onClose={onClose} outcome={ended}>
       {ended && onward}

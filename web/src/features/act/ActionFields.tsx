@@ -21,10 +21,20 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
   return (
     <>
       {needs.to?.people && (
-        <PeopleSelect value={value} onChange={(chosen) => onChange({ ...value, ...chosen })} to={needs.to} near={hints.near} />
+        <PeopleSelect
+          value={value}
+          onChange={(chosen) => onChange({ ...value, ...chosen })}
+          to={needs.to}
+          near={hints.near}
+        />
       )}
       {needs.target && !needs.to?.people && (
-        <TargetSelect value={value.target} onChange={(target) => onChange({ ...value, target })} only={needs.to} {...hints} />
+        <TargetSelect
+          value={value.target}
+          onChange={(target) => onChange({ ...value, target })}
+          only={needs.to}
+          {...hints}
+        />
       )}
       {needs.return_to && needs.return_to.length > 0 && (
         <>

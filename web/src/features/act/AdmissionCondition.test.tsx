@@ -4,7 +4,9 @@ import type { CaseDetail } from "../../api/types";
 import { AdmissionCondition } from "./AdmissionCondition";
 
 function html(...tasks: object[]) {
-  return renderToStaticMarkup(<AdmissionCondition detail={{ case: { kind: "admission" }, tasks } as unknown as CaseDetail} />);
+  return renderToStaticMarkup(
+    <AdmissionCondition detail={{ case: { kind: "admission" }, tasks } as unknown as CaseDetail} />,
+  );
 }
 
 test("only the last decision sets the condition", () => {

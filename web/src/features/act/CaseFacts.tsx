@@ -21,7 +21,9 @@ export function CaseFacts({ detail, editing }: Props) {
   const unitName = useUnitName();
   const edited = detail.procedure.stages.find((s) => s.name === editing)?.writes ?? [];
   const previous = filing.versions?.at(-2)?.form ?? form;
-  const before = new Map(changesOf(schema, ui, previous, form, unitName).map((change) => [change.field, change.before]));
+  const before = new Map(
+    changesOf(schema, ui, previous, form, unitName).map((change) => [change.field, change.before]),
+  );
   const sections = sectionsOf(schema, ui)
     .map(({ title, fields }) => ({
       title,
@@ -44,7 +46,10 @@ export function CaseFacts({ detail, editing }: Props) {
           {s.title !== detail.procedure.name && <h3>{s.title}</h3>}
           <dl className="pairs">
             {s.lines.map((line) => (
-              <div className={ui.widgets?.[line.field] === "table" ? "brief-line brief-table" : "brief-line"} key={line.field}>
+              <div
+                className={ui.widgets?.[line.field] === "table" ? "brief-line brief-table" : "brief-line"}
+                key={line.field}
+              >
                 <dt>{line.title}</dt>
                 <dd>
                   {line.text ? <FieldValue filing={filing} line={line} unitName={unitName} /> : "未填"}

@@ -57,7 +57,9 @@ function Objections({ number, inTask, repeated }: Place & { number: string }) {
   };
   const add = async ({ who, line: phone, text }: ObjectionInput) => {
     const body = { notice, who, phone, text };
-    const receipt = await data(api.POST("/api/v1/cases/{number}/objections", { params: { path, header: key.header(body) }, body }));
+    const receipt = await data(
+      api.POST("/api/v1/cases/{number}/objections", { params: { path, header: key.header(body) }, body }),
+    );
     setCode(receipt.code);
     await done();
   };
@@ -70,7 +72,11 @@ function Objections({ number, inTask, repeated }: Place & { number: string }) {
   return (
     <>
       {inTask && may_reply && upheld.length > 0 && (
-        <Alert type="warning" showIcon title={`第 ${upheld.join("、")} 条异议成立。公示的内容还没有据此改正的，请不要选照旧往下办。`} />
+        <Alert
+          type="warning"
+          showIcon
+          title={`第 ${upheld.join("、")} 条异议成立。公示的内容还没有据此改正的，请不要选照旧往下办。`}
+        />
       )}
       {code && (
         <Alert

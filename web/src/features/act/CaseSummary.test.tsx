@@ -43,7 +43,12 @@ test("many communities begin with their number", () => {
 test("a group of checkboxes names those that are ticked", () => {
   const box = (title: string) => ({ type: "boolean", title });
   const html = (demands: Record<string, boolean>) => {
-    const properties = { demands: { title: "另外要求社区", properties: { plaque: box("挂牌"), ledger: box("另建台账"), rank: box("考核排名") } } };
+    const properties = {
+      demands: {
+        title: "另外要求社区",
+        properties: { plaque: box("挂牌"), ledger: box("另建台账"), rank: box("考核排名") },
+      },
+    };
     return summary({ case: {}, filing: { form: { demands }, schema: { properties }, ui: { stressed: ["demands"] } } });
   };
   expect(html({ plaque: false, ledger: true, rank: true })).toContain(">另建台账、考核排名<");

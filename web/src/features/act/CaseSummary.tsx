@@ -24,11 +24,16 @@ export function CaseSummary({ detail }: { detail: CaseDetail }) {
     const schema = filing.schema as FieldSchema;
     const fields = briefFields(schema, filing.ui);
     const counted = (field: string) =>
-      filing.ui.widgets?.[field] === "units:community" ? byStreet(filing.form[field], units ?? [], unitName) : undefined;
+      filing.ui.widgets?.[field] === "units:community"
+        ? byStreet(filing.form[field], units ?? [], unitName)
+        : undefined;
     const read = (names: string[]) =>
       linesOf(names, schema, filing.ui, filing.form, unitName).map((line) => ({
         ...line,
-        text: counted(line.field)?.replaceAll("\n", "；") ?? ticked(schema.properties?.[line.field], filing.form[line.field]) ?? line.text,
+        text:
+          counted(line.field)?.replaceAll("\n", "；") ??
+          ticked(schema.properties?.[line.field], filing.form[line.field]) ??
+          line.text,
       }));
     const computed = Object.keys(filing.ui.computed ?? {}).filter((field) => !fields.includes(field));
     const stressed = read([...computed, ...(filing.ui.stressed ?? [])]).filter((line) => line.text);

@@ -17,7 +17,9 @@ test("warnings are shown until the case is past its review", () => {
 
 test("doubts about an earlier answer are shown with its task", () => {
   const warnings = [{ task: "XW-1.4", title: "投票安排", code: "election.hours", message: "看不出几点结束" }];
-  expect(renderToStaticMarkup(<AnswerWarnings detail={{ warnings } as CaseDetail} />)).toContain("投票安排：看不出几点结束");
+  expect(renderToStaticMarkup(<AnswerWarnings detail={{ warnings } as CaseDetail} />)).toContain(
+    "投票安排：看不出几点结束",
+  );
   expect(renderToStaticMarkup(<AnswerWarnings detail={{} as CaseDetail} />)).toBe("");
 });
 

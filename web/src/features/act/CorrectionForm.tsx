@@ -27,7 +27,9 @@ export default function CorrectionForm({ detail, disputed, ui, form, onChange, f
   };
   const said = [
     ...findings.filter((f) => f.level === "block" && !shown(f)),
-    ...["warn", "ok"].flatMap((level) => findings.filter((f) => f.level === level && !(f.code === "computed" && shown(f)))),
+    ...["warn", "ok"].flatMap((level) =>
+      findings.filter((f) => f.level === level && !(f.code === "computed" && shown(f))),
+    ),
   ];
   return (
     <div className="correction">

@@ -18,7 +18,11 @@ interface Props {
 export default function LinkedForm({ linked, refused, tried }: Props) {
   const { procedure, error, given, form, findings } = linked;
   if (!procedure) {
-    return error ? <Alert type="warning" showIcon title={errorMessage(error)} /> : <p className="muted">正在打开表格…</p>;
+    return error ? (
+      <Alert type="warning" showIcon title={errorMessage(error)} />
+    ) : (
+      <p className="muted">正在打开表格…</p>
+    );
   }
   const shown = ({ field = "" }: Finding) => {
     const name = field.split(".")[0] ?? "";
@@ -40,7 +44,14 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
           </dl>
         </>
       )}
-      <FormFields procedure={procedure} form={form} onChange={linked.setForm} findings={findings} refused={refused} showAll={tried} />
+      <FormFields
+        procedure={procedure}
+        form={form}
+        onChange={linked.setForm}
+        findings={findings}
+        refused={refused}
+        showAll={tried}
+      />
       <ul className="findings" aria-live="polite">
         {findings
           .filter((f) => f.level !== "block" || !shown(f))

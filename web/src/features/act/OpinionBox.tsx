@@ -29,7 +29,9 @@ export function OpinionBox({ offer, kind, value, onChange, required }: Props) {
         maxLength={4000}
         showCount={value.length > 3000}
         required={required}
-        placeholder={told ? "写给居民：办了什么、结果怎样" : "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况"}
+        placeholder={
+          told ? "写给居民：办了什么、结果怎样" : "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况"
+        }
       />
       {common.length > 0 && (
         <fieldset className="phrases" aria-label="常用语">

@@ -23,7 +23,13 @@ export function SetValues({ detail, task }: { detail: CaseDetail; task: CaseDeta
         {lines.map((line) => (
           <div className="brief-line" key={line.field}>
             <dt>{line.title}</dt>
-            <dd className="pre">{filing.ui.widgets?.[line.field] === "file" ? <PaperFiles filing={filing} field={line.field} /> : line.text}</dd>
+            <dd className="pre">
+              {filing.ui.widgets?.[line.field] === "file" ? (
+                <PaperFiles filing={filing} field={line.field} />
+              ) : (
+                line.text
+              )}
+            </dd>
           </div>
         ))}
       </dl>

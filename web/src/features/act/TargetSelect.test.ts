@@ -31,7 +31,10 @@ it("offers a post only to those who type its name", () => {
 });
 
 it("begins with the unit of the task", () => {
-  expect(labels("", { near: "0101" }).map((group) => group[1])).toEqual(["社区书记（桂花社区）", "示例-李（桂花社区 社区书记）"]);
+  expect(labels("", { near: "0101" }).map((group) => group[1])).toEqual([
+    "社区书记（桂花社区）",
+    "示例-李（桂花社区 社区书记）",
+  ]);
 });
 
 it("leaves out whoever hands the task on, and the posts that only he holds", () => {

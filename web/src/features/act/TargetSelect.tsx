@@ -53,7 +53,9 @@ export function targetOptions(people: Person[], text: string, { near, without }:
   const words = text.normalize("NFKC").toLowerCase().split(/\s+/);
   const posts = new Map<string, Choice>();
   const persons = new Map<string, Choice>();
-  const held = people.filter((p) => p.user !== without).flatMap((person) => person.posts.map((post) => ({ person, post })));
+  const held = people
+    .filter((p) => p.user !== without)
+    .flatMap((person) => person.posts.map((post) => ({ person, post })));
   held.sort((a, b) => Number(b.post.unit === near) - Number(a.post.unit === near));
   for (const { person, post } of held) {
     const { unit, role, unit_name, role_name } = post;

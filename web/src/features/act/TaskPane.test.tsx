@@ -24,7 +24,15 @@ const filing = {
   ui: { widgets: { community: "unit:community" } },
 };
 const stages = [{ name: "admit", basis: {}, anew: true, asks: ["attending"], writes: ["attending"] }];
-const base = { case: { number }, procedure: { defined: true, stages }, filing, tasks: [task], actions: [offer], notices: [], sentence: {} };
+const base = {
+  case: { number },
+  procedure: { defined: true, stages },
+  filing,
+  tasks: [task],
+  actions: [offer],
+  notices: [],
+  sentence: {},
+};
 const detailOf = (more: object) => ({ ...base, ...more }) as unknown as CaseDetail;
 
 function pane(more: object, objections?: object) {
@@ -34,7 +42,9 @@ function pane(more: object, objections?: object) {
     <QueryClientProvider client={client}>
       <MemoryRouter>
         <App component={false}>
-          <MeContext.Provider value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}>
+          <MeContext.Provider
+            value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}
+          >
             <TaskPane detail={detailOf(more)} task="t1" onDone={() => undefined} onClose={() => undefined} />
           </MeContext.Provider>
         </App>
@@ -51,7 +61,12 @@ it("shows every figure, marks the changed one, and shows no code of a unit", () 
 });
 
 it("shows the application beside the fields of a stage, and proposes no answer", () => {
-  const text = pane({ actions: [{ ...offer, needs: { form: true } }, { ...offer, answer: "object" }] });
+  const text = pane({
+    actions: [
+      { ...offer, needs: { form: true } },
+      { ...offer, answer: "object" },
+    ],
+  });
   expect(text).toMatch(/应到10正在打开申请表.*看申请表全文.*请先选择办理结果/);
 });
 
@@ -69,7 +84,14 @@ it("shows an upheld objection to a stage that is done again", () => {
 
 it("shows how the votes ended, and who said what", () => {
   const children = [{ number: "V1", title: "选举", state: "rejected", closed_at: objection.at, result: "同意3户" }];
-  const said = { ...task, id: "t0", stage: "adopt", state: "done", closed_at: objection.at, holder: { unit_name: "槐荫社区", user_name: "贝筹" } };
+  const said = {
+    ...task,
+    id: "t0",
+    stage: "adopt",
+    state: "done",
+    closed_at: objection.at,
+    holder: { unit_name: "槐荫社区", user_name: "贝筹" },
+  };
   expect(pane({ family: { children }, tasks: [said, task] })).toMatch(/同意3户.*贝筹（槐荫社区）/);
 });
 
@@ -84,7 +106,9 @@ it("starts a repeated stage from its last values, but not a new period", () => {
 it("says what has become of a task that is not the user's", () => {
   const text = (more: object) => pane({ tasks: [{ ...task, my: false, ...more }], actions: [] });
   expect(text({ state: "done", actor_user: "li", label: "同意" })).toContain("您已经办理：同意。");
-  expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain("徐明已经办理：受理。");
+  expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain(
+    "徐明已经办理：受理。",
+  );
   expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("现在由槐荫社区办理");
   expect(text({ id: "t2" })).toContain("没有这件待办");
 });

@@ -13,7 +13,13 @@ const asked = { by: "示例-张三", how: "前加签", text: "请看依据是否
 const detail = {
   case: { number: "XW-ZR-2026-014", title: "消费券宣传", kind: "admission" },
   procedure: { kind: "admission", stages: [] },
-  filing: { attachments: [], form: { title: "消费券宣传" }, schema: { properties: { title: { title: "事项" } } }, ui: {}, files: [] },
+  filing: {
+    attachments: [],
+    form: { title: "消费券宣传" },
+    schema: { properties: { title: { title: "事项" } } },
+    ui: {},
+    files: [],
+  },
   tasks: [{ id: "t1", title: "形式审查", added: "before", my: true, asked, holder: { unit: "XW-SG" } }],
   actions: [],
   notices: [],
@@ -24,7 +30,9 @@ const drawer = (of: object, offers: object[] = [offer]) =>
     <QueryClientProvider client={new QueryClient()}>
       <MemoryRouter>
         <App component={false}>
-          <MeContext.Provider value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}>
+          <MeContext.Provider
+            value={{ user: { id: "li" }, posts: [], now: "2026-12-01T09:00:00+08:00" } as unknown as Me}
+          >
             <ActTask
               detail={of as unknown as CaseDetail}
               offers={offers as ActionOffer[]}

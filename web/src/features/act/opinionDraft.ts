@@ -31,7 +31,13 @@ export function opinionDraft(name: string) {
     store(filesKey, files.length > 0 ? JSON.stringify(files) : "");
   };
   const files: Attachment[] = JSON.parse(sessionStorage.getItem(filesKey) ?? "[]");
-  return { text: sessionStorage.getItem(textKey) ?? "", files, answer: sessionStorage.getItem(answerKey), keep, forget: () => keep("", []) };
+  return {
+    text: sessionStorage.getItem(textKey) ?? "",
+    files,
+    answer: sessionStorage.getItem(answerKey),
+    keep,
+    forget: () => keep("", []),
+  };
 }
 
 /** The names of an action's drafts. There is one for each version of an assistant's answer that the user has edited. */

@@ -29,7 +29,9 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
   const key = `correction:${opened?.id}${opened?.preparation ? `:${opened.preparation.at}` : ""}`;
   const [typed, setForm] = useState<FormData>(() => {
     const here = sessionStorage.getItem(key);
-    const kept: FormData | undefined = here ? JSON.parse(here) : (opened?.kept?.form ?? formOfPreparation(opened?.preparation));
+    const kept: FormData | undefined = here
+      ? JSON.parse(here)
+      : (opened?.kept?.form ?? formOfPreparation(opened?.preparation));
     return kept ? withDefaults(schema, kept) : filed;
   });
   // What the stage does not write follows the case: another stage may change it meanwhile.
@@ -57,7 +59,8 @@ export function useCorrection(detail: CaseDetail, opened: Task | undefined, acti
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
       const params = { path: { id: task ?? "" } };
-      const ask = (readable: FormData) => data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: readable } }));
+      const ask = (readable: FormData) =>
+        data(api.POST("/api/v1/tasks/{id}/check", { params, body: { form: readable } }));
       return { ...(await checkReadable(of, schema, ask)), of };
     },
     placeholderData: (old) => old,
@@ -104,7 +107,12 @@ export function enteredBefore({ procedure, filing }: CaseDetail, task: Task | un
   }
   const asked = (form: FormData) => Object.entries(form).filter(([field]) => stage.asks?.includes(field));
   const forms = [...(filing.versions ?? []).map((v) => v.form), filing.form];
-  return Object.fromEntries(forms.map(asked).filter((values) => values.length > 0).at(-1) ?? []);
+  return Object.fromEntries(
+    forms
+      .map(asked)
+      .filter((values) => values.length > 0)
+      .at(-1) ?? [],
+  );
 }
 
 /** The application without what the stage asks for anew: a second meeting has a result of its own. */

@@ -70,10 +70,19 @@ function PlanEditor({ plan }: { plan: Plan }) {
               >
                 企业微信或钉钉
               </Checkbox>
-              <Checkbox aria-label={`${title}发邮件`} checked={mail} onChange={(e) => change({ mail: e.target.checked })}>
+              <Checkbox
+                aria-label={`${title}发邮件`}
+                checked={mail}
+                onChange={(e) => change({ mail: e.target.checked })}
+              >
                 邮件
               </Checkbox>
-              <Select aria-label={`${title}的短信`} value={sms} options={smsRules} onChange={(rule) => change({ sms: rule })} />
+              <Select
+                aria-label={`${title}的短信`}
+                value={sms}
+                options={smsRules}
+                onChange={(rule) => change({ sms: rule })}
+              />
             </li>
           );
         })}

@@ -16,7 +16,11 @@ const connectionsKey = ["definitions", "connections"] as const;
 
 /** The systems that the steps of definitions call or wait for. */
 export function ConnectionSection() {
-  const query = useQuery({ queryKey: connectionsKey, queryFn: () => data(api.GET("/api/v1/connections")), staleTime: 0 });
+  const query = useQuery({
+    queryKey: connectionsKey,
+    queryFn: () => data(api.GET("/api/v1/connections")),
+    staleTime: 0,
+  });
   const [editing, setEditing] = useState<Connection | "new">();
   const [secret, setSecret] = useState<string>();
   return (
@@ -30,7 +34,9 @@ export function ConnectionSection() {
       <Loaded query={query} rows={4}>
         {({ items, accounts }) => (
           <div className="admin-pad stack">
-            {items.length === 0 && <EmptyState title="还没有登记外部系统" hint="如 12345 热线、城运平台、物业工单系统。" />}
+            {items.length === 0 && (
+              <EmptyState title="还没有登记外部系统" hint="如 12345 热线、城运平台、物业工单系统。" />
+            )}
             <ul>
               {items.map((c) => (
                 <Item key={`${c.id} ${c.revision}`} connection={c} accounts={accounts} onEdit={() => setEditing(c)} />
@@ -67,10 +73,20 @@ export function ConnectionSection() {
   );
 }
 
-function Item({ connection: c, accounts, onEdit }: { connection: Connection; accounts: Account[]; onEdit: () => void }) {
+function Item({
+  connection: c,
+  accounts,
+  onEdit,
+}: {
+  connection: Connection;
+  accounts: Account[];
+  onEdit: () => void;
+}) {
   const client = useQueryClient();
   const params = () => ({ header: once(), path: { id: c.id } });
-  const trial = useMutation({ mutationFn: () => data(api.POST("/api/v1/connections/{id}/trial", { params: params() })) });
+  const trial = useMutation({
+    mutationFn: () => data(api.POST("/api/v1/connections/{id}/trial", { params: params() })),
+  });
   const remove = useMutation({
     mutationFn: () => api.DELETE("/api/v1/connections/{id}", { params: params() }),
     onSettled: () => client.invalidateQueries({ queryKey: connectionsKey }),
@@ -163,17 +179,35 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
       onCreated={() => message.success(c ? "已修改，下一次发送就用新的设置" : "已登记")}
       onClose={onClose}
     >
-      <Form.Item name="name" label="名称" extra="事项里用这个名称，登记以后不能改。" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
+      <Form.Item
+        name="name"
+        label="名称"
+        extra="事项里用这个名称，登记以后不能改。"
+        rules={[{ required: true, whitespace: true, message: "请填写名称" }]}
+      >
         <Input maxLength={20} autoComplete="off" placeholder="如：城运平台" disabled={Boolean(c)} />
       </Form.Item>
-      <Form.Item name="url" label="接收地址" extra="对方给的网址，主机须由运维人员列入允许名单。只等它答复、不向它发送的不用填。">
+      <Form.Item
+        name="url"
+        label="接收地址"
+        extra="对方给的网址，主机须由运维人员列入允许名单。只等它答复、不向它发送的不用填。"
+      >
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder="https://" />
       </Form.Item>
       <Form.Item name="token" label="对方给的令牌" extra="对方要求带令牌（Bearer）的才填。加密保存，以后不再显示。">
-        <Input.Password maxLength={2000} autoComplete="new-password" placeholder={c?.has_token ? "已保存，不填就不变" : undefined} />
+        <Input.Password
+          maxLength={2000}
+          autoComplete="new-password"
+          placeholder={c?.has_token ? "已保存，不填就不变" : undefined}
+        />
       </Form.Item>
       <Form.Item name="account" label="答复用的账号" extra="要等它答复的才选。账号在「对接系统」里新建，须能办理待办。">
-        <Select allowClear placeholder="不答复" notFoundContent="还没有能办理待办的账号" options={accounts.map((a) => ({ value: a.code, label: a.name }))} />
+        <Select
+          allowClear
+          placeholder="不答复"
+          notFoundContent="还没有能办理待办的账号"
+          options={accounts.map((a) => ({ value: a.code, label: a.name }))}
+        />
       </Form.Item>
       {c?.has_token && <Tick name="dropToken">不再使用令牌</Tick>}
       {c?.url && <Tick name="newSecret">换一个签名密钥，旧的马上作废</Tick>}

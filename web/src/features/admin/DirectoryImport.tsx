@@ -71,7 +71,11 @@ export function DirectoryImport({ onTable }: { onTable: (file?: File) => void })
           <Notes title="可能已经离开，账号不会自动停用" of={read.missing} />
           <div className="row">
             <Download content={read.table} name={name} label="下载这张人员表" />
-            <Download content={read.rest} name={`${title}通讯录（没有列入）.xlsx`} label="下载没有列入的人，补全后再导入" />
+            <Download
+              content={read.rest}
+              name={`${title}通讯录（没有列入）.xlsx`}
+              label="下载没有列入的人，补全后再导入"
+            />
           </div>
         </>
       )}

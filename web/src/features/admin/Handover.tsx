@@ -69,7 +69,10 @@ export function Handover({ user }: { user: string }) {
   );
 }
 
-const titles = (posts: Post[]) => appointments(posts).map((p) => `${p.unit_name}的${p.role_name}`).join("、");
+const titles = (posts: Post[]) =>
+  appointments(posts)
+    .map((p) => `${p.unit_name}的${p.role_name}`)
+    .join("、");
 
 function Work({ of: w }: { of: OpenWork }) {
   return (

@@ -22,7 +22,11 @@ export function Needs({ needs, onAppoint }: { needs: PostNeed[]; onAppoint?: (v:
 
 function Need({ need: n, onAppoint }: { need: PostNeed; onAppoint?: (v: Vacancy) => void }) {
   const units = n.vacant.flatMap((g) => g.units);
-  const [tag, state] = n.filled ? ["tag-accent", "已任命"] : n.later ? ["tag-grey", "到时再任"] : ["tag-yellow", "空缺"];
+  const [tag, state] = n.filled
+    ? ["tag-accent", "已任命"]
+    : n.later
+      ? ["tag-grey", "到时再任"]
+      : ["tag-yellow", "空缺"];
   return (
     <li className="setup-line">
       <p>

@@ -34,7 +34,8 @@ export function PostForm({ user, initial, onDone }: Props) {
   const types = usePostTypes();
   const { built_in: builtIn = [], custom = [] } = types.data ?? {};
   // A list of vacancies names a custom post by its role, which another district's post may have too.
-  const keyOf = (c: CustomPost) => (c.role && c.role === initial?.role && custom.find((o) => o.role === c.role) === c ? c.role : c.id);
+  const keyOf = (c: CustomPost) =>
+    c.role && c.role === initial?.role && custom.find((o) => o.role === c.role) === c ? c.role : c.id;
   const customOf = (key: string) => custom.find((c) => keyOf(c) === key);
   const { message } = App.useApp();
   const create = useMutation({

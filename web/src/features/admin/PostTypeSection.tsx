@@ -25,7 +25,9 @@ export function PostTypeSection() {
         {({ built_in: builtIn, custom }) => (
           <div className="admin-pad stack">
             <h2>自设岗位</h2>
-            {custom.length === 0 && <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />}
+            {custom.length === 0 && (
+              <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />
+            )}
             <ul>
               {custom.map((c) => (
                 <CustomItem key={c.id} post={c} builtIn={builtIn} onEdit={() => setEditing(c)} />
@@ -44,7 +46,11 @@ export function PostTypeSection() {
               ))}
             </ul>
             {editing && (
-              <CustomForm post={editing === "new" ? undefined : editing} builtIn={builtIn} onClose={() => setEditing(undefined)} />
+              <CustomForm
+                post={editing === "new" ? undefined : editing}
+                builtIn={builtIn}
+                onClose={() => setEditing(undefined)}
+              />
             )}
           </div>
         )}
@@ -84,7 +90,9 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
           </Button>
           <Popconfirm
             title={`删除「${post.title}」`}
-            description={post.holders > 0 ? `在任的 ${post.holders} 人随之免去；没有别的岗位的不能再登录。` : "现在没有人担任它。"}
+            description={
+              post.holders > 0 ? `在任的 ${post.holders} 人随之免去；没有别的岗位的不能再登录。` : "现在没有人担任它。"
+            }
             okText="删除"
             cancelText="保留"
             okButtonProps={{ danger: true }}
@@ -145,7 +153,11 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
           options={Object.entries(levelNames).map(([value, label]) => ({ value, label }))}
         />
       </Form.Item>
-      <Form.Item name="duties" label="职责" extra="都不选的，只办交给这个岗位或者点名交给他的事。系统管理、运行监控、审计要单独任命。">
+      <Form.Item
+        name="duties"
+        label="职责"
+        extra="都不选的，只办交给这个岗位或者点名交给他的事。系统管理、运行监控、审计要单独任命。"
+      >
         <Checkbox.Group className="duties">
           {groups.map(([title, has]) => (
             <fieldset key={title}>

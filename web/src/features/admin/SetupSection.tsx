@@ -44,7 +44,13 @@ export function SetupSection() {
             ))}
           </ul>
           {setup.district && <Posts setup={setup} onAppoint={setVacancy} />}
-          <Modal open={Boolean(vacancy)} title="任职" footer={null} destroyOnHidden onCancel={() => setVacancy(undefined)}>
+          <Modal
+            open={Boolean(vacancy)}
+            title="任职"
+            footer={null}
+            destroyOnHidden
+            onCancel={() => setVacancy(undefined)}
+          >
             <PostForm
               initial={vacancy}
               onDone={() => {
@@ -146,7 +152,11 @@ function Posts({ setup, onAppoint }: { setup: Setup; onAppoint: (v: Vacancy) => 
             <details key={p.kind} className="setup-procedure">
               <summary>
                 <strong>{p.name}</strong>{" "}
-                {lacks.length > 0 ? <span className="setup-lacks">缺{lacks.join("、")}</span> : <span className="muted">岗位齐了</span>}
+                {lacks.length > 0 ? (
+                  <span className="setup-lacks">缺{lacks.join("、")}</span>
+                ) : (
+                  <span className="muted">岗位齐了</span>
+                )}
               </summary>
               <Needs needs={p.needs} onAppoint={onAppoint} />
             </details>

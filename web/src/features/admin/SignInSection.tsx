@@ -47,7 +47,12 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       >
         <Checkbox>登录超过 10 分钟的，重要操作前再输入一次密码</Checkbox>
       </Form.Item>
-      <Form.Item name="days" label="密码多少天后必须修改" extra="0 表示不过期。" rules={[{ required: true, message: "请填写天数" }]}>
+      <Form.Item
+        name="days"
+        label="密码多少天后必须修改"
+        extra="0 表示不过期。"
+        rules={[{ required: true, message: "请填写天数" }]}
+      >
         <NumberInput min={0} max={3650} precision={0} suffix="天" />
       </Form.Item>
       <Form.Item

@@ -29,7 +29,10 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
         </p>
       )}
       {misplaced.length > 0 && (
-        <Part open={misplaced.length <= short} title={`请留意：${misplaced.length} 个岗位任错了单位，可以导入，但收不到待办`}>
+        <Part
+          open={misplaced.length <= short}
+          title={`请留意：${misplaced.length} 个岗位任错了单位，可以导入，但收不到待办`}
+        >
           <BadCells caption="任错单位的岗位" cells={misplaced} />
         </Part>
       )}

@@ -31,7 +31,9 @@ export function UnitDrawer({ unit, onClose }: { unit?: Unit; onClose: () => void
 
 function Facts({ unit }: { unit: Unit }) {
   const unitName = useUnitName();
-  const former = new Set(unit.former?.map((f) => f.name).filter((name) => name !== unit.name && name !== unit.own_name));
+  const former = new Set(
+    unit.former?.map((f) => f.name).filter((name) => name !== unit.name && name !== unit.own_name),
+  );
   const state = unit.disabled ? "已停用，不再接收新的办件、待办和任职" : "在用";
   const alone = unit.level === "street" && unit.district === unit.code;
   return (
@@ -81,7 +83,9 @@ function Changes({ unit }: { unit: Unit }) {
       <p className="muted">改名立即生效。已办结的办件、发出的公告和写进经过的名称不变。</p>
       <div className="row">
         {parentLevels[unit.level] && <Button onClick={() => setAction("move")}>划转到别的上级…</Button>}
-        {unit.level !== "city" && unit.level !== "district" && <Button onClick={() => setAction("merge")}>并入别的单位…</Button>}
+        {unit.level !== "city" && unit.level !== "district" && (
+          <Button onClick={() => setAction("merge")}>并入别的单位…</Button>
+        )}
       </div>
       {action && <UnitReorganise unit={unit} action={action} onClose={() => setAction(undefined)} />}
       {unit.disabled ? (

@@ -45,7 +45,9 @@ export function UnitReorganise({ unit, action, onClose }: { unit: Unit; action: 
   });
   const level = action === "merge" ? unit.level : (parentLevels[unit.level] ?? "");
   const near = action === "move" && unit.level !== "community" ? all : districtUnits(all, posts);
-  const targets = near.filter((u) => u.level === level && !u.disabled && u.code !== unit.code && u.code !== unit.parent);
+  const targets = near.filter(
+    (u) => u.level === level && !u.disabled && u.code !== unit.code && u.code !== unit.parent,
+  );
   const error = save.error ?? preview.error;
   const word = action === "merge" ? "合并" : "划转";
   return (
@@ -77,7 +79,9 @@ export function UnitReorganise({ unit, action, onClose }: { unit: Unit; action: 
             />
           )}
         </Field>
-        {targets.length === 0 && <Alert type="info" showIcon title={`还没有别的${levels[level]}。请先「新建单位」，再来${word}。`} />}
+        {targets.length === 0 && (
+          <Alert type="info" showIcon title={`还没有别的${levels[level]}。请先「新建单位」，再来${word}。`} />
+        )}
         {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
         {preview.data && (
           <section aria-label="会有哪些变化">

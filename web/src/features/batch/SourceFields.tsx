@@ -59,8 +59,7 @@ function CaseFields({ search, set }: Props) {
   });
   const procedure = useQuery({
     queryKey: keys.procedure(kind ?? ""),
-    queryFn: () =>
-      dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
+    queryFn: () => dataAs<Procedure>(api.GET("/api/v1/procedures/{kind}", { params: { path: { kind: kind ?? "" } } })),
     enabled: Boolean(kind),
   });
   return (

@@ -18,9 +18,11 @@ it("says the numbers and leaves out what there is none of", () => {
 it("reads from the address what is to be chosen", () => {
   const read = (query: string) => sourceOf(new URLSearchParams(query));
   expect(read("")).toEqual({ cases: {} });
-  expect(read("from=cases&kind=admission&state=completed&card=red&unit=XW&stage=formal-review&text=x&after=1")).toEqual({
-    cases: { kind: "admission", card: "red", unit: "XW", stage: "formal-review", text: "x" },
-  });
+  expect(read("from=cases&kind=admission&state=completed&card=red&unit=XW&stage=formal-review&text=x&after=1")).toEqual(
+    {
+      cases: { kind: "admission", card: "red", unit: "XW", stage: "formal-review", text: "x" },
+    },
+  );
   expect(read("from=incidents&kind=overdue&state=all&assignee=me")).toEqual({
     incidents: { kind: "overdue", assignee: "me" },
   });
@@ -28,7 +30,13 @@ it("reads from the address what is to be chosen", () => {
 });
 
 it("makes a link from a filter that reads as the same filter", () => {
-  const link = batchLink("incidents", { kind: "overdue", unit: "XW-CZ", text: "财政 局", mine: true, after: undefined });
+  const link = batchLink("incidents", {
+    kind: "overdue",
+    unit: "XW-CZ",
+    text: "财政 局",
+    mine: true,
+    after: undefined,
+  });
   expect(sourceOf(new URL(link, "http://x").searchParams)).toEqual({
     incidents: { kind: "overdue", unit: "XW-CZ", text: "财政 局" },
   });

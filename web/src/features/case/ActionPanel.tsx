@@ -62,7 +62,11 @@ function Stage({ row, detail, onAct, all }: Props & { row: StageRow; all: boolea
           {row.title} · {row.groups.length} {each}未答
         </h3>
         {urge && (
-          <Button block loading={isRunning(urge)} onClick={() => void run(urge, { all: true }, `已催办 ${row.urges.length} ${each}`)}>
+          <Button
+            block
+            loading={isRunning(urge)}
+            onClick={() => void run(urge, { all: true }, `已催办 ${row.urges.length} ${each}`)}
+          >
             催办未答的 {row.urges.length} {each}
           </Button>
         )}

@@ -49,9 +49,7 @@ function Clock({ of: d, detail, first }: { of: Deadline; detail: CaseDetail; fir
         <div>
           <h3>
             {d.title}{" "}
-            <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>
-              {clockState(d, detail)}
-            </span>
+            <span className={`tag ${d.state === "running" ? "tag-accent" : "tag-grey"}`}>{clockState(d, detail)}</span>
           </h3>
           <p className="muted">
             自 {moment(d.deadline.anchor)} 起{" "}

@@ -28,7 +28,11 @@ export function LinkedCases({ of, readsOnly }: { of?: Relatives; readsOnly?: boo
       {shown.map(([title, cases]) => (
         <div key={title} className="family">
           <h3>{title}</h3>
-          {cases.length > listed ? <Counted cases={cases} urges={cases === of.children && !readsOnly} /> : <List cases={cases} />}
+          {cases.length > listed ? (
+            <Counted cases={cases} urges={cases === of.children && !readsOnly} />
+          ) : (
+            <List cases={cases} />
+          )}
         </div>
       ))}
     </section>
@@ -68,7 +72,9 @@ function List({ cases }: { cases: Relatives["children"] }) {
           <CardTag card={c.card} />
           {c.unmanned && !c.closed_at && <span className="tag tag-red">无人可办</span>}
           <span className="muted">
-            {[c.kind_name, !c.closed_at && c.segment, c.result || c.next_who || c.unit_name].filter(Boolean).join(" · ")}
+            {[c.kind_name, !c.closed_at && c.segment, c.result || c.next_who || c.unit_name]
+              .filter(Boolean)
+              .join(" · ")}
           </span>
         </li>
       ))}

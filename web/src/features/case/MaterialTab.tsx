@@ -45,7 +45,10 @@ export function MaterialTab({ detail }: { detail: CaseDetail }) {
         {others.length > 0 ? (
           <FileList files={labelled(filing, others)} pictures />
         ) : (
-          <EmptyState title={filing.attachments.length > 0 ? "没有其他附件" : "申请时没有上传附件"} hint="办理中上传的附件在「经过」和「意见」里。" />
+          <EmptyState
+            title={filing.attachments.length > 0 ? "没有其他附件" : "申请时没有上传附件"}
+            hint="办理中上传的附件在「经过」和「意见」里。"
+          />
         )}
       </section>
       {filing.form_hash && (

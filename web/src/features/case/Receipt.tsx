@@ -17,9 +17,7 @@ export function Receipt({ number }: { number: string }) {
             <h2>拒绝回执</h2>
             <p className="muted num">编号 {receipt}</p>
             <p className="pre">{text}</p>
-            <p className="muted">
-              {longMoment(e.at)} 出具，当天生效，已记入经过
-            </p>
+            <p className="muted">{longMoment(e.at)} 出具，当天生效，已记入经过</p>
           </section>
         );
       })}

@@ -23,7 +23,10 @@ export function UrgeCases({ cases }: { cases: { number: string }[] }) {
       if (refusals.length === 0) {
         message.success(`已催办 ${done} 件`);
       } else {
-        message.warning(`${done > 0 ? `已催办 ${done} 件，另有 ` : ""}${refusals.length} 件没有催办，例如：${refusals[0]}`, 8);
+        message.warning(
+          `${done > 0 ? `已催办 ${done} 件，另有 ` : ""}${refusals.length} 件没有催办，例如：${refusals[0]}`,
+          8,
+        );
       }
     },
   });

@@ -87,7 +87,8 @@ export const groups: Record<EventGroup, { label: string; has: (e: EventView) => 
   main: {
     label: "要点",
     // A task opened or closed by a person is a decision of his: 加签, 减签.
-    has: (e) => !plumbing.includes(e.type) || (Boolean(e.actor.user) && /^task\.(opened|closed)$/.test(e.type)) || isRecusal(e),
+    has: (e) =>
+      !plumbing.includes(e.type) || (Boolean(e.actor.user) && /^task\.(opened|closed)$/.test(e.type)) || isRecusal(e),
   },
   opinions: { label: "意见", has: (e) => e.type === "task.answered" || Boolean(e.note) },
   clocks: { label: "计时", has: (e) => e.type.startsWith("clock.") || e.type === "task.redated" },

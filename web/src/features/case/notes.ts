@@ -31,7 +31,9 @@ export function segmentNote(s: Segment, progress: Progress): string {
     return words[s.state];
   }
   const ofEach = stagesOfEachUnit(progress.tasks);
-  const own = progress.tasks.filter((t) => ofEach.has(t.stage) && !t.added && s.stages.some((r) => r.stage === t.stage));
+  const own = progress.tasks.filter(
+    (t) => ofEach.has(t.stage) && !t.added && s.stages.some((r) => r.stage === t.stage),
+  );
   const sums = answersByStage(own).map(sumUp);
   // Stages side by side all say how they ended.
   const beside = s.stages.filter((r) => r.round === last.round && r.left && r.text && !ofEach.has(r.stage));

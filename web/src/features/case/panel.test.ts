@@ -3,7 +3,14 @@ import type { CaseDetail, Family } from "../../api/types";
 import { standingsOf } from "./family";
 import { panelOf } from "./panel";
 
-const task = (id: string, more = {}) => ({ id, stage: "hearing", title: "社区意见", state: "open", my: false, ...more });
+const task = (id: string, more = {}) => ({
+  id,
+  stage: "hearing",
+  title: "社区意见",
+  state: "open",
+  my: false,
+  ...more,
+});
 const urge = (id: string, allowed = true) => ({ action: "urge", task: id, allowed, danger: false });
 const panel = (tasks: object[], actions: object[]) => panelOf({ tasks, actions } as unknown as CaseDetail);
 
@@ -38,9 +45,20 @@ it("counts child cases by procedure and segment", () => {
     { kind_name: "党组织换届", segment: "筹备" },
     { kind_name: "居委会换届", segment: "" },
   ] as Family["children"];
-  const counted = standingsOf(cases).map((k) => [k.kind, k.total, k.standings.map((s) => [s.place, s.cases.length, s.late])]);
+  const counted = standingsOf(cases).map((k) => [
+    k.kind,
+    k.total,
+    k.standings.map((s) => [s.place, s.cases.length, s.late]),
+  ]);
   expect(counted).toEqual([
-    ["党组织换届", 3, [["筹备", 2, 1], ["已办结", 1, 0]]],
+    [
+      "党组织换届",
+      3,
+      [
+        ["筹备", 2, 1],
+        ["已办结", 1, 0],
+      ],
+    ],
     ["居委会换届", 1, [["尚未开始", 1, 0]]],
   ]);
 });

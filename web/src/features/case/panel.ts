@@ -48,7 +48,9 @@ export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
       panel.few.push(...groups);
       continue;
     }
-    const urges = held.flatMap((h) => (h.task.state === "open" ? h.group.others.filter((o) => o.action === "urge" && o.allowed) : []));
+    const urges = held.flatMap((h) =>
+      h.task.state === "open" ? h.group.others.filter((o) => o.action === "urge" && o.allowed) : [],
+    );
     panel.stages.push({ stage, title: held[0]?.task.title ?? "", groups, urges });
   }
   return panel;

@@ -37,10 +37,22 @@ export function Component() {
           onChange={(n) => set({ days: n === "14" ? undefined : n })}
           options={spans.map((n) => ({ value: n, label: `${n} 天` }))}
         />
-        <UnitSelect label="单位（含下级）" placeholder="全部单位" value={filter.unit} onChange={(unit) => set({ unit })} width={200} />
+        <UnitSelect
+          label="单位（含下级）"
+          placeholder="全部单位"
+          value={filter.unit}
+          onChange={(unit) => set({ unit })}
+          width={200}
+        />
       </search>
       <Loaded query={board} rows={8}>
-        {(b) => <Board of={b} open={(cell) => set({ column: cell.column, holder: cell.holder })} clear={() => set({ unit: undefined })} />}
+        {(b) => (
+          <Board
+            of={b}
+            open={(cell) => set({ column: cell.column, holder: cell.holder })}
+            clear={() => set({ unit: undefined })}
+          />
+        )}
       </Loaded>
       {column && (
         <CellDrawer

@@ -38,8 +38,16 @@ describe("words", () => {
 
   it("answer the question of the page", () => {
     const cell = (column: string, count: number) => ({ column, count, yellow: 0, red: 0 });
-    const some = board([cell("overdue", 2), cell("2026-09-24", 1), cell("2026-09-25", 3), cell("paused", 4), cell("later", 9)]);
-    expect(formatBoard(some)).toBe("今天起 1 天内到期 4 件（今天 1 件），已超期未办 2 件，暂停计时 4 件，更晚到期 9 件。");
+    const some = board([
+      cell("overdue", 2),
+      cell("2026-09-24", 1),
+      cell("2026-09-25", 3),
+      cell("paused", 4),
+      cell("later", 9),
+    ]);
+    expect(formatBoard(some)).toBe(
+      "今天起 1 天内到期 4 件（今天 1 件），已超期未办 2 件，暂停计时 4 件，更晚到期 9 件。",
+    );
     expect(formatBoard(board([]))).toBe("今天起 1 天内到期 0 件（今天 0 件），没有超期未办的。");
     expect(cellOf(some.total, "undated")).toBeUndefined();
   });

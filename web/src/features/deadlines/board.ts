@@ -15,7 +15,13 @@ export interface Column {
 /** The columns in the order of time: what is over, the days, what comes later, what has no date now. */
 export function columnsOf(board: DueBoard): Column[] {
   const used = (key: string) => board.total.cells.some((c) => c.column === key);
-  const plain = (key: string, title: string, note: string, off = false) => ({ key, title, note, off, empty: !used(key) });
+  const plain = (key: string, title: string, note: string, off = false) => ({
+    key,
+    title,
+    note,
+    off,
+    empty: !used(key),
+  });
   return [
     plain("overdue", "已超期", "未办"),
     ...board.days.map((d) => plain(d.day, dayTitle(d.day, board.today), weekday(d.day, d.off), d.off)),
@@ -67,6 +73,9 @@ export function formatBoard(board: DueBoard): string {
   const n = (column: string) => cellOf(board.total, column)?.count ?? 0;
   const days = board.days.reduce((sum, d) => sum + n(d.day), 0);
   const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "没有超期未办的";
-  const rest = [n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "", n("later") > 0 ? `更晚到期 ${n("later")} 件` : ""].filter(Boolean);
+  const rest = [
+    n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "",
+    n("later") > 0 ? `更晚到期 ${n("later")} 件` : "",
+  ].filter(Boolean);
   return `今天起 ${board.days.length - 1} 天内到期 ${days} 件（今天 ${n(board.today)} 件），${[late, ...rest].join("，")}。`;
 }

@@ -3,7 +3,17 @@ import { useState } from "react";
 import { levels } from "../../lib/names";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, CheckField, FormRow, MultiSelectField, NumberField, Part, SelectField, TextField, Tool } from "./controls";
+import {
+  Add,
+  CheckField,
+  FormRow,
+  MultiSelectField,
+  NumberField,
+  Part,
+  SelectField,
+  TextField,
+  Tool,
+} from "./controls";
 import { newAnswer, refusal, uniqueName, withRefusal } from "./create";
 import { assigneeOf, lineOptions, namedOptions, optionsOf } from "./labels";
 import { moved, type Placed, reachOf, replaced, without } from "./order";
@@ -60,10 +70,20 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
           // biome-ignore lint/suspicious/noArrayIndexKey: its code changes when it becomes the refusal
           <fieldset key={i} className="def-case def-answer" aria-label={`第 ${i + 1} 个答复`}>
             <div className="def-blanks">
-              <TextField label="按钮文字" value={a.label} maxLength={30} onChange={(label) => change({ ...a, label })} />
+              <TextField
+                label="按钮文字"
+                value={a.label}
+                maxLength={30}
+                onChange={(label) => change({ ...a, label })}
+              />
               <span className="def-then">
                 然后
-                <SelectField label="然后" value={a.then} options={targets(a)} onChange={(to) => change(withTarget(a, to))} />
+                <SelectField
+                  label="然后"
+                  value={a.then}
+                  options={targets(a)}
+                  onChange={(to) => change(withTarget(a, to))}
+                />
               </span>
               <span className="def-tools">
                 <Button
@@ -120,7 +140,11 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
       <FormRow lead="要求">
         <CheckField label="须写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
         <CheckField label="须有附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
-        <CheckField label="红色按钮" value={a.danger} onChange={(danger) => put({ danger, opinion: danger || a.opinion })} />
+        <CheckField
+          label="红色按钮"
+          value={a.danger}
+          onChange={(danger) => put({ danger, opinion: danger || a.opinion })}
+        />
         <CheckField label="已经付款，办件不能再撤回" value={a.pays} onChange={(pays) => put({ pays })} />
         {(a.skips_form || stage.corrects || d.form.some((f) => f.at === at.name)) && (
           <CheckField label="不用填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
@@ -189,19 +213,31 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
       <CheckField
         label="答复时选一个单位，派给它"
         value={Boolean(value && !value.people)}
-        onChange={(is) => onChange(is ? { as: unit?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)}
+        onChange={(is) =>
+          onChange(is ? { as: unit?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)
+        }
       />
       <CheckField
         label="答复时选定一位或几位人员"
         value={Boolean(value?.people)}
-        onChange={(is) => onChange(is ? { as: uniqueName(d, "n"), role: value?.role ?? d.starts[0] ?? "", people: 1 } : undefined)}
+        onChange={(is) =>
+          onChange(is ? { as: uniqueName(d, "n"), role: value?.role ?? d.starts[0] ?? "", people: 1 } : undefined)
+        }
       />
       {value?.people !== undefined && (
         <Part>
           <span>至少</span>
-          <NumberField label="至少选几位" value={value.least ?? 1} onChange={(n) => onChange({ ...value, least: n && n > 1 ? n : undefined })} />
+          <NumberField
+            label="至少选几位"
+            value={value.least ?? 1}
+            onChange={(n) => onChange({ ...value, least: n && n > 1 ? n : undefined })}
+          />
           <span>位，至多</span>
-          <NumberField label="至多选几位" value={value.people} onChange={(n) => onChange({ ...value, people: n || 1 })} />
+          <NumberField
+            label="至多选几位"
+            value={value.people}
+            onChange={(n) => onChange({ ...value, people: n || 1 })}
+          />
           <span>位，称为</span>
           <TextField
             label="选定的人的称呼"

@@ -82,7 +82,9 @@ export function Basics() {
           <FormRow lead="回避社区" hint="符合条件的（如：投诉）直接记在区里，社区看不到，除非派给它。">
             <Conditions
               always="居民提交的，所在社区都看得到"
-              subjects={subjectsOf(d).filter((o) => d.form.some((f) => f.name === o.value && !f.at && f.type !== "date"))}
+              subjects={subjectsOf(d).filter((o) =>
+                d.form.some((f) => f.name === o.value && !f.at && f.type !== "date"),
+              )}
               value={d.discreet}
               onChange={(discreet) => put({ discreet })}
             />

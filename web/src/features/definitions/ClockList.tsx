@@ -78,7 +78,12 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
         {late && (
           <>
             <WhoInput label="超期告知" value={late.who} onChange={(who) => put({ late: { ...late, who } })} />
-            <TextField label="督办的说明" value={late.why} maxLength={200} onChange={(why) => put({ late: { ...late, why } })} />
+            <TextField
+              label="督办的说明"
+              value={late.why}
+              maxLength={200}
+              onChange={(why) => put({ late: { ...late, why } })}
+            />
           </>
         )}
       </FormRow>

@@ -13,7 +13,10 @@ import type { Editing, Field } from "./types";
 const columnTypes = ["text", "id", "phone", "choice", "yes", "number", "money", "date"] as const;
 const maxColumns = 12;
 
-const placeOptions = ["整数", "1 位小数", "2 位小数", "3 位小数", "4 位小数"].map((label, n) => ({ value: String(n), label }));
+const placeOptions = ["整数", "1 位小数", "2 位小数", "3 位小数", "4 位小数"].map((label, n) => ({
+  value: String(n),
+  label,
+}));
 
 interface MeasureProps {
   field: Field;
@@ -80,23 +83,47 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
         return (
           <div key={c.name} className="def-blanks def-case">
             <Part>
-              <TextField label={`${of}的名称`} value={c.title} maxLength={30} onChange={(title) => put({ ...c, title })} />
+              <TextField
+                label={`${of}的名称`}
+                value={c.title}
+                maxLength={30}
+                onChange={(title) => put({ ...c, title })}
+              />
               <SelectField
                 label={`${of}的类型`}
                 value={c.type}
                 options={columnTypes.map((value) => ({ value, label: fieldTypes[value] }))}
                 onChange={(type: Field["type"]) => put(withType(c, type))}
               />
-              {c.type !== "yes" && <CheckField label="可以不填" value={c.optional} onChange={(optional) => put({ ...c, optional })} />}
-              {c.type === "date" && (
-                <CheckField label="不晚于填写当天" value={Boolean(c.happened)} onChange={(is) => put({ ...c, happened: is ? "by_today" : undefined })} />
+              {c.type !== "yes" && (
+                <CheckField label="可以不填" value={c.optional} onChange={(optional) => put({ ...c, optional })} />
               )}
-              <Tool does="up" label={`${of}上移`} onClick={i > 0 ? () => onChange(moved(columns, i, i - 1)) : undefined} />
-              <Tool does="remove" label={`删除${of}`} onClick={columns.length > 1 ? () => onChange(without(columns, i)) : undefined} />
+              {c.type === "date" && (
+                <CheckField
+                  label="不晚于填写当天"
+                  value={Boolean(c.happened)}
+                  onChange={(is) => put({ ...c, happened: is ? "by_today" : undefined })}
+                />
+              )}
+              <Tool
+                does="up"
+                label={`${of}上移`}
+                onClick={i > 0 ? () => onChange(moved(columns, i, i - 1)) : undefined}
+              />
+              <Tool
+                does="remove"
+                label={`删除${of}`}
+                onClick={columns.length > 1 ? () => onChange(without(columns, i)) : undefined}
+              />
             </Part>
             {c.type === "number" && (
               <Part>
-                <Measure field={c} of={`${of}的`} onPlaces={(places) => put(withPlaces(c, places))} onUnit={(unit) => put({ ...c, unit })} />
+                <Measure
+                  field={c}
+                  of={`${of}的`}
+                  onPlaces={(places) => put(withPlaces(c, places))}
+                  onUnit={(unit) => put({ ...c, unit })}
+                />
               </Part>
             )}
             {c.type === "choice" && (
@@ -113,9 +140,21 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
             {limited && (c.type === "number" || c.type === "money") && (
               <Part>
                 <span>最少</span>
-                <Figure field={c} label={`${of}的下限`} placeholder="0" value={c.least} onChange={(least) => put({ ...c, least })} />
+                <Figure
+                  field={c}
+                  label={`${of}的下限`}
+                  placeholder="0"
+                  value={c.least}
+                  onChange={(least) => put({ ...c, least })}
+                />
                 <span>最多</span>
-                <Figure field={c} label={`${of}的上限`} placeholder="不限" value={c.most} onChange={(most) => put({ ...c, most })} />
+                <Figure
+                  field={c}
+                  label={`${of}的上限`}
+                  placeholder="不限"
+                  value={c.most}
+                  onChange={(most) => put({ ...c, most })}
+                />
               </Part>
             )}
           </div>

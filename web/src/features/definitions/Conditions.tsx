@@ -38,7 +38,15 @@ interface Props {
 }
 
 /** Conditions that must all hold. One with alternatives holds if any of them does. */
-export function Conditions({ value = [], onChange, always, subjects, alternatives: either = !subjects, locked, children }: Props) {
+export function Conditions({
+  value = [],
+  onChange,
+  always,
+  subjects,
+  alternatives: either = !subjects,
+  locked,
+  children,
+}: Props) {
   const { d } = useEditor();
   const all = subjects ?? subjectsOf(d);
   const next = all.find((o) => !value.some((t) => t.of === o.value)) ?? all[0];
@@ -60,7 +68,12 @@ export function Conditions({ value = [], onChange, always, subjects, alternative
               // biome-ignore lint/suspicious/noArrayIndexKey: nor has an alternative
               <Part key={n}>
                 <span>{n > 0 ? "或者" : i === 0 ? "如果" : "并且"}</span>
-                <Condition value={one} subjects={all} locked={fixed} onChange={(t) => put(replaced(alternatives, n, t))} />
+                <Condition
+                  value={one}
+                  subjects={all}
+                  locked={fixed}
+                  onChange={(t) => put(replaced(alternatives, n, t))}
+                />
                 {!fixed && !needed && (
                   <Tool does="remove" label="去掉这个条件" onClick={() => put(without(alternatives, n))} />
                 )}
@@ -146,7 +159,13 @@ function Comparison({ value: t, onChange, locked }: One) {
   const against = (n: number | undefined) => onChange(comparing({ ...plain, at_least: n }, relation));
   return (
     <>
-      <SelectField label="怎样比" value={relation} options={ways} locked={locked} onChange={(how) => onChange(comparing(t, how))} />
+      <SelectField
+        label="怎样比"
+        value={relation}
+        options={ways}
+        locked={locked}
+        onChange={(how) => onChange(comparing(t, how))}
+      />
       {(share || wholes.length > 0) && (
         <SelectField
           label="和什么比"
@@ -154,7 +173,9 @@ function Comparison({ value: t, onChange, locked }: One) {
           options={[{ value: "", label: "一个数" }, ...wholes]}
           locked={locked}
           onChange={(of) =>
-            of ? onChange(comparing({ ...plain, share: { num: 1, den: 2, strict: false, ...share, of } }, relation)) : against(1)
+            of
+              ? onChange(comparing({ ...plain, share: { num: 1, den: 2, strict: false, ...share, of } }, relation))
+              : against(1)
           }
         />
       )}
@@ -176,7 +197,13 @@ function Comparison({ value: t, onChange, locked }: One) {
           />
         </span>
       ) : (
-        <Figure field={d.form[at]} label={type === "money" ? "金额" : "数目"} value={figure} locked={locked} onChange={against} />
+        <Figure
+          field={d.form[at]}
+          label={type === "money" ? "金额" : "数目"}
+          value={figure}
+          locked={locked}
+          onChange={against}
+        />
       )}
     </>
   );
@@ -212,7 +239,12 @@ function DateComparison({ value: t, onChange, locked }: One) {
         locked={locked}
         onChange={(how) => onChange({ ...t, not: how === "fails" })}
       />
-      <NumberField label="相隔多久" value={gap.n || undefined} locked={locked} onChange={(n = 0) => put({ ...gap, n })} />
+      <NumberField
+        label="相隔多久"
+        value={gap.n || undefined}
+        locked={locked}
+        onChange={(n = 0) => put({ ...gap, n })}
+      />
       <SelectField
         label="相隔多久的单位"
         value={gap.unit}

@@ -46,7 +46,12 @@ export function EntryForm({ value: e, onChange }: Editing<Entry>) {
   return (
     <>
       <FormRow lead="台账">
-        <TextField label="台账的名称" value={e.register} maxLength={20} onChange={(register) => onChange({ ...e, register })} />
+        <TextField
+          label="台账的名称"
+          value={e.register}
+          maxLength={20}
+          onChange={(register) => onChange({ ...e, register })}
+        />
       </FormRow>
       <FormRow lead="行的名称">
         <SelectField
@@ -92,7 +97,9 @@ function Settings({ of: e }: { of: Entry }) {
   const { d, edit, posts } = useEditor();
   const set = (some: Partial<Entry>) =>
     edit((old) =>
-      mapLines(old, (l) => (l.enter?.register === e.register ? { ...l, enter: { ...l.enter, ...settingsOf(e), ...some } } : l)),
+      mapLines(old, (l) =>
+        l.enter?.register === e.register ? { ...l, enter: { ...l.enter, ...settingsOf(e), ...some } } : l,
+      ),
     );
   return (
     <>

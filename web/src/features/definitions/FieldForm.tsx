@@ -3,7 +3,19 @@ import { Columns, Figure, Measure } from "./Columns";
 import { ComputedForm } from "./ComputedForm";
 import { Conditions } from "./Conditions";
 import { useEditor } from "./context";
-import { Add, BlurTextField, CheckField, Fixed, FormRow, More, MultiSelectField, Part, SelectField, TextField, Tool } from "./controls";
+import {
+  Add,
+  BlurTextField,
+  CheckField,
+  Fixed,
+  FormRow,
+  More,
+  MultiSelectField,
+  Part,
+  SelectField,
+  TextField,
+  Tool,
+} from "./controls";
 import { days, unused, withType } from "./create";
 import { putPlaces } from "./decimals";
 import { fieldOptions, fieldTypes, happenedWords, optionsOf, stageOptions } from "./labels";
@@ -33,7 +45,9 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
   const put = (some: Partial<Field>) =>
     edit((old) => ({ ...old, form: old.form.map((o) => (o.name === f.name ? { ...o, ...some } : o)) }));
   const earlier = d.form.slice(0, d.form.indexOf(f));
-  const bounds = ["number", "money", "date"].includes(f.type) ? earlier.filter((o) => o.type === f.type && o.places === f.places) : [];
+  const bounds = ["number", "money", "date"].includes(f.type)
+    ? earlier.filter((o) => o.type === f.type && o.places === f.places)
+    : [];
   const deciding = fieldOptions(earlier.filter((o) => ["choice", "choices", "yes"].includes(o.type)));
   const ticks = fieldOptions(d.form.filter((o) => o.type === "yes" && o !== f));
   const readersHint = [
@@ -62,18 +76,35 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
             onChange={(level) => put({ level })}
           />
         )}
-        {f.type !== "yes" && <CheckField label={f.computed ? "算不出时留空" : "可以不填"} value={f.optional} onChange={(optional) => put({ optional })} />}
+        {f.type !== "yes" && (
+          <CheckField
+            label={f.computed ? "算不出时留空" : "可以不填"}
+            value={f.optional}
+            onChange={(optional) => put({ optional })}
+          />
+        )}
       </FormRow>
       {f.type === "number" && (
         <FormRow lead="小数和单位">
-          <Measure field={f} locked={stays} onPlaces={(places) => edit((old) => putPlaces(old, f, places))} onUnit={(unit) => put({ unit })} />
+          <Measure
+            field={f}
+            locked={stays}
+            onPlaces={(places) => edit((old) => putPlaces(old, f, places))}
+            onUnit={(unit) => put({ unit })}
+          />
         </FormRow>
       )}
       <ComputedForm value={f} locked={stays} onChange={put} />
       {(f.type === "choice" || f.type === "choices") && <Choices field={f} onChange={(choices) => put({ choices })} />}
       {f.type === "rows" && <Columns value={f.columns ?? []} onChange={(columns) => put({ columns })} />}
       <FormRow lead="说明">
-        <TextField label="填写说明" value={f.help} maxLength={200} placeholder="可以不写" onChange={(help) => put({ help })} />
+        <TextField
+          label="填写说明"
+          value={f.help}
+          maxLength={200}
+          placeholder="可以不写"
+          onChange={(help) => put({ help })}
+        />
       </FormRow>
       <FormRow lead={f.computed ? "何时算" : "谁来填"}>
         <SelectField
@@ -85,7 +116,16 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
       </FormRow>
       <More
         title="限制、条件、保密"
-        used={f.least || f.most || f.within || f.ahead || f.happened || f.when?.length || f.only?.length || f.type === "phone"}
+        used={
+          f.least ||
+          f.most ||
+          f.within ||
+          f.ahead ||
+          f.happened ||
+          f.when?.length ||
+          f.only?.length ||
+          f.type === "phone"
+        }
       >
         {["number", "money", "choices", "rows"].includes(f.type) && (
           <FormRow lead="最少">
@@ -95,7 +135,13 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         )}
         {f.type in counted && (
           <FormRow lead="最多">
-            <Figure field={f} label="上限" placeholder={f.type === "money" ? "不限" : "默认"} value={f.most} onChange={(most) => put({ most })} />
+            <Figure
+              field={f}
+              label="上限"
+              placeholder={f.type === "money" ? "不限" : "默认"}
+              value={f.most}
+              onChange={(most) => put({ most })}
+            />
             <span>{counted[f.type]}</span>
           </FormRow>
         )}
@@ -117,7 +163,9 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
               options={[
                 { value: "", label: "不限" },
                 { value: "by_today", label: happenedWords.by_today },
-                ...(f.at || f.happened === "during_stage" ? [{ value: "during_stage", label: happenedWords.during_stage }] : []),
+                ...(f.at || f.happened === "during_stage"
+                  ? [{ value: "during_stage", label: happenedWords.during_stage }]
+                  : []),
               ]}
               onChange={(how) => put({ happened: how === "by_today" || how === "during_stage" ? how : undefined })}
             />

@@ -23,7 +23,9 @@ function setWords(d: Definition, f: Field): string {
 function aboutField(d: Definition, f: Field): string {
   const parts = [
     fieldTypes[f.type],
-    f.computed ? `自动算出：${methodWords[methodOf(f.computed)]}` : f.type !== "yes" && (f.optional ? "可以不填" : "必填"),
+    f.computed
+      ? `自动算出：${methodWords[methodOf(f.computed)]}`
+      : f.type !== "yes" && (f.optional ? "可以不填" : "必填"),
     f.at && `在「${placeOf(d, f.at)?.line.ask?.title ?? "？"}」${f.computed ? "算" : "填写"}`,
     setWords(d, f),
     f.happened && happenedWords[f.happened],
@@ -66,7 +68,8 @@ export function FieldList() {
         <>
           <ol className="def-items">
             {d.form.map((f, i) => {
-              const stays = f.ahead?.fixed || fixed.some((t) => [t, t.share, t.before, t.after].some((o) => o?.of === f.name));
+              const stays =
+                f.ahead?.fixed || fixed.some((t) => [t, t.share, t.before, t.after].some((o) => o?.of === f.name));
               return (
                 <li key={f.name}>
                   <Item
@@ -78,7 +81,9 @@ export function FieldList() {
                         <b>{f.title || "未命名的栏目"}</b>（{aboutField(d, f)}）
                       </>
                     }
-                    details={(f.choices || f.columns) && [(f.choices ?? f.columns ?? []).map((c) => c.title).join(" / ")]}
+                    details={
+                      (f.choices || f.columns) && [(f.choices ?? f.columns ?? []).map((c) => c.title).join(" / ")]
+                    }
                     up={i > 0 ? move(i, i - 1) : undefined}
                     down={i < d.form.length - 1 ? move(i, i + 1) : undefined}
                     remove={stays ? undefined : (old) => ({ ...old, form: old.form.filter((o) => o.name !== f.name) })}
@@ -97,7 +102,9 @@ export function FieldList() {
                   {o.label}
                 </Button>
               ))}
-              <p className="def-hint">合计、人均、周岁、分档标准：先加「数字」或「金额」，再在「怎么来」里选自动算出。</p>
+              <p className="def-hint">
+                合计、人均、周岁、分档标准：先加「数字」或「金额」，再在「怎么来」里选自动算出。
+              </p>
             </fieldset>
           )}
         </>

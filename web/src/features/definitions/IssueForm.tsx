@@ -28,10 +28,21 @@ export function IssueForm({ value: v, onChange, at }: Editing<NonNullable<Line["
             : "一行是一段。"
         }
       >
-        <TextInput label="文书的正文" lines variables={variables} value={v.text} onChange={(text) => onChange({ ...v, text })} />
+        <TextInput
+          label="文书的正文"
+          lines
+          variables={variables}
+          value={v.text}
+          onChange={(text) => onChange({ ...v, text })}
+        />
       </FormRow>
       <FormRow lead="落款">
-        <TextInput label="落款" variables={variables} value={v.signed} onChange={(signed) => onChange({ ...v, signed })} />
+        <TextInput
+          label="落款"
+          variables={variables}
+          value={v.signed}
+          onChange={(signed) => onChange({ ...v, signed })}
+        />
       </FormRow>
       {(d.public || v.applicant) && (
         <FormRow lead="给居民">

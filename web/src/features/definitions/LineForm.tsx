@@ -28,7 +28,8 @@ export function LineForm({ at }: { at: Placed }) {
     <FormRow
       lead="何时"
       hint={
-        Boolean(l.when?.length) && "不符合的，跳过这一步。条件可以看单选、多选、勾选、数字、金额、日期栏目，或者某个环节的答复。"
+        Boolean(l.when?.length) &&
+        "不符合的，跳过这一步。条件可以看单选、多选、勾选、数字、金额、日期栏目，或者某个环节的答复。"
       }
     >
       <Conditions
@@ -41,7 +42,8 @@ export function LineForm({ at }: { at: Placed }) {
   );
   const { ask, call, show, copy, wait, clock, enter, open, issue, each, every, side, go, end } = l;
   // An empty text is not stored: a line without any verb is one whose words have been deleted.
-  const phase = l.phase || ![ask, call, show, copy, wait, clock, enter, open, issue, each, every, side, go, end].some(Boolean);
+  const phase =
+    l.phase || ![ask, call, show, copy, wait, clock, enter, open, issue, each, every, side, go, end].some(Boolean);
   return (
     <>
       {go && when}

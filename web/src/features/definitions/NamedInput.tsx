@@ -61,12 +61,19 @@ export function NamedPersonInput({ value, onChange, label }: Props) {
         aria-label={`${label}：哪一位`}
         showSearch={{ filterOption: false, onSearch: search }}
         value={value.person?.login ? `${value.person.name}（${unit?.name} ${title(value.role)}）` : undefined}
-        options={found.map(({ person, post, key }) => choice(key, person.name, `${post.unit_name} ${title(post.role)}`))}
+        options={found.map(({ person, post, key }) =>
+          choice(key, person.name, `${post.unit_name} ${title(post.role)}`),
+        )}
         onChange={(key: string) => {
           const { person, post } = found.find((f) => f.key === key) ?? {};
           if (person && post) {
             const named = { login: person.user, name: person.name };
-            onChange({ at: "district", role: post.role, units: [{ code: post.unit, name: post.unit_name }], person: named });
+            onChange({
+              at: "district",
+              role: post.role,
+              units: [{ code: post.unit, name: post.unit_name }],
+              person: named,
+            });
           }
         }}
       />

@@ -8,7 +8,15 @@ import type { Line } from "./types";
 type Notice = NonNullable<Line["show"]>;
 
 /** Whether a display takes objections, and the stage that investigates them. */
-export function ObjectionsInput({ at, value: n, onChange }: { at: Placed; value: Notice; onChange: (n: Notice) => void }) {
+export function ObjectionsInput({
+  at,
+  value: n,
+  onChange,
+}: {
+  at: Placed;
+  value: Notice;
+  onChange: (n: Notice) => void;
+}) {
   const { d, edit } = useEditor();
   if (!n.objections && (!n.for || at.within.length > 0)) {
     return null;

@@ -28,7 +28,13 @@ export function OpenForm({ value, onChange, at }: Props) {
       {(cards) => (
         <>
           <FormRow lead="名称">
-            <TextField label="这一步的名称" value={value.title} placeholder={openName(value)} maxLength={12} onChange={(title) => put({ title })} />
+            <TextField
+              label="这一步的名称"
+              value={value.title}
+              placeholder={openName(value)}
+              maxLength={12}
+              onChange={(title) => put({ title })}
+            />
           </FormRow>
           <FormRow
             lead="发起"
@@ -42,11 +48,16 @@ export function OpenForm({ value, onChange, at }: Props) {
               onChange={(other) => put({ kind: other, take: undefined, set: undefined, write: undefined })}
             />
           </FormRow>
-          <FormRow lead="谁发起" hint={value.who && "这个岗位收到待办，把没有带过去的栏目填完，以自己的名义发起并组织。带过去的不能改。"}>
+          <FormRow
+            lead="谁发起"
+            hint={value.who && "这个岗位收到待办，把没有带过去的栏目填完，以自己的名义发起并组织。带过去的不能改。"}
+          >
             <CheckField
               label="交一个岗位补填并发起（不勾：以本件发起人的名义自动发起）"
               value={Boolean(value.who)}
-              onChange={(is) => put({ who: is ? d.above : undefined, within: is ? { n: 5, unit: "workday" } : undefined })}
+              onChange={(is) =>
+                put({ who: is ? d.above : undefined, within: is ? { n: 5, unit: "workday" } : undefined })
+              }
             />
             {value.who && (
               <Part>
@@ -97,7 +108,12 @@ function put<T>(all: Record<string, T> | undefined, name: string, value: T | und
 function Taken({ value, onChange, at }: Props) {
   const ours = fieldOptions(useEditor().d.form);
   const give = (theirs: string, from: string | undefined, fixed: unknown, text?: string) =>
-    onChange({ ...value, take: put(value.take, theirs, from), set: put(value.set, theirs, fixed), write: put(value.write, theirs, text) });
+    onChange({
+      ...value,
+      take: put(value.take, theirs, from),
+      set: put(value.set, theirs, fixed),
+      write: put(value.write, theirs, text),
+    });
   return (
     <Loaded query={useProcedure(value.kind)} rows={2}>
       {({ schema: { properties = {}, required = [] }, stages, ui }) => {
@@ -136,7 +152,12 @@ function Taken({ value, onChange, at }: Props) {
                     }
                   />
                   {written !== undefined && (
-                    <TextInput label={`${title}的文字`} at={at} value={written} onChange={(text) => give(name, undefined, undefined, text)} />
+                    <TextInput
+                      label={`${title}的文字`}
+                      at={at}
+                      value={written}
+                      onChange={(text) => give(name, undefined, undefined, text)}
+                    />
                   )}
                   {field && fixed !== undefined && (
                     <Constant field={field} widget={widget} value={fixed} onChange={(v) => give(name, undefined, v)} />

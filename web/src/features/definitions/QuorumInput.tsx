@@ -22,11 +22,15 @@ const bounds = optionsOf({ from: "以上（含）", over: "以上（不含）" }
 /** How many of those who are asked must agree. */
 export function QuorumInput({ value: { count, share }, onChange }: Editing<Quorum>) {
   const [typing, setTyping] = useState(false);
-  const usual = Object.entries(shares).find(([, s]) => s.num === share?.num && s.den === share.den && s.strict === share.strict);
+  const usual = Object.entries(shares).find(
+    ([, s]) => s.num === share?.num && s.den === share.den && s.strict === share.strict,
+  );
   const way = ways.find((o) => o.value === (share ? (!typing && usual?.[0]) || "share" : "count"))?.value;
   const choose = (next: NonNullable<typeof way>) => {
     setTyping(next === "share");
-    onChange(next === "count" ? { count: 2 } : { share: next === "share" ? { num: 3, den: 4, strict: false } : shares[next] });
+    onChange(
+      next === "count" ? { count: 2 } : { share: next === "share" ? { num: 3, den: 4, strict: false } : shares[next] },
+    );
   };
   return (
     <FormRow lead="通过需要" hint="按应当答复的全体算，没有答复的不算同意。结果一确定，其余的人不必再办。">

@@ -12,7 +12,10 @@ import type { Answer, Definition, Editing } from "./types";
 /** Turns reopening on, with the two fields that it fills in. */
 function withReopening(d: Definition): Definition {
   const mark = uniqueName(d, "f");
-  const marked: Definition = { ...d, form: [...d.form, { name: mark, title: "办结以后，居民反映没有解决", type: "yes" }] };
+  const marked: Definition = {
+    ...d,
+    form: [...d.form, { name: mark, title: "办结以后，居民反映没有解决", type: "yes" }],
+  };
   const reason = uniqueName(marked, "f");
   return {
     ...marked,

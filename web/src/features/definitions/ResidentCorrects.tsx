@@ -10,7 +10,9 @@ export function ResidentCorrects({ name, stage }: { name: string; stage: Stage }
     return null;
   }
   const on = stage.answers.some((a) => a.resident);
-  const silent = stage.silence ? "到期没有补正的，不再等。" : "他一直不补的，待办留在本环节的岗位上；不想一直等，请设「到期未办」。";
+  const silent = stage.silence
+    ? "到期没有补正的，不再等。"
+    : "他一直不补的，待办留在本环节的岗位上；不想一直等，请设「到期未办」。";
   return (
     <FormRow lead="居民" hint={on && `要求补正的意见，居民会读到。本环节的岗位仍可以替他补正。${silent}`}>
       <CheckField

@@ -23,14 +23,18 @@ export function ScheduleInput() {
   if (d.public && !s) {
     return null;
   }
-  const put = (some: Partial<Schedule>) => edit((old) => ({ ...old, schedule: old.schedule && { ...old.schedule, ...some } }));
+  const put = (some: Partial<Schedule>) =>
+    edit((old) => ({ ...old, schedule: old.schedule && { ...old.schedule, ...some } }));
   const named = s?.units ?? [];
   const known = [...units, ...named.filter((u) => !units.some((o) => o.code === u.code))];
   const filed = d.form.filter((f) => !f.at);
   return (
     <FormRow
       lead="按期发起"
-      hint={s && `遇休息日顺延到下一个工作日。办件记在各单位的${post?.name ?? "发起岗位"}名下；发起时没有人填表，别的必填栏目请改到环节里填。`}
+      hint={
+        s &&
+        `遇休息日顺延到下一个工作日。办件记在各单位的${post?.name ?? "发起岗位"}名下；发起时没有人填表，别的必填栏目请改到环节里填。`
+      }
     >
       <CheckField
         label="到期由系统自动发起"
@@ -47,9 +51,19 @@ export function ScheduleInput() {
               onChange={(every) => put({ every: every as Schedule["every"], month: undefined })}
             />
             {s.every !== "month" && (
-              <SelectField label="哪个月" value={String(s.month || 1)} options={months[s.every] ?? []} onChange={(n) => put({ month: Number(n) })} />
+              <SelectField
+                label="哪个月"
+                value={String(s.month || 1)}
+                options={months[s.every] ?? []}
+                onChange={(n) => put({ month: Number(n) })}
+              />
             )}
-            <SelectField label="哪一天" value={String(s.day)} options={days} onChange={(n) => put({ day: Number(n) })} />
+            <SelectField
+              label="哪一天"
+              value={String(s.day)}
+              options={days}
+              onChange={(n) => put({ day: Number(n) })}
+            />
           </Part>
           <Part>
             <span>为</span>
@@ -58,13 +72,18 @@ export function ScheduleInput() {
               placeholder={{ community: "每个社区", street: "每个街道", department: "选择单位" }[level]}
               value={named.map((u) => u.code)}
               options={known.map((u) => ({ value: u.code, label: u.name }))}
-              onChange={(codes) => put({ units: known.filter((u) => codes.includes(u.code)).map(({ code, name }) => ({ code, name })) })}
+              onChange={(codes) =>
+                put({ units: known.filter((u) => codes.includes(u.code)).map(({ code, name }) => ({ code, name })) })
+              }
             />
             <span>各发起一件，单位记在</span>
             <SelectField
               label="记单位的栏目"
               value={s.unit_field}
-              options={[...fieldOptions(filed.filter((f) => f.type === "unit" && f.level === level)), { value: "+", label: "新加一个栏目" }]}
+              options={[
+                ...fieldOptions(filed.filter((f) => f.type === "unit" && f.level === level)),
+                { value: "+", label: "新加一个栏目" },
+              ]}
               onChange={(name) => (name === "+" ? edit((old) => scheduled(old, level)) : put({ unit_field: name }))}
             />
           </Part>

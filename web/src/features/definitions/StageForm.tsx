@@ -41,7 +41,13 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
         </FormRow>
       )}
       <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
-        <TextField label="办什么" value={s.does} maxLength={60} placeholder="如：审核申请" onChange={(does) => put({ does })} />
+        <TextField
+          label="办什么"
+          value={s.does}
+          maxLength={60}
+          placeholder="如：审核申请"
+          onChange={(does) => put({ does })}
+        />
       </FormRow>
       <Time value={s} onChange={onChange} />
       <BasisInput value={s.basis} onChange={(basis) => put({ basis })} />
@@ -81,7 +87,8 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
             options={signs}
             onChange={(sign) => edit((old) => withSignMode(old, at.name, sign || undefined))}
           />
-          {(s.who.everyone || (!s.who.person && ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
+          {(s.who.everyone ||
+            (!s.who.person && ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
             <CheckField
               label="岗位上的每个人各办一份"
               value={s.who.everyone}

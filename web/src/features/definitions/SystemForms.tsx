@@ -9,10 +9,15 @@ import { WhoInput } from "./WhoInput";
 
 function ConnectionInput({ value, onChange, use }: Editing<string> & { use: "sends" | "answers" }) {
   const registered = useDefinitions().data?.connections ?? [];
-  const options = registered.filter((c) => c[use]).map((c) => ({ value: c.name, label: c.disabled ? `${c.name}（已停用）` : c.name }));
+  const options = registered
+    .filter((c) => c[use])
+    .map((c) => ({ value: c.name, label: c.disabled ? `${c.name}（已停用）` : c.name }));
   const lacking = use === "sends" ? "填了接收地址" : "选了答复用的账号";
   return (
-    <FormRow lead={use === "sends" ? "发给" : "等"} hint={options.length === 0 && `还没有${lacking}的外部系统。请先在「管理」的「外部系统」里登记。`}>
+    <FormRow
+      lead={use === "sends" ? "发给" : "等"}
+      hint={options.length === 0 && `还没有${lacking}的外部系统。请先在「管理」的「外部系统」里登记。`}
+    >
       <SelectField label="外部系统" value={value} options={options} onChange={onChange} />
     </FormRow>
   );
@@ -27,7 +32,12 @@ export function CallForm({ value: c, onChange }: Editing<NonNullable<Line["call"
   return (
     <>
       <FormRow lead="名称">
-        <TextField label="这一步的名称" value={c.title} maxLength={20} onChange={(title) => onChange({ ...c, title })} />
+        <TextField
+          label="这一步的名称"
+          value={c.title}
+          maxLength={20}
+          onChange={(title) => onChange({ ...c, title })}
+        />
       </FormRow>
       <ConnectionInput use="sends" value={c.connection} onChange={(connection) => onChange({ ...c, connection })} />
       <FormRow lead="发送" hint="办件编号总会发送。没有选的栏目和上传的材料不发送。">

@@ -53,8 +53,12 @@ export function operands(d: Definition, f: Field, method: Method, position: numb
     count: (o) => type(o, "rows"),
     sum: (o) => alike(o, f),
     difference: (o) => alike(o, f),
-    product: (o) => (f.type === "number" ? type(o, "number") : isNumeric(o) && (position === 0 || o.type !== first?.type)),
-    quotient: (o) => (f.type === "money" ? type(o, position === 0 ? "money" : "number") : isNumeric(o) && (position === 0 || o.type === first?.type)),
+    product: (o) =>
+      f.type === "number" ? type(o, "number") : isNumeric(o) && (position === 0 || o.type !== first?.type),
+    quotient: (o) =>
+      f.type === "money"
+        ? type(o, position === 0 ? "money" : "number")
+        : isNumeric(o) && (position === 0 || o.type === first?.type),
     bands: () => false,
     age: (o) => type(o, "id", "date"),
     cases: (o) => type(o, position === 0 ? "id" : "choice"),
@@ -100,6 +104,7 @@ export function withMethod(d: Definition, field: Field, method: Method | ""): Fi
     cases: { op: "cases", of: card ? [card.name] : [], same_year: true },
     after: { op: "after", of, period: { n: 1, unit: "year" } },
   };
-  const whole = ofWholeNumbers.includes(method) && f.places ? { places: undefined, least: undefined, most: undefined } : {};
+  const whole =
+    ofWholeNumbers.includes(method) && f.places ? { places: undefined, least: undefined, most: undefined } : {};
   return withComputed(d, { ...f, ...whole }, ways[method]);
 }

@@ -34,7 +34,14 @@ export function Part({ children }: { children: ReactNode }) {
   return <div className="def-blanks def-part">{children}</div>;
 }
 
-export function TextField({ label, value, onChange, locked, placeholder, maxLength }: Blank<string> & { maxLength: number }) {
+export function TextField({
+  label,
+  value,
+  onChange,
+  locked,
+  placeholder,
+  maxLength,
+}: Blank<string> & { maxLength: number }) {
   return (
     <Input
       className={maxLength > 30 ? "def-long" : "def-short"}
@@ -49,7 +56,14 @@ export function TextField({ label, value, onChange, locked, placeholder, maxLeng
 }
 
 /** Words that count when the field is left: conditions follow them, and must not follow half a word. */
-export function BlurTextField({ label, value, onChange, locked, placeholder, maxLength }: Blank<string> & { maxLength: number }) {
+export function BlurTextField({
+  label,
+  value,
+  onChange,
+  locked,
+  placeholder,
+  maxLength,
+}: Blank<string> & { maxLength: number }) {
   const [typed, setTyped] = useState<string>();
   const done = () => {
     if (typed !== undefined && typed.trim() !== (value ?? "")) {

@@ -42,7 +42,8 @@ export function withType(f: Field, type: Field["type"]): Field {
   return {
     ...f,
     type,
-    choices: type === "choice" || type === "choices" ? (f.choices ?? [{ title: "选项一" }, { title: "选项二" }]) : undefined,
+    choices:
+      type === "choice" || type === "choices" ? (f.choices ?? [{ title: "选项一" }, { title: "选项二" }]) : undefined,
     level: ofUnits ? (f.level ?? "community") : undefined,
     columns: type === "rows" ? (f.columns ?? [{ name: `${f.name}a`, title: "名称", type: "text" }]) : undefined,
     places: undefined,
@@ -119,7 +120,8 @@ export function withSignMode(d: Definition, name: string, sign: Stage["sign"]): 
   const quorum = sign === "quorum" ? (line.ask.quorum ?? { share: { num: 1, den: 2, strict: true } }) : undefined;
   const next = putLine(d, { ...line, ask: { ...line.ask, sign, quorum } });
   const { answers } = line.ask;
-  const lacks = (sign === "all" || sign === "in_turn" || sign === "quorum") && !answers.some((a) => a.answer === refusal);
+  const lacks =
+    (sign === "all" || sign === "in_turn" || sign === "quorum") && !answers.some((a) => a.answer === refusal);
   return lacks ? withRefusal(next, name, answers.find((a) => a.danger)?.answer) : next;
 }
 
@@ -161,7 +163,12 @@ type KeysOf<T> = T extends unknown ? keyof T : never;
 export type Addition = KeysOf<(typeof additions)[keyof typeof additions]>;
 
 /** Adds a line, with the field or the clock without which it makes no sense. It answers with the name of the line. */
-export function addLine(old: Definition, spot: Spot, what: Addition, connections: Connection[] = []): [Definition, string] {
+export function addLine(
+  old: Definition,
+  spot: Spot,
+  what: Addition,
+  connections: Connection[] = [],
+): [Definition, string] {
   let d = old;
   const name = uniqueName(d, "s");
   const empty = insertLine(d, spot, { name });
@@ -207,7 +214,9 @@ export function addLine(old: Definition, spot: Spot, what: Addition, connections
     },
     handle: () => ({ ask: handles("办理") }),
     call: () => ({ call: { title: "发给外部系统", connection: system("sends"), who: d.above } }),
-    system: () => ({ ask: { ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好" }]), system: system("answers") } }),
+    system: () => ({
+      ask: { ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好" }]), system: system("answers") },
+    }),
     copy: () => ({ copy: { who, why: "请知悉" } }),
     display: () => ({
       show: { title: `${d.name}公示`, text: "现予公示。如有异议，请在公示期内提出。", for: days(7), basis: ownBasis },
@@ -235,7 +244,12 @@ export function addLine(old: Definition, spot: Spot, what: Addition, connections
       return { enter: { register: `${d.name.slice(0, 18)}台账`, fields: [names], readers: "case", key: "case" } };
     },
     issue: () => ({
-      issue: { title: `${d.name.slice(0, 40)}告知书`, text: "{case.filed}提出的申请（编号 {case.number}）已经办理。\n特此告知。", signed: "{case.host}", applicant: d.public },
+      issue: {
+        title: `${d.name.slice(0, 40)}告知书`,
+        text: "{case.filed}提出的申请（编号 {case.number}）已经办理。\n特此告知。",
+        signed: "{case.host}",
+        applicant: d.public,
+      },
     }),
     vote: () => ({ open: newVote() }),
     election: () => ({ open: newElection(d) }),
@@ -246,7 +260,11 @@ export function addLine(old: Definition, spot: Spot, what: Addition, connections
   const line: Line = { name, ...verbs[what]() };
   if (what === "vote") {
     // It goes on only if the vote passes.
-    const lost: Line = { name: uniqueName(d, "s"), when: [{ of: name, is: ["rejected"] }], end: { state: "rejected", text: "业主表决没有通过" } };
+    const lost: Line = {
+      name: uniqueName(d, "s"),
+      when: [{ of: name, is: ["rejected"] }],
+      end: { state: "rejected", text: "业主表决没有通过" },
+    };
     d = insertLine(d, spot, lost);
   }
   d = insertLine(d, spot, line);

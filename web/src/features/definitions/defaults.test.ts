@@ -8,12 +8,16 @@ import type { Definition, Stage } from "./types";
 
 const [added, name] = addLine(sample, { index: 0 }, "approve");
 const stageOf = (d: Definition) => placeOf(d, name)?.line.ask as Stage;
-const change = (d: Definition, some: Partial<Stage>) => withDefaults(d, putLine(d, { name, ask: { ...stageOf(d), ...some } }));
+const change = (d: Definition, some: Partial<Stage>) =>
+  withDefaults(d, putLine(d, { name, ask: { ...stageOf(d), ...some } }));
 const skips = (d: Definition) => stageOf(d).answers.map((a) => Boolean(a.skips_form));
 
 it("frees a refusal of the fields of its stage, unless the author wants them", () => {
   expect(skips(withDefaults(sample, added))).toEqual([false, false]);
-  const asking = withDefaults(added, { ...added, form: [...added.form, { name: "sum", title: "金额", type: "money", at: name }] });
+  const asking = withDefaults(added, {
+    ...added,
+    form: [...added.form, { name: "sum", title: "金额", type: "money", at: name }],
+  });
   expect(skips(asking)).toEqual([false, true]);
   const wanted = withDefaults(
     asking,

@@ -13,7 +13,8 @@ function needsNoFields(d: Definition, line: Line, a: Answer | undefined): boolea
 /** What a stage does is its name, unless it was written separately. */
 function doesOf(was: Line | undefined, { ask }: Line): string | undefined {
   const old = was?.ask;
-  const follows = old && ask && old.does === ask.does && old.title !== ask.title && old.does === old.title.replace(/ \d+$/, "");
+  const follows =
+    old && ask && old.does === ask.does && old.title !== ask.title && old.does === old.title.replace(/ \d+$/, "");
   return follows ? ask.title.replace(/ \d+$/, "") : ask?.does;
 }
 

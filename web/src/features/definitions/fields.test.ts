@@ -26,8 +26,14 @@ it("lets a stage that fills in the form read the private fields", () => {
 it("keeps what figures say when the places change, and never rounds", () => {
   const area: Field = { name: "area", title: "面积", type: "number", places: 1, most: 900 };
   const d = { ...having(area), urgent: [{ of: "area", more_than: 865 }] };
-  const figures = (places: number) => [putPlaces(d, area, places).form[3]?.most, putPlaces(d, area, places).urgent?.[0]?.more_than];
-  expect([figures(2), figures(0)]).toEqual([[9000, 8650], [90, undefined]]);
+  const figures = (places: number) => [
+    putPlaces(d, area, places).form[3]?.most,
+    putPlaces(d, area, places).urgent?.[0]?.more_than,
+  ];
+  expect([figures(2), figures(0)]).toEqual([
+    [9000, 8650],
+    [90, undefined],
+  ]);
 });
 
 it("shows rows with their totals, and asks for a field if one of several choices is made", () => {
@@ -43,7 +49,9 @@ it("shows rows with their totals, and asks for a field if one of several choices
     ),
   );
   const [homes, rows] = [schema.properties?.homes ?? {}, [{ area: 8650, sum: 150 }, { sum: 50 }]];
-  expect(valueText(homes, rows, "homes", ui.widgets ?? {}, String)).toBe("1. 面积：86.50 平方米；分摊：1.50 元\n2. 分摊：0.50 元");
+  expect(valueText(homes, rows, "homes", ui.widgets ?? {}, String)).toBe(
+    "1. 面积：86.50 平方米；分摊：1.50 元\n2. 分摊：0.50 元",
+  );
   expect(totalsOf(homes, rows, "homes", ui.widgets ?? {})).toEqual({ sum: 200 });
   expect([["失业", "重病"], ["失业"]].map((needs) => isAsked("illness", { needs }, ui))).toEqual([true, false]);
 });

@@ -20,8 +20,12 @@ export function placeDocument(old: Definition, name: string): Definition {
   const at = placeOf(old, name);
   const next = at?.list[at.index + 1];
   const to = (target?: string) => (target && next?.end && !next.when?.length && target === next.name ? name : target);
-  const led = mapLines(old, (l) => (l.ask ? { ...l, ask: { ...l.ask, silence: to(l.ask.silence) } } : l.go ? { ...l, go: to(l.go) } : l));
+  const led = mapLines(old, (l) =>
+    l.ask ? { ...l, ask: { ...l.ask, silence: to(l.ask.silence) } } : l.go ? { ...l, go: to(l.go) } : l,
+  );
   const d = mapAnswers(led, (a) => withTarget(a, to(a.then)));
   const stage = at?.within.some((p) => p.line.each) ? undefined : decidingStage(d, name);
-  return mapLines(d, (l) => (l.name === name && l.issue && stage ? { ...l, issue: { ...l.issue, signed: `{${stage.name}.unit}` } } : l));
+  return mapLines(d, (l) =>
+    l.name === name && l.issue && stage ? { ...l, issue: { ...l.issue, signed: `{${stage.name}.unit}` } } : l,
+  );
 }

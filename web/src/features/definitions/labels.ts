@@ -87,7 +87,10 @@ export function namedOptions(d: Definition, people?: boolean): Option[] {
     }
   }
   const shared = (called: string) => [...by.values()].filter((o) => o.called === called).length > 1;
-  return [...by].map(([value, { called, stage }]) => ({ value, label: shared(called) ? `${called}（${stage}）` : called }));
+  return [...by].map(([value, { called, stage }]) => ({
+    value,
+    label: shared(called) ? `${called}（${stage}）` : called,
+  }));
 }
 
 /** What people call those whom an answer names. */

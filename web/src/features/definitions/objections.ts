@@ -36,6 +36,7 @@ export function withoutObjections(old: Definition, name: string): Definition {
   }
   const stage = line.show.objections;
   const d = putLine(old, { ...line, show: { ...line.show, objections: undefined } });
-  const added = placeOf(d, stage)?.line.ask?.does === does && !placesOf(d).some((p) => p.line.show?.objections === stage);
+  const added =
+    placeOf(d, stage)?.line.ask?.does === does && !placesOf(d).some((p) => p.line.show?.objections === stage);
   return added ? withoutLine(d, stage) : d;
 }

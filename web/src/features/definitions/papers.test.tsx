@@ -13,7 +13,9 @@ const layout = layoutOf({ ...sample, form: [{ name: "hukou", title: "户口簿",
 it("shows a paper's files by name, with a button for more", () => {
   const client = new QueryClient();
   client.setQueryData(keys.attachment("f1"), { id: "f1", name: "首页.jpg", type: "image/jpeg", size: 2048 });
-  const props = { id: "f_hukou", value: ["f1"], schema: layout.schema.properties?.hukou } as unknown as ComponentProps<typeof PaperWidget>;
+  const props = { id: "f_hukou", value: ["f1"], schema: layout.schema.properties?.hukou } as unknown as ComponentProps<
+    typeof PaperWidget
+  >;
   const html = renderToStaticMarkup(
     <QueryClientProvider client={client}>
       <PaperWidget {...props} />
@@ -25,6 +27,7 @@ it("shows a paper's files by name, with a button for more", () => {
 });
 
 it("notices that a correction has replaced a file", () => {
-  const after = (id: string) => changesOf(layout.schema, layout.ui, { hukou: ["f1"] }, { hukou: [id] }, String).map((c) => c.after);
+  const after = (id: string) =>
+    changesOf(layout.schema, layout.ui, { hukou: ["f1"] }, { hukou: [id] }, String).map((c) => c.after);
   expect([after("f1"), after("f2")]).toEqual([[], ["1 份（换了文件）"]]);
 });

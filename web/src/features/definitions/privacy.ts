@@ -13,7 +13,9 @@ const stagesOf = (d: Definition) => placesOf(d).flatMap((p) => (p.line.ask ? p.n
 /** The stages that answer with the whole form, and so read all of it. A lane, a unit or a period answers only with its own fields. */
 export function fillingStages(d: Definition): string[] {
   const whole = placesOf(d).filter((p) => p.within.every(({ line }) => line.every && !line.every.separate));
-  return whole.flatMap((p) => (p.line.ask && (p.line.ask.corrects || d.form.some((f) => f.at === p.name)) ? p.name : []));
+  return whole.flatMap((p) =>
+    p.line.ask && (p.line.ask.corrects || d.form.some((f) => f.at === p.name)) ? p.name : [],
+  );
 }
 
 /**
@@ -29,7 +31,9 @@ export function withReaders(before: Definition, after: Definition): Definition {
       return stages;
     }
     const followsAll = identifying(f) && former.every((s) => was?.only?.includes(s));
-    return f.only?.length ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !former.includes(s))])] : f.only;
+    return f.only?.length
+      ? [...new Set([...f.only, ...filling, ...stages.filter((s) => followsAll && !former.includes(s))])]
+      : f.only;
   };
   const form = after.form.map((f) => {
     const only = readers(f);

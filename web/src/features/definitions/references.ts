@@ -27,7 +27,9 @@ export function mapTests(d: Definition, changeOne: (test: Test) => Test): Defini
     ...lines,
     discreet: d.discreet?.map(change),
     urgent: d.urgent?.map(change),
-    form: d.form.map(under).map((f) => (f.computed?.bands ? { ...f, computed: { ...f.computed, bands: f.computed.bands.map(under) } } : f)),
+    form: d.form
+      .map(under)
+      .map((f) => (f.computed?.bands ? { ...f, computed: { ...f.computed, bands: f.computed.bands.map(under) } } : f)),
     clocks: d.clocks?.map((k) => ({ ...k, within: k.within.map(under) })),
   };
 }
@@ -48,7 +50,9 @@ function mapTexts(d: Definition, change: (text: string) => string): Definition {
     phase: l.phase && change(l.phase),
     open: l.open && {
       ...l.open,
-      write: l.open.write && Object.fromEntries(Object.entries(l.open.write).map(([theirs, text]) => [theirs, change(text)])),
+      write:
+        l.open.write &&
+        Object.fromEntries(Object.entries(l.open.write).map(([theirs, text]) => [theirs, change(text)])),
     },
   }));
   return { ...lines, title: change(d.title) };
@@ -65,13 +69,18 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
   const gone = new Set(namesOf(before).filter((name) => !stays.has(name)));
   const kept = (name: string) => !gone.has(name.split(".")[0] ?? name); // a figure goes with its line
   const lost = (t: Test, value: string) =>
-    !conditionOptions(after, t.of).some((o) => o.value === value) && conditionOptions(before, t.of).some((o) => o.value === value);
+    !conditionOptions(after, t.of).some((o) => o.value === value) &&
+    conditionOptions(before, t.of).some((o) => o.value === value);
   let d = mapTests(after, (t) => (t.is ? { ...t, is: t.is.filter((value) => !lost(t, value)) } : t));
   if (gone.size === 0) {
     return d;
   }
   d = mapTexts(d, (text) => text.replace(/\{([^}]*)\}/g, (whole, name: string) => (kept(name) ? whole : "")));
-  d = mapAnswers(d, (a) => ({ ...a, clocks: a.clocks?.filter((act) => kept(act.clock)), revises: a.revises?.filter(kept) }));
+  d = mapAnswers(d, (a) => ({
+    ...a,
+    clocks: a.clocks?.filter((act) => kept(act.clock)),
+    revises: a.revises?.filter(kept),
+  }));
   d = mapLines(d, (l) => ({
     ...l,
     show: l.show?.objections && !kept(l.show.objections) ? { ...l.show, objections: undefined } : l.show,

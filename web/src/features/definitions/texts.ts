@@ -51,13 +51,21 @@ export function documentVariablesOf(d: Definition, at: Placed): Variable[] {
     const offered = usual.some((v) => v.name === name && v.offered) && !within.some((p) => p.line.each);
     return ask
       ? [
-          { name: `${name}.opinion`, title: `${ask.title}的意见`, offered: offered && ask.answers.some((a) => a.opinion) },
+          {
+            name: `${name}.opinion`,
+            title: `${ask.title}的意见`,
+            offered: offered && ask.answers.some((a) => a.opinion),
+          },
           { name: `${name}.unit`, title: `${ask.title}的办理单位`, offered },
         ]
       : [];
   });
   const facts = Object.entries({ number: "办件编号", filed: "申请日期", today: "出具日期", host: "发起的单位" });
-  return distinct([...usual, ...parts, ...facts.map(([name, title]) => ({ name: `case.${name}`, title, offered: true }))]);
+  return distinct([
+    ...usual,
+    ...parts,
+    ...facts.map(([name, title]) => ({ name: `case.${name}`, title, offered: true })),
+  ]);
 }
 
 function distinct(all: Variable[]): Variable[] {

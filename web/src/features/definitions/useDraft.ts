@@ -116,7 +116,13 @@ export function useDraft(view: View) {
     trouble: dirty ? trouble : undefined,
     flush,
     edit: (change: (d: Definition) => Definition) =>
-      step((h) => changed(h, withReaders(h.present, withDefaults(h.present, pruneReferences(h.present, change(h.present)))), typingIn())),
+      step((h) =>
+        changed(
+          h,
+          withReaders(h.present, withDefaults(h.present, pruneReferences(h.present, change(h.present)))),
+          typingIn(),
+        ),
+      ),
     undo: history.past.length > 0 ? () => step(undone) : undefined,
     redo: history.future.length > 0 ? () => step(redone) : undefined,
     /** Does something to the definition as it stands on the page. */

@@ -26,9 +26,17 @@ export function AnswerMany({ ticked, chosen, alike, onChoose }: Props) {
   return (
     <>
       {ticked.length > 0 && (
-        <Bar ticked={ticked} chosen={chosen} alike={alike} onChoose={onChoose} onAnswer={(answer) => setBatch({ answer, rows: ticked })} />
+        <Bar
+          ticked={ticked}
+          chosen={chosen}
+          alike={alike}
+          onChoose={onChoose}
+          onAnswer={(answer) => setBatch({ answer, rows: ticked })}
+        />
       )}
-      {batch && <Confirm answer={batch.answer} rows={batch.rows} onClose={() => setBatch(undefined)} onLeft={onChoose} />}
+      {batch && (
+        <Confirm answer={batch.answer} rows={batch.rows} onClose={() => setBatch(undefined)} onLeft={onChoose} />
+      )}
     </>
   );
 }
@@ -88,7 +96,13 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
     setFailed([]);
     const result = await answerEach(rows, answer.answer, (row, offer, i) => {
       setDone(i);
-      return sendAction(row.task.case, offer, { opinion: said }, header(`${row.task.id} ${answer.answer} ${said}`), () => {});
+      return sendAction(
+        row.task.case,
+        offer,
+        { opinion: said },
+        header(`${row.task.id} ${answer.answer} ${said}`),
+        () => {},
+      );
     });
     setDone(undefined);
     refresh(
@@ -131,7 +145,11 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
       }
     >
       <div className="act">
-        <Refusals type="info" title={`跳过 ${skipped.length} 件，它们已不需要您办理，您的意见没有记入。`} of={skipped} />
+        <Refusals
+          type="info"
+          title={`跳过 ${skipped.length} 件，它们已不需要您办理，您的意见没有记入。`}
+          of={skipped}
+        />
         <Refusals type="warning" title={`${failed.length} 件没有办成。`} of={failed} />
         {rows.length > 0 && (
           <>

@@ -110,7 +110,13 @@ function Item({ of: p, onOpen }: { of: Preparation; onOpen: () => void }) {
             {p.own ? "修改" : "审阅签发"}
           </Button>
           {p.own && (
-            <Popconfirm title="撤回这份代拟稿" description="填写的内容随之删除。" okText="撤回" cancelText="保留" onConfirm={() => withdraw.mutate()}>
+            <Popconfirm
+              title="撤回这份代拟稿"
+              description="填写的内容随之删除。"
+              okText="撤回"
+              cancelText="保留"
+              onConfirm={() => withdraw.mutate()}
+            >
               <Button loading={withdraw.isPending}>撤回</Button>
             </Popconfirm>
           )}

@@ -25,7 +25,8 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
   }
   const decide = useCallback((task: string) => set({ task }), [set]);
   const tick = useCallback(
-    (row: TaskRow, on: boolean) => setTicked((old) => (on ? [...old, row] : old.filter((r) => r.task.id !== row.task.id))),
+    (row: TaskRow, on: boolean) =>
+      setTicked((old) => (on ? [...old, row] : old.filter((r) => r.task.id !== row.task.id))),
     [],
   );
   const list = useRowKeys();

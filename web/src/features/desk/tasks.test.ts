@@ -44,11 +44,14 @@ describe("one answer for many", () => {
 
 it("tells what a colleague has done from what has failed, and counts neither as done", async () => {
   const rows = ["done", "colleague", "broken"].map(
-    (id) => ({ task: { id, state: "open", my: true }, actions: [{ answer: "agree", many: true, allowed: true }] }) as TaskRow,
+    (id) =>
+      ({ task: { id, state: "open", my: true }, actions: [{ answer: "agree", many: true, allowed: true }] }) as TaskRow,
   );
   const result = await answerEach(rows, "agree", async ({ task }) => {
     if (task.id !== "done") {
-      throw task.id === "colleague" ? new ApiError(409, "task.closed", "王五已先一步「同意」。") : new ApiError(500, "internal", "出错了。");
+      throw task.id === "colleague"
+        ? new ApiError(409, "task.closed", "王五已先一步「同意」。")
+        : new ApiError(500, "internal", "出错了。");
     }
   });
   expect(result.done).toBe(1);

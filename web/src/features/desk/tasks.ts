@@ -25,7 +25,9 @@ export function bulkAnswersOf(row: TaskRow): ActionOffer[] {
 export function sharedAnswers(rows: TaskRow[]): ActionOffer[] {
   const [first, ...others] = rows;
   return first
-    ? bulkAnswersOf(first).filter((a) => others.every((r) => alike(r, first) && bulkAnswersOf(r).some((o) => o.answer === a.answer)))
+    ? bulkAnswersOf(first).filter((a) =>
+        others.every((r) => alike(r, first) && bulkAnswersOf(r).some((o) => o.answer === a.answer)),
+      )
     : [];
 }
 

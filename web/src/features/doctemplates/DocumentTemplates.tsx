@@ -31,7 +31,10 @@ export function DocumentTemplates() {
                   value={kind?.key ?? null}
                   virtual={false}
                   onChange={(key) => set({ kind: key ?? undefined })}
-                  options={kinds.map((k) => ({ value: k.key, label: k.versions[0]?.name ? `${k.title}（本区的）` : k.title }))}
+                  options={kinds.map((k) => ({
+                    value: k.key,
+                    label: k.versions[0]?.name ? `${k.title}（本区的）` : k.title,
+                  }))}
                 />
                 {kind && kind.procedures.length > 0 && <span className="muted">用于{kind.procedures.join("、")}</span>}
               </div>

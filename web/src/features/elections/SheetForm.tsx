@@ -100,7 +100,10 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
       focus(fault.key);
       return;
     }
-    const body = { ...inputOf(sheet.station, ballot.contests, draft), third: sheet.entered.length === 2 && !sheet.mine };
+    const body = {
+      ...inputOf(sheet.station, ballot.contests, draft),
+      third: sheet.entered.length === 2 && !sheet.mine,
+    };
     try {
       await count.mutateAsync({ body, header: header(body) });
       answered();

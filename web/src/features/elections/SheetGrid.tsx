@@ -77,7 +77,10 @@ export function OfficeGrid({ contest: c, draft, cell, onOthers }: OfficeProps) {
                 <td key={one.key}>{cell(one)}</td>
               ))}
               <td colSpan={3}>
-                <Checkbox checked={women[i]} onChange={(e) => onOthers(women.map((w, n) => (n === i ? e.target.checked : w)))}>
+                <Checkbox
+                  checked={women[i]}
+                  onChange={(e) => onOthers(women.map((w, n) => (n === i ? e.target.checked : w)))}
+                >
                   女
                 </Checkbox>
               </td>

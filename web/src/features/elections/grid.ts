@@ -45,7 +45,18 @@ export function pasted(lines: Line[], contests: Contest[], key: string, block: s
     const own = lines.filter((l) => l.kind === "papers" || (l.kind === "rest" && l.office === office));
     const found = texts.flatMap((text, i) => {
       const cell = own.flatMap((l) => l.cells).find((c) => c.label === fold(text));
-      return cell ? [fill([cell], texts.slice(i + 1).filter(Boolean).slice(0, 1).filter(isCount))] : [];
+      return cell
+        ? [
+            fill(
+              [cell],
+              texts
+                .slice(i + 1)
+                .filter(Boolean)
+                .slice(0, 1)
+                .filter(isCount),
+            ),
+          ]
+        : [];
     });
     return found.length > 0;
   };

@@ -14,7 +14,11 @@ function StateTag({ of }: { of: Feedback }) {
       </span>
     );
   }
-  return of.state === "answered" ? <span className="tag tag-accent">已答复</span> : <span className="tag tag-grey">已撤回</span>;
+  return of.state === "answered" ? (
+    <span className="tag tag-accent">已答复</span>
+  ) : (
+    <span className="tag tag-grey">已撤回</span>
+  );
 }
 
 export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean; onAnswer: () => void }) {
@@ -39,7 +43,9 @@ export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean
           <p className="pre">{of.answer}</p>
         </div>
       )}
-      {of.stranded && <Alert type="warning" showIcon title="这一方现在没有人能答复。可以等有人接任，或者另写一条交给另一方。" />}
+      {of.stranded && (
+        <Alert type="warning" showIcon title="这一方现在没有人能答复。可以等有人接任，或者另写一条交给另一方。" />
+      )}
       {of.state === "waiting" && (
         <div>
           {own ? (

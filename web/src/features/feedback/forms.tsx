@@ -51,7 +51,10 @@ export function WriteForm({ open, onClose, onWritten }: { open: boolean; onClose
 /** Who is to answer, and who must not read it. */
 function Readers() {
   const about = Form.useWatch<string | undefined>("about");
-  const query = useQuery({ queryKey: keys.feedback("desks"), queryFn: () => data(api.GET("/api/v1/me/feedback/desks")) });
+  const query = useQuery({
+    queryKey: keys.feedback("desks"),
+    queryFn: () => data(api.GET("/api/v1/me/feedback/desks")),
+  });
   return (
     <Loaded query={query}>
       {({ readers, keep_days }) => (
@@ -73,7 +76,11 @@ function Readers() {
               })}
             </Radio.Group>
           </Form.Item>
-          <Form.Item label="要求回避的人" name="about" extra="事情涉及上面某一位的，选上他：他看不到这一条，也不能答复。">
+          <Form.Item
+            label="要求回避的人"
+            name="about"
+            extra="事情涉及上面某一位的，选上他：他看不到这一条，也不能答复。"
+          >
             <Select
               allowClear
               placeholder="不用回避"
@@ -97,7 +104,9 @@ export function AnswerForm({ of, onClose }: { of: Feedback; onClose: () => void 
       onClose={onClose}
       title={`答复${of.user_name}的${kindNames[of.kind]}`}
       submit="发出答复"
-      create={(body) => api.POST("/api/v1/feedback/{id}/answer", { params: { path: { id: of.id }, header: key.header(body) }, body })}
+      create={(body) =>
+        api.POST("/api/v1/feedback/{id}/answer", { params: { path: { id: of.id }, header: key.header(body) }, body })
+      }
       list={keys.feedback()}
     >
       <p className="pre feedback-quote">{of.text}</p>

@@ -150,7 +150,13 @@ function MessageItem({ of, onRead, onClose }: { of: Message; onRead: () => void;
         </Link>
       ))}
       {of.unread && (
-        <Button size="small" type="link" className="message-read" onClick={onRead} aria-label={`标为已读：${of.subject}`}>
+        <Button
+          size="small"
+          type="link"
+          className="message-read"
+          onClick={onRead}
+          aria-label={`标为已读：${of.subject}`}
+        >
           标为已读
         </Button>
       )}

@@ -20,12 +20,21 @@ export function withChannel(channels: Channel[], channel: Channel, on: boolean, 
 
 /** The channels that are set up and on which the person has an address. */
 export function usable({ available, contact }: NotifyChoice, f: ChoiceForm): Channel[] {
-  const address = { workplace: contact.workplace, mail: f.address || contact.mail, sms: f.phone || contact.phone, webhook: "" };
+  const address = {
+    workplace: contact.workplace,
+    mail: f.address || contact.mail,
+    sms: f.phone || contact.phone,
+    webhook: "",
+  };
   return available.filter((c) => c.ready && address[c.channel].trim()).map((c) => c.channel);
 }
 
 /** Switches between the district's channels and one's own. Own ones start from the free ones that work; the robot stays. */
-export function withFollow(choice: NotifyChoice, f: ChoiceForm, follow: boolean): Pick<ChoiceForm, "follow" | "channels"> {
+export function withFollow(
+  choice: NotifyChoice,
+  f: ChoiceForm,
+  follow: boolean,
+): Pick<ChoiceForm, "follow" | "channels"> {
   const own = follow ? [] : usable(choice, f).filter((c) => c !== "sms");
   return { follow, channels: [...own, ...f.channels.filter((c) => c === "webhook")] };
 }

@@ -45,7 +45,9 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
     <fieldset className="indicator-fields" aria-label={i.title || "新的指标"}>
       <div className="indicator-what">
         <Field label="指标名称">
-          {(id) => <Input id={id} maxLength={30} value={i.title} onChange={(e) => onChange({ ...i, title: e.target.value })} />}
+          {(id) => (
+            <Input id={id} maxLength={30} value={i.title} onChange={(e) => onChange({ ...i, title: e.target.value })} />
+          )}
         </Field>
         <Field label="来源">{(id) => <Select id={id} value={way} options={ways} onChange={setWay} />}</Field>
         <Of of={i.source} choices={choices} onChange={setSource} />

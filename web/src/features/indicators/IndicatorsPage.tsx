@@ -132,7 +132,12 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
       </th>
       <td data-title="实际">
         {counted ? (
-          <button type="button" className="indicator-link" aria-label={`${i.title} ${fraction(i)}，查看来源`} onClick={onOpen}>
+          <button
+            type="button"
+            className="indicator-link"
+            aria-label={`${i.title} ${fraction(i)}，查看来源`}
+            onClick={onOpen}
+          >
             {fraction(i)}
           </button>
         ) : (
@@ -164,10 +169,16 @@ function Notes() {
     <section className="panel panel-pad indicator-notes" aria-labelledby="indicator-notes">
       <h2 id="indicator-notes">怎么算的</h2>
       <ul>
-        <li>得分 = 分值 × 实际 ÷ 目标，达到目标得满分，超过不加分；保留一位小数，其余舍去。点「实际」里的数字看来源。</li>
+        <li>
+          得分 = 分值 × 实际 ÷ 目标，达到目标得满分，超过不加分；保留一位小数，其余舍去。点「实际」里的数字看来源。
+        </li>
         <li>件数的目标按期间的月数折算，不足一件算一件；写着「每个社区」的，再乘以在用的社区数。</li>
-        <li>办结件数和答复的比例，计本单位及下级发起或办理过的办件；同一环节办了几轮的，只计期内的最后一轮。超期还没有办到这一环节的，计入分母。</li>
-        <li>按期办理率计本单位及下级有期限的待办：期内办完的，超期后才转出或者撤销的，加上期末以前到期、至今还没有办的。</li>
+        <li>
+          办结件数和答复的比例，计本单位及下级发起或办理过的办件；同一环节办了几轮的，只计期内的最后一轮。超期还没有办到这一环节的，计入分母。
+        </li>
+        <li>
+          按期办理率计本单位及下级有期限的待办：期内办完的，超期后才转出或者撤销的，加上期末以前到期、至今还没有办的。
+        </li>
         <li>件数、条数一件也没有的，得 0 分；比例没有分母的，才算没有数据。</li>
         <li>台账按期末的情况计，期间还没有结束的按现在的情况计。修改指标以后，以前的期间也按新的指标算。</li>
       </ul>

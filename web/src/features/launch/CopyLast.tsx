@@ -24,7 +24,13 @@ export function CopyLast({ procedure, onCopy }: Props) {
     mutationFn: (number: string) =>
       dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number } } })),
     onSuccess: ({ filing }) => {
-      onCopy(copyForm(procedure.schema, filing.form, [...(procedure.fixed ?? []), ...(procedure.ui.later ?? []), ...paperFields(procedure.ui)]));
+      onCopy(
+        copyForm(procedure.schema, filing.form, [
+          ...(procedure.fixed ?? []),
+          ...(procedure.ui.later ?? []),
+          ...paperFields(procedure.ui),
+        ]),
+      );
       message.success("已复制，请填写日期，核对其他内容");
     },
     onError: (error) => message.warning(errorMessage(error)),

@@ -56,7 +56,11 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const [form, setForm] = useState<FormData>(() =>
     withDefaults(
       schema,
-      referred ?? restored?.form ?? formOfPreparation(preparation) ?? opened?.form ?? startOf(schema, ui, role, about, communities),
+      referred ??
+        restored?.form ??
+        formOfPreparation(preparation) ??
+        opened?.form ??
+        startOf(schema, ui, role, about, communities),
     ),
   );
   const [files, setFiles] = useState(restored?.files ?? (preparation ?? opened)?.attachments ?? []);
@@ -78,7 +82,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     restored: Boolean(restored) && !preparation,
   });
   const base = prepared ?? draft.base;
-  const unsaved = preparation ? Boolean(restored) || JSON.stringify(content) !== JSON.stringify(atFirst) : draft.unsaved;
+  const unsaved = preparation
+    ? Boolean(restored) || JSON.stringify(content) !== JSON.stringify(atFirst)
+    : draft.unsaved;
   useEffect(() => {
     if (unsaved) {
       memory.keep({ base, form, files });
@@ -111,7 +117,13 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         api.POST("/api/v1/cases", {
           // The key stands for this form as it is: a repetition files it once, a corrected form is another request.
           params: { header: idempotent(keyOf(key, content)) },
-          body: { kind, form: filed, files: content.files, draft: draft.id(), preparation: preparation && refOf(preparation) },
+          body: {
+            kind,
+            form: filed,
+            files: content.files,
+            draft: draft.id(),
+            preparation: preparation && refOf(preparation),
+          },
         }),
       );
       return awaitCommand(result, () => message.loading("已收到，正在登记，请稍候…"));

@@ -42,7 +42,9 @@ export function FormFields({ procedure, form, onChange, findings, refused, showA
   const uiSchema = useMemo(() => uiSchemaOf(schema, ui.widgets ?? {}), [schema, ui]);
   const shown = useMemo(
     () => [
-      ...findings.filter((f) => f.level === "block" && f.field && !f.instead && (f.stops || showAll || isTouched(f.field, touched))),
+      ...findings.filter(
+        (f) => f.level === "block" && f.field && !f.instead && (f.stops || showAll || isTouched(f.field, touched)),
+      ),
       ...refused.map((r) => ({ field: r.path.replace(/^form\./, ""), message: r.message })),
     ],
     [findings, refused, showAll, touched],

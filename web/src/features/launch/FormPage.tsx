@@ -37,15 +37,17 @@ export function Component() {
   return (
     <div className="page">
       <Loaded query={query} rows={10}>
-        {(procedure) => !cards.isPending && (
-          <Opened
-            key={kind}
-            procedure={procedure}
-            draft={search.get("draft") ?? undefined}
-            title={search.get("title") ?? undefined}
-            communities={search.getAll("community")}
-          />
-        )}
+        {(procedure) =>
+          !cards.isPending && (
+            <Opened
+              key={kind}
+              procedure={procedure}
+              draft={search.get("draft") ?? undefined}
+              title={search.get("title") ?? undefined}
+              communities={search.getAll("community")}
+            />
+          )
+        }
       </Loaded>
     </div>
   );

@@ -77,7 +77,11 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
 
 function Recent({ cards }: { cards: ProcedureCard[] }) {
   const query = { mine: true, sort: "started", limit: 30 } as const;
-  const filed = useQuery({ queryKey: ["launch", ...keys.cases(query)], queryFn: () => data(api.GET("/api/v1/cases", { params: { query } })), staleTime: 0 });
+  const filed = useQuery({
+    queryKey: ["launch", ...keys.cases(query)],
+    queryFn: () => data(api.GET("/api/v1/cases", { params: { query } })),
+    staleTime: 0,
+  });
   const used = recent(cards, filed.data?.items ?? []);
   if (used.length === 0) {
     return null;

@@ -36,7 +36,12 @@ export function useCheck({ kind, schema }: Procedure, form: FormData, draft: str
     queryFn: async () => {
       const of: FormData = JSON.parse(text);
       const check = (readable: FormData) =>
-        data(api.POST("/api/v1/procedures/{kind}/check", { params: { path: { kind } }, body: { form: readable, ...(draft ? { draft } : {}) } }));
+        data(
+          api.POST("/api/v1/procedures/{kind}/check", {
+            params: { path: { kind } },
+            body: { form: readable, ...(draft ? { draft } : {}) },
+          }),
+        );
       return { ...(await checkReadable(of, schema, check)), of };
     },
     // The last judgement stays on screen while the next one is asked for.

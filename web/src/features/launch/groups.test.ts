@@ -7,7 +7,8 @@ const cards = [
   { kind: "consent", name: "表决", summary: "业主共同决定" },
   { kind: "lh-report", name: "我要报事", summary: "居民反映问题" },
 ];
-const names = (search: string) => grouped(cards, search).map((g) => `${g.title}：${g.cards.map((c) => c.name).join(" ")}`);
+const names = (search: string) =>
+  grouped(cards, search).map((g) => `${g.title}：${g.cards.map((c) => c.name).join(" ")}`);
 
 it("puts daily work first and a recall last", () => {
   expect(names("")).toEqual(["日常事务：我要报事", "居民表决：表决", "换届和任免：辞职 罢免"]);

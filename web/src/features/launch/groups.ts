@@ -8,8 +8,32 @@ const daily = "日常事务";
 const builtIn: [string, string[]][] = [
   ["准入和清单", ["admission", "refusal", "revision"]],
   ["居民表决", ["consent", "convention"]],
-  ["购买服务", ["small-purchase", "purchase", "grant", "grant-project", "purchase-inquiry", "purchase-challenge", "purchase-complaint"]],
-  ["换届和任免", ["election-programme", "election", "party", "by-election", "departure", "recall", "election-complaint", "election-void", "election-postponement"]],
+  [
+    "购买服务",
+    [
+      "small-purchase",
+      "purchase",
+      "grant",
+      "grant-project",
+      "purchase-inquiry",
+      "purchase-challenge",
+      "purchase-complaint",
+    ],
+  ],
+  [
+    "换届和任免",
+    [
+      "election-programme",
+      "election",
+      "party",
+      "by-election",
+      "departure",
+      "recall",
+      "election-complaint",
+      "election-void",
+      "election-postponement",
+    ],
+  ],
 ];
 
 /** Sorts procedures into their groups and keeps those in which every word of a search occurs. Empty groups are left out. */
@@ -17,7 +41,10 @@ export function grouped<C extends Card>(cards: C[], search: string): { title: st
   const words = search.toLowerCase().split(/\s+/);
   const all = [
     { title: daily, cards: cards.filter((c) => !builtIn.some(([, kinds]) => kinds.includes(c.kind))) },
-    ...builtIn.map(([title, kinds]) => ({ title, cards: kinds.flatMap((kind) => cards.filter((c) => c.kind === kind)) })),
+    ...builtIn.map(([title, kinds]) => ({
+      title,
+      cards: kinds.flatMap((kind) => cards.filter((c) => c.kind === kind)),
+    })),
   ];
   return all
     .map(({ title, cards: own }) => ({
@@ -29,5 +56,7 @@ export function grouped<C extends Card>(cards: C[], search: string): { title: st
 
 /** The procedures of the newest cases, each once, at most four. */
 export function recent<C extends Card>(cards: C[], newestFirst: { kind: string }[]): C[] {
-  return [...new Set(newestFirst.map((c) => c.kind))].flatMap((kind) => cards.filter((c) => c.kind === kind)).slice(0, 4);
+  return [...new Set(newestFirst.map((c) => c.kind))]
+    .flatMap((kind) => cards.filter((c) => c.kind === kind))
+    .slice(0, 4);
 }

@@ -169,7 +169,12 @@ export function ArrayTemplate(props: ArrayFieldTemplateProps<FormData[], RJSFSch
       <div className="form-items form-rows">
         {items}
         {items.length > 0 && totals.length > 0 && (
-          <p className="num">合计　{totals.map(([column, fen]) => `${table.items?.properties?.[column]?.title}：${formatYuan(fen)} 元`).join("；")}</p>
+          <p className="num">
+            合计　
+            {totals
+              .map(([column, fen]) => `${table.items?.properties?.[column]?.title}：${formatYuan(fen)} 元`)
+              .join("；")}
+          </p>
         )}
         {canAdd ? <Button onClick={onAddClick}>增加一行</Button> : <p className="muted">最多 {table.maxItems} 行</p>}
       </div>

@@ -35,7 +35,12 @@ const delay = 2500;
  * Saves a form as a draft a few seconds after the last change. Saves never overlap, and a newer version on the server is
  * never overwritten without asking.
  */
-export function useDraft(kind: string, opened: Draft | undefined, content: Content, { onCreated, onSaved, restored }: Options) {
+export function useDraft(
+  kind: string,
+  opened: Draft | undefined,
+  content: Content,
+  { onCreated, onSaved, restored }: Options,
+) {
   const client = useQueryClient();
   const [state, setState] = useState<DraftState>(
     opened ? { is: "saved", at: new Date(opened.saved) } : { is: "fresh" },
@@ -140,5 +145,12 @@ export function useDraft(kind: string, opened: Draft | undefined, content: Conte
     }
     return newer;
   };
-  return { state, save, resolve, id: () => known.current?.id, base: baseOf(known.current), unsaved: text !== saved.current };
+  return {
+    state,
+    save,
+    resolve,
+    id: () => known.current?.id,
+    base: baseOf(known.current),
+    unsaved: text !== saved.current,
+  };
 }

@@ -262,7 +262,8 @@ function useOffered({ name, options, registry }: Props) {
   const fits = (u: Unit) => !u.disabled && (!options.level || u.level === options.level);
   const near = districtUnits(all, posts).filter(fits);
   const moved = Boolean(number) && procedure.ui.movable === name;
-  const own = options.level === "community" && !moved ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
+  const own =
+    options.level === "community" && !moved ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
   const more = procedure.ui.anywhere?.includes(name) && own.length < near.length && (
     <Checkbox checked={widened} onChange={(e) => setWidened(e.target.checked)}>
       列出全区的社区

@@ -28,7 +28,9 @@ async function loadBase(district: string): Promise<Base> {
   if (!version) {
     return { version: "", entries: [] };
   }
-  const list = await data(api.GET("/api/v1/lists/{district}/versions/{version}", { params: { path: { district, version } } }));
+  const list = await data(
+    api.GET("/api/v1/lists/{district}/versions/{version}", { params: { path: { district, version } } }),
+  );
   return { version, entries: (list.items ?? []).filter((i) => !i.case).map(entryOf) };
 }
 
@@ -91,7 +93,9 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
     setEditing(undefined);
   };
   const leave = () =>
-    dirty ? modal.confirm({ title: "放弃刚才的修改？", okText: "放弃", cancelText: "继续修改", onOk: onDone }) : onDone();
+    dirty
+      ? modal.confirm({ title: "放弃刚才的修改？", okText: "放弃", cancelText: "继续修改", onOk: onDone })
+      : onDone();
   return (
     <section className="panel panel-pad stack" aria-labelledby="editor-title">
       <h2 id="editor-title">{starter ? "起步清单" : `修改清单（现行 ${base.version} 版）`}</h2>
@@ -134,7 +138,12 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
         />
       )}
       <div className="row">
-        <Button type="primary" disabled={changes.length === 0} loading={publish.isPending} onClick={() => publish.mutate()}>
+        <Button
+          type="primary"
+          disabled={changes.length === 0}
+          loading={publish.isPending}
+          onClick={() => publish.mutate()}
+        >
           {starter ? `采用这 ${draft.length} 项，公布清单` : "公布新版清单"}
         </Button>
         <Button onClick={leave}>{starter ? "不采用" : "不修改"}</Button>
@@ -178,7 +187,9 @@ function Entries({ kind, entries, onEdit, onRemove }: EntriesProps) {
               <strong>{e.title}</strong>
               <p className="pre">{e.part}</p>
               <p className="muted">
-                {[e.department, e.basis, e.keywords?.length && `检索词：${e.keywords.join("、")}`].filter(Boolean).join(" · ")}
+                {[e.department, e.basis, e.keywords?.length && `检索词：${e.keywords.join("、")}`]
+                  .filter(Boolean)
+                  .join(" · ")}
               </p>
             </div>
             <Button size="small" aria-label={`修改：${e.title}`} onClick={() => onEdit(e)}>

@@ -89,7 +89,12 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
         {!none && (
-          <Button type="primary" disabled={Object.values(words).some(keywordFault)} loading={store.isPending} onClick={() => store.mutate()}>
+          <Button
+            type="primary"
+            disabled={Object.values(words).some(keywordFault)}
+            loading={store.isPending}
+            onClick={() => store.mutate()}
+          >
             确认差别，公布新版清单
           </Button>
         )}

@@ -36,7 +36,9 @@ export function ListQuestion({ district, q, onAsk }: Props) {
             <p>
               <strong>本区还没有清单</strong>
             </p>
-            <p>经准入的工作里没有找到，别的现在无法回答。准入办导入清单或者采用起步清单以后再查；未经准入的工作，社区仍可以拒绝。</p>
+            <p>
+              经准入的工作里没有找到，别的现在无法回答。准入办导入清单或者采用起步清单以后再查；未经准入的工作，社区仍可以拒绝。
+            </p>
           </div>
         ) : null}
         {q && search.error && !unlisted ? <Failure error={search.error} onRetry={() => search.refetch()} /> : null}

@@ -71,7 +71,10 @@ function Lists({ versions }: { versions: ListVersion[] }) {
       {own.length === 0 ? (
         !keeps && (
           <div className="panel">
-            <EmptyState title="本区还没有清单" hint="由准入办导入，或者采用起步清单；有了清单才能核对一件事能不能要求社区做。" />
+            <EmptyState
+              title="本区还没有清单"
+              hint="由准入办导入，或者采用起步清单；有了清单才能核对一件事能不能要求社区做。"
+            />
           </div>
         )
       ) : (

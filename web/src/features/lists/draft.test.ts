@@ -13,7 +13,12 @@ it("lists what a draft changes", () => {
 
 it("keeps a colleague's changes when the list has moved", () => {
   const newer = [entry("1", "调解"), entry("2", "公开"), entry("3", "居民协商"), entry("4", "档案")];
-  expect(rebase(draftChanges(base, draft), newer).map((e) => e.title)).toEqual(["调解纠纷", "居民协商", "档案", "普法"]);
+  expect(rebase(draftChanges(base, draft), newer).map((e) => e.title)).toEqual([
+    "调解纠纷",
+    "居民协商",
+    "档案",
+    "普法",
+  ]);
 });
 
 it("refuses a keyword of one character", () => {

@@ -46,6 +46,8 @@ export function rebase(changes: ItemChange[], newer: ListEntry[]): ListEntry[] {
     const change = changes.find((c) => c.op !== "add" && c.no === e.no);
     return change ? (change.new ? [entryOf(change.new)] : []) : [e];
   });
-  const added = changes.flatMap((c) => (c.new && !newer.some((e) => e.no === c.no) ? [{ ...entryOf(c.new), no: "" }] : []));
+  const added = changes.flatMap((c) =>
+    c.new && !newer.some((e) => e.no === c.no) ? [{ ...entryOf(c.new), no: "" }] : [],
+  );
   return [...kept, ...added.filter((a) => !kept.some((e) => e.kind === a.kind && e.title === a.title))];
 }

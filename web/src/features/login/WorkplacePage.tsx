@@ -35,7 +35,9 @@ async function finish(body: { secret: string; state: string; grant: string; code
   await data(api.POST("/api/v1/workplace/session", { body }));
   // Without the cookie the next page would lead back here for ever.
   return data(api.GET("/api/v1/session")).catch((error: unknown) => {
-    throw error instanceof ApiError && error.status === 401 ? refusal("这里的浏览器不保存登录状态。请换用手机或者电脑上的浏览器。") : error;
+    throw error instanceof ApiError && error.status === 401
+      ? refusal("这里的浏览器不保存登录状态。请换用手机或者电脑上的浏览器。")
+      : error;
   });
 }
 
@@ -46,7 +48,9 @@ export function Component() {
   const client = useQueryClient();
   const app = useWorkplace();
   const state = search.get("state"); // 企业微信 has sent the browser back
-  const [attempt] = useState((): Attempt | null => JSON.parse((state !== null && sessionStorage.getItem(attemptKey)) || "null"));
+  const [attempt] = useState((): Attempt | null =>
+    JSON.parse((state !== null && sessionStorage.getItem(attemptKey)) || "null"),
+  );
   const next = safeNext(attempt?.next ?? search.get("next"));
   const [coded, setCoded] = useState(false);
 

@@ -61,7 +61,9 @@ function IncidentActionForm({ what, incident, onDone }: { what: What; incident: 
     ...(must && !text.trim() ? [`请填写${words[what].field}`] : []),
   ];
   const send = async () => {
-    await action.mutateAsync(what === "assign" ? { what, user: user ?? "", text: text.trim() } : { what, text: text.trim() });
+    await action.mutateAsync(
+      what === "assign" ? { what, user: user ?? "", text: text.trim() } : { what, text: text.trim() },
+    );
     message.success(words[what].done);
     onDone();
   };

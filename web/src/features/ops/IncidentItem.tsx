@@ -28,8 +28,7 @@ function Cases({ of }: { of: Incident }) {
   const more = of.count - of.cases.length;
   return (
     <span>
-      影响 {of.count} 件
-      {of.cases.length > 0 && "："}
+      影响 {of.count} 件{of.cases.length > 0 && "："}
       {of.cases.map((c, i) => (
         <span key={`${c.number}/${c.task ?? ""}`}>
           {i > 0 && "、"}

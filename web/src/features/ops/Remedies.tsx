@@ -52,7 +52,17 @@ export function Remedies({ detail }: { detail: IncidentDetail }) {
 }
 
 /** A remedy that cannot be used stays visible, can be reached by keyboard and says why. */
-function RemedyButton({ of, first, open, onClick }: { of: Remedy; first: boolean; open: boolean; onClick: () => void }) {
+function RemedyButton({
+  of,
+  first,
+  open,
+  onClick,
+}: {
+  of: Remedy;
+  first: boolean;
+  open: boolean;
+  onClick: () => void;
+}) {
   const id = useId();
   const why = whyNot(of);
   const off = why !== undefined;

@@ -28,7 +28,10 @@ const defaultReasons: Partial<Record<Remedy["remedy"], string>> = {
 export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props) {
   const me = useMe();
   const run = useRemedy(incident);
-  const [order, setOrder] = useState<OrderInput>(() => ({ reason: defaultReasons[remedy.remedy] ?? "", ...defaultInput(remedy) }));
+  const [order, setOrder] = useState<OrderInput>(() => ({
+    reason: defaultReasons[remedy.remedy] ?? "",
+    ...defaultInput(remedy),
+  }));
   const [files, setFiles] = useState<Attachment[]>([]);
   const [uploading, setUploading] = useState(false);
   const { needs } = remedy;

@@ -60,9 +60,6 @@ function optionOf(days: IncidentDay[]) {
       axisLabel: { ...text, color: colors.grey },
       splitLine: { lineStyle: { color: colors.line } },
     },
-    series: [
-      series("新出现", "#a8741a", (d) => d.opened),
-      series("已解决", colors.accent, (d) => d.ended),
-    ],
+    series: [series("新出现", "#a8741a", (d) => d.opened), series("已解决", colors.accent, (d) => d.ended)],
   };
 }

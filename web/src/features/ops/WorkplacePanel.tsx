@@ -20,7 +20,9 @@ export function WorkplacePanel() {
       {app.troubles.map((text) => (
         <p key={text}>{text}。</p>
       ))}
-      {app.troubles.length === 0 && <p className="muted">最近的调用没有发现问题。发给个别人而没有送达的，在运行监控里。</p>}
+      {app.troubles.length === 0 && (
+        <p className="muted">最近的调用没有发现问题。发给个别人而没有送达的，在运行监控里。</p>
+      )}
     </section>
   ) : null;
 }

@@ -50,7 +50,13 @@ it("tells mended, waiting and left apart", () => {
 });
 
 it("says that it is over when a later sweep has found so", () => {
-  const result = { results: [], text: "还看不到", mended: false, outcome: "waiting" as const, until: "2026-09-07T01:00:30Z" };
+  const result = {
+    results: [],
+    text: "还看不到",
+    mended: false,
+    outcome: "waiting" as const,
+    until: "2026-09-07T01:00:30Z",
+  };
   const over = { state: "resolved" as const, how: "处置后已恢复", ended: "2026-09-07T01:01:00Z" };
   expect(settled(result, { state: "open" })).toBe(result);
   const later = settled(result, over);

@@ -11,15 +11,22 @@ export function whyNot(remedy: Remedy): string | undefined {
 }
 
 /** Disables a retry after repair while the same one waits for a second person. Other remedies may be proposed for further cases. */
-export function withoutProposed(remedies: Remedy[], incident: string, pending: Pick<Proposal, "incident" | "remedy">[]): Remedy[] {
-  const waits = (r: Remedy) => r.remedy === "rewind" && pending.some((p) => p.incident === incident && p.remedy === r.remedy);
+export function withoutProposed(
+  remedies: Remedy[],
+  incident: string,
+  pending: Pick<Proposal, "incident" | "remedy">[],
+): Remedy[] {
+  const waits = (r: Remedy) =>
+    r.remedy === "rewind" && pending.some((p) => p.incident === incident && p.remedy === r.remedy);
   return remedies.map((r) => (waits(r) ? { ...r, allowed: false, why_not: "已经提交复核，等第二个人同意。" } : r));
 }
 
 /** What is still missing in an order, as sentences; empty when it can be sent. */
 export function missingInOrder(remedy: Remedy, order: OrderInput): string[] {
   const needs = { ...remedy.needs, opinion: true };
-  const missing = missingIn({ needs }, { ...order, opinion: order.reason }, order.files?.length ?? 0).map((m) => m.text);
+  const missing = missingIn({ needs }, { ...order, opinion: order.reason }, order.files?.length ?? 0).map(
+    (m) => m.text,
+  );
   return order.cases?.length === 0 ? ["请至少选择一件办件", ...missing] : missing;
 }
 
@@ -34,13 +41,21 @@ export function outcomeTone(result: RemedyResult): "good" | "waiting" | "left" {
 /**
  * A result as it is by now: what was not over yet when the remedy was done may be over since, and the list knows of it first.
  */
-export function settled(result: RemedyResult, incident: Pick<Incident, "state" | "how" | "ended" | "quiet">): RemedyResult {
+export function settled(
+  result: RemedyResult,
+  incident: Pick<Incident, "state" | "how" | "ended" | "quiet">,
+): RemedyResult {
   const open = result.outcome === "waiting" || result.outcome === "unknown" || result.outcome === "stands";
   if (!open || incident.state !== "resolved") {
     return result;
   }
   if (incident.quiet) {
-    return { ...result, outcome: "closed", until: undefined, text: `后来（${moment(incident.ended)}）有人人工关闭了它。` };
+    return {
+      ...result,
+      outcome: "closed",
+      until: undefined,
+      text: `后来（${moment(incident.ended)}）有人人工关闭了它。`,
+    };
   }
   const text = `后来（${moment(incident.ended)}）已确认解决：${incident.how || "原因已消除"}。`;
   return { ...result, mended: true, outcome: "mended", until: undefined, text };

@@ -48,7 +48,12 @@ export function Attention({ of, area }: { of: Overview; area?: string }) {
     <div className="overview-grid">
       <Card title="已超期" focus="late" of={of} area={area} none="没有超期的办件。">
         {of.late.map((c) => (
-          <CaseLine key={c.number} number={c.number} title={c.title} note={`${shortDay(c.next_day)}到期 · ${c.next_title}`} />
+          <CaseLine
+            key={c.number}
+            number={c.number}
+            title={c.title}
+            note={`${shortDay(c.next_day)}到期 · ${c.next_title}`}
+          />
         ))}
       </Card>
       <Card title="卡住了" focus="stuck" of={of} area={area} none="没有因岗位空缺、系统故障等停住的办件。">
@@ -60,7 +65,12 @@ export function Attention({ of, area }: { of: Overview; area?: string }) {
       </Card>
       <Card title="7 天内到期" focus="soon" of={of} area={area} none="今后 7 天没有到期的待办、公示和投票。">
         {of.agenda.map((a) => (
-          <CaseLine key={`${a.case}/${a.day}/${a.what}`} number={a.case} title={a.title} note={`${shortDay(a.day)} · ${a.what}`} />
+          <CaseLine
+            key={`${a.case}/${a.day}/${a.what}`}
+            number={a.case}
+            title={a.title}
+            note={`${shortDay(a.day)} · ${a.what}`}
+          />
         ))}
       </Card>
     </div>

@@ -29,7 +29,8 @@ export function Component() {
           <h1>总览{o?.name && `：${o.name}`}</h1>
           {o && (
             <p className="muted">
-              {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" /> 件。点数字看是哪几件，列表可以导出。
+              {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" />{" "}
+              件。点数字看是哪几件，列表可以导出。
             </p>
           )}
         </div>

@@ -69,7 +69,11 @@ function CountTable({ title, note, rows }: { title: string; note?: string; rows:
               <th scope="row">{r.to ? <Link to={r.to}>{r.name}</Link> : r.name}</th>
               {columns.map(([key, label]) => (
                 <td key={key}>
-                  <Count of={{ ...r.filter, focus: key === "open" ? undefined : key }} n={r.counts[key]} name={`${r.name}${label}`} />
+                  <Count
+                    of={{ ...r.filter, focus: key === "open" ? undefined : key }}
+                    n={r.counts[key]}
+                    name={`${r.name}${label}`}
+                  />
                 </td>
               ))}
             </tr>
@@ -95,7 +99,10 @@ export function Tables({ of, area }: { of: Overview; area?: string }) {
           counts: s,
         }))}
       />
-      <CountTable title="其他事项" rows={of.others.map((k) => ({ name: k.name, filter: { area, kind: k.kind }, counts: k }))} />
+      <CountTable
+        title="其他事项"
+        rows={of.others.map((k) => ({ name: k.name, filter: { area, kind: k.kind }, counts: k }))}
+      />
     </div>
   );
 }

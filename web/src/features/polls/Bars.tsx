@@ -49,9 +49,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
           <TestLine key={t.key} of={t} over={Boolean(board.poll.result)} />
         ))}
       </ul>
-      {!totals && (
-        <p className="muted">{all === 0 ? "还没有确定的清册。" : covered(board)}</p>
-      )}
+      {!totals && <p className="muted">{all === 0 ? "还没有确定的清册。" : covered(board)}</p>}
     </section>
   );
 }

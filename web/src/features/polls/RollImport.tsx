@@ -50,8 +50,8 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
     >
       {report.rows > 0 && (
         <p>
-          共 {grouped(report.rows)} 行，可用 <strong>{grouped(report.good)}</strong> 行，{report.kept > 0 && "连同现有的"}合计{" "}
-          <strong>{grouped(report.voters)}</strong> 票
+          共 {grouped(report.rows)} 行，可用 <strong>{grouped(report.good)}</strong> 行，
+          {report.kept > 0 && "连同现有的"}合计 <strong>{grouped(report.voters)}</strong> 票
           {poll.options.counting === "owner" ? `，${squareMetres(report.total.area)} 平方米` : ""}
           {report.excluded.length > 0
             ? `；不计：${report.excluded.slice(0, 8).join("、")}${report.excluded.length > 8 ? "等" : ""}`

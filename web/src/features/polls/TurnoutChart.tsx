@@ -31,7 +31,9 @@ export default function TurnoutChart({ cells, open }: { cells: Cell[]; open: boo
   }, [cells, open, height]);
   const least = [...cells].sort((a, b) => a.cast.heads * b.all.heads - b.cast.heads * a.all.heads)[0];
   const label = `各楼参与情况，共 ${cells.length} 组${
-    least ? `，参与率最低的是 ${formatBuilding(least.building)}，${percentFloor(least.cast.heads, least.all.heads)}` : ""
+    least
+      ? `，参与率最低的是 ${formatBuilding(least.building)}，${percentFloor(least.cast.heads, least.all.heads)}`
+      : ""
   }`;
   return <div ref={box} role="img" aria-label={label} style={{ height }} />;
 }

@@ -43,7 +43,12 @@ export function Documents({ kind, cases, id }: DocumentChoice) {
         )}
         <span className="document-buttons">
           <DownloadButton {...choice} />
-          <Button type="primary" icon={<PrinterOutlined aria-hidden />} disabled={!ready} onClick={() => window.print()}>
+          <Button
+            type="primary"
+            icon={<PrinterOutlined aria-hidden />}
+            disabled={!ready}
+            onClick={() => window.print()}
+          >
             打印
           </Button>
         </span>

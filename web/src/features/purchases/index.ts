@@ -41,7 +41,10 @@ export const purchases: Feature = {
       Component: lazy(() => import("./notices/Placements")),
     },
     answerBrief: {
-      when: ({ detail, stage }) => detail.case.kind === "purchase" || stageDocuments(detail, stage) !== undefined || followsEvaluation(detail, stage),
+      when: ({ detail, stage }) =>
+        detail.case.kind === "purchase" ||
+        stageDocuments(detail, stage) !== undefined ||
+        followsEvaluation(detail, stage),
       Component: lazy(() => import("./AnswerBrief")),
     },
     casePanels: {

@@ -111,7 +111,9 @@ export function UnitTable({ rows }: { rows: UnitFigures[] }) {
   const { others, streets } = byStreet(rows);
   return (
     <>
-      {others.length > 0 && <UnitGroup title={`${others.length} 个部门、街道`} rows={others} open={others.length <= unfolded} />}
+      {others.length > 0 && (
+        <UnitGroup title={`${others.length} 个部门、街道`} rows={others} open={others.length <= unfolded} />
+      )}
       {streets.map(([street, communities]) => (
         <UnitGroup key={street} title={`${street}的 ${communities.length} 个社区`} rows={communities} />
       ))}
@@ -161,7 +163,9 @@ function UnitRows({ rows }: { rows: UnitFigures[] }) {
           ...columns<UnitFigures>(overdue),
         ]}
       />
-      <Cards rows={rows.map((u) => ({ key: u.unit, title: u.name, sub: u.above, figures: u.figures, late: overdue(u) }))} />
+      <Cards
+        rows={rows.map((u) => ({ key: u.unit, title: u.name, sub: u.above, figures: u.figures, late: overdue(u) }))}
+      />
     </>
   );
 }
@@ -225,7 +229,14 @@ export function WaitTable({ rows }: { rows: WaitFigures[] }) {
         { title: "合计", key: "days", width: 68, align: "right", render: (_, w) => w.days },
         { title: "中位数", key: "median", width: 76, align: "right", render: (_, w) => took(w.median) },
         { title: "九成以内", key: "p90", responsive: ["md"], width: 84, align: "right", render: (_, w) => took(w.p90) },
-        { title: "最长", key: "longest", responsive: ["md"], width: 72, align: "right", render: (_, w) => took(w.longest) },
+        {
+          title: "最长",
+          key: "longest",
+          responsive: ["md"],
+          width: 72,
+          align: "right",
+          render: (_, w) => took(w.longest),
+        },
       ]}
     />
   );

@@ -29,12 +29,20 @@ const stage = (median: number, limit?: number, count = 1, segment = "受理"): S
 
 describe("periods", () => {
   it("are whole quarters and months, over the turn of the year", () => {
-    expect(quarters("2026-02-10").map((q) => [q.title, q.from, q.to]).slice(0, 3)).toEqual([
+    expect(
+      quarters("2026-02-10")
+        .map((q) => [q.title, q.from, q.to])
+        .slice(0, 3),
+    ).toEqual([
       ["2026 年第一季度", "2026-01-01", "2026-03-31"],
       ["2025 年第四季度", "2025-10-01", "2025-12-31"],
       ["2025 年第三季度", "2025-07-01", "2025-09-30"],
     ]);
-    expect(recentMonths("2028-03-31").map((m) => [m.title, m.from, m.to]).slice(0, 2)).toEqual([
+    expect(
+      recentMonths("2028-03-31")
+        .map((m) => [m.title, m.from, m.to])
+        .slice(0, 2),
+    ).toEqual([
       ["2028 年 3 月", "2028-03-01", "2028-03-31"],
       ["2028 年 2 月", "2028-02-01", "2028-02-29"],
     ]);
@@ -52,7 +60,13 @@ describe("periods", () => {
 
 describe("heatOf", () => {
   it("compares the median with the stage's own period, and says when there is none", () => {
-    expect([1, 2.5, 4, 5, 6].map((median) => heatOf(stage(median, 5)))).toEqual(["cool", "cool", "warm", "hot", "over"]);
+    expect([1, 2.5, 4, 5, 6].map((median) => heatOf(stage(median, 5)))).toEqual([
+      "cool",
+      "cool",
+      "warm",
+      "hot",
+      "over",
+    ]);
     expect(heatOf(stage(9))).toBe("unlimited");
     expect(heatOf(stage(0, 5, 0))).toBe("none");
   });
@@ -67,7 +81,18 @@ describe("words", () => {
   });
 
   it("answer the question of the page", () => {
-    const f = figures({ count: 20, median: 2, p90: 5, dated: 18, late: 3, late_percent: 16, returned: 1, returned_percent: 5, red: 3, yellow: 4 });
+    const f = figures({
+      count: 20,
+      median: 2,
+      p90: 5,
+      dated: 18,
+      late: 3,
+      late_percent: 16,
+      returned: 1,
+      returned_percent: 5,
+      red: 3,
+      yellow: 4,
+    });
     expect(summary(f, 8, 2)).toBe(
       "此刻有 2 项待办超期未办。期内办理 20 次，涉及 8 件办件：超期 3/18（16%），退回 1/20（5%）；九成在 5 个工作日内办完。",
     );
@@ -75,18 +100,33 @@ describe("words", () => {
   });
 
   it("call no duration zero", () => {
-    expect(summary(figures({ count: 3 }), 1, 0)).toBe("此刻没有超期未办的。期内办理 3 次，涉及 1 件办件：没有超期的；九成当日办完。");
+    expect(summary(figures({ count: 3 }), 1, 0)).toBe(
+      "此刻没有超期未办的。期内办理 3 次，涉及 1 件办件：没有超期的；九成当日办完。",
+    );
     expect([took(0), took(2)]).toEqual(["当日", "2"]);
   });
 
   it("fold 130 communities into their 5 streets", () => {
-    const unit = (n: number, above?: string) => ({ unit: `${n}`, name: "", above, figures: figures({}), overdue_now: 0 });
+    const unit = (n: number, above?: string) => ({
+      unit: `${n}`,
+      name: "",
+      above,
+      figures: figures({}),
+      overdue_now: 0,
+    });
     const { others, streets } = byStreet([unit(-1), ...Array.from({ length: 130 }, (_, n) => unit(n, `街道${n % 5}`))]);
     expect([others.length, ...streets.map(([, rows]) => rows.length)]).toEqual([1, 26, 26, 26, 26, 26]);
   });
 });
 
 it("bySegment keeps the order of the procedure", () => {
-  const kind = { kind: "k", name: "事项", cases: 1, segments: ["受理", "审定", "公布"], figures: figures({}), stages: [stage(1, 1, 1, "审定"), stage(1, 1, 1, "受理"), stage(1, 1, 1, "另外")] };
+  const kind = {
+    kind: "k",
+    name: "事项",
+    cases: 1,
+    segments: ["受理", "审定", "公布"],
+    figures: figures({}),
+    stages: [stage(1, 1, 1, "审定"), stage(1, 1, 1, "受理"), stage(1, 1, 1, "另外")],
+  };
   expect(bySegment(kind).map((s) => s.title)).toEqual(["受理", "审定", "另外"]);
 });

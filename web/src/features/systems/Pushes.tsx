@@ -20,7 +20,17 @@ const route = "/api/v1/service-accounts/{code}/subscriptions/{id}";
 const refreshEvery = 2000;
 
 /** The delivery log of a subscription. */
-export function Pushes({ all, of, sub, onClose }: { all: Systems; of: System; sub: Subscription; onClose: () => void }) {
+export function Pushes({
+  all,
+  of,
+  sub,
+  onClose,
+}: {
+  all: Systems;
+  of: System;
+  sub: Subscription;
+  onClose: () => void;
+}) {
   const [failed, setFailed] = useState(false);
   const path = { code: of.code, id: sub.id };
   const pages = usePages([...systemsKey, sub.id, failed], (after) =>
@@ -77,7 +87,8 @@ function Delivery({ title, of }: { title: string; of: Push }) {
   return (
     <div>
       <p>
-        <span className={`tag tag-${color}`}>{state}</span> {title} {of.case && of.body ? <Link to={`/cases/${of.case}`}>{of.case}</Link> : of.case}
+        <span className={`tag tag-${color}`}>{state}</span> {title}{" "}
+        {of.case && of.body ? <Link to={`/cases/${of.case}`}>{of.case}</Link> : of.case}
       </p>
       {last?.error && <p>{last.error}</p>}
       <details>

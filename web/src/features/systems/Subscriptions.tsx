@@ -35,14 +35,26 @@ export function Subscriptions(props: Props) {
           </Button>
         )}
       </div>
-      {!all.webhooks && <p className="muted">要推送事件，请运维人员先把对方的主机写进 GONGZHI_WEBHOOK_HOSTS。对方也可以凭令牌自己来取。</p>}
-      {all.webhooks && of.subscriptions.length === 0 && <p className="muted">还没有订阅。订阅以后，它看得到的办件一有进展就推送给它。</p>}
+      {!all.webhooks && (
+        <p className="muted">
+          要推送事件，请运维人员先把对方的主机写进 GONGZHI_WEBHOOK_HOSTS。对方也可以凭令牌自己来取。
+        </p>
+      )}
+      {all.webhooks && of.subscriptions.length === 0 && (
+        <p className="muted">还没有订阅。订阅以后，它看得到的办件一有进展就推送给它。</p>
+      )}
       <ul>
         {of.subscriptions.map((s) => (
           <Item key={s.id} {...props} sub={s} onEdit={() => setEditing(s)} />
         ))}
       </ul>
-      {editing && <SubscriptionForm {...props} sub={editing === "new" ? undefined : editing} onClose={() => setEditing(undefined)} />}
+      {editing && (
+        <SubscriptionForm
+          {...props}
+          sub={editing === "new" ? undefined : editing}
+          onClose={() => setEditing(undefined)}
+        />
+      )}
     </section>
   );
 }
@@ -58,7 +70,11 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   };
   const rotate = async () => {
     const made = await data(api.POST(`${route}/secret`, { params: { path } }));
-    onSecret({ title: "新的签名密钥", text: made.secret, hint: "24 小时内每次推送带新旧两个签名，请对方在这期间换用新的。" });
+    onSecret({
+      title: "新的签名密钥",
+      text: made.secret,
+      hint: "24 小时内每次推送带新旧两个签名，请对方在这期间换用新的。",
+    });
     return undefined;
   };
   const remove = async () => {
@@ -111,8 +127,14 @@ function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: S
       await api.PUT(route, { params: { header: once(), path: { code: of.code, id: sub.id } }, body });
       return;
     }
-    const made = await data(api.POST("/api/v1/service-accounts/{code}/subscriptions", { params: { path: { code: of.code } }, body }));
-    onSecret({ title: "签名密钥", text: made.secret, hint: "对方用它核对推送来自本系统。对方配好以后，请在「推送记录」里发送测试事件。" });
+    const made = await data(
+      api.POST("/api/v1/service-accounts/{code}/subscriptions", { params: { path: { code: of.code } }, body }),
+    );
+    onSecret({
+      title: "签名密钥",
+      text: made.secret,
+      hint: "对方用它核对推送来自本系统。对方配好以后，请在「推送记录」里发送测试事件。",
+    });
   };
   return (
     <CreateModal<Values>

@@ -48,9 +48,20 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
           { pattern: /^\s*[a-z][a-z0-9-]{1,31}\s*$/, message: "请用 2 至 32 个小写字母、数字或连字符，以字母开头" },
         ]}
       >
-        <Input maxLength={32} autoComplete="off" autoCapitalize="none" disabled={Boolean(of)} placeholder="如：hotline" />
+        <Input
+          maxLength={32}
+          autoComplete="off"
+          autoCapitalize="none"
+          disabled={Boolean(of)}
+          placeholder="如：hotline"
+        />
       </Form.Item>
-      <Form.Item name="unit" label="所属单位" extra="它以这个单位的名义发起办件" rules={[{ required: true, message: "请选择单位" }]}>
+      <Form.Item
+        name="unit"
+        label="所属单位"
+        extra="它以这个单位的名义发起办件"
+        rules={[{ required: true, message: "请选择单位" }]}
+      >
         <UnitSelect label="所属单位" width="100%" forNew />
       </Form.Item>
       <Form.Item
@@ -77,7 +88,9 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       </Form.Item>
       <Kinds all={all} />
       <Form.Item name="per_minute" label="每分钟至多请求">
-        <Select options={[...new Set([...rates, of?.per_minute ?? 300])].map((value) => ({ value, label: `${value} 次` }))} />
+        <Select
+          options={[...new Set([...rates, of?.per_minute ?? 300])].map((value) => ({ value, label: `${value} 次` }))}
+        />
       </Form.Item>
     </CreateModal>
   );
@@ -100,7 +113,15 @@ function Kinds({ all }: { all: Systems }) {
 }
 
 /** Selects a person. The present one is shown by name although the search has not found him. */
-function Responsible({ of, ...props }: { of?: System; id?: string; value?: string; onChange?: (user: string) => void }) {
+function Responsible({
+  of,
+  ...props
+}: {
+  of?: System;
+  id?: string;
+  value?: string;
+  onChange?: (user: string) => void;
+}) {
   const { people, search, field } = usePeople();
   return (
     <Select<string, Choice>

@@ -30,12 +30,17 @@ export function SystemSection() {
             )}
           </div>
           {all.items.length === 0 && (
-            <EmptyState title="还没有对接系统" hint={all.may_create ? "点「新建对接系统」。" : "对接系统由系统管理员新建，并指定负责人。"} />
+            <EmptyState
+              title="还没有对接系统"
+              hint={all.may_create ? "点「新建对接系统」。" : "对接系统由系统管理员新建，并指定负责人。"}
+            />
           )}
           {all.items.map((s) => (
             <Card key={s.code} all={all} of={s} onEdit={() => setEditing(s)} onSecret={setSecret} />
           ))}
-          {editing && <SystemForm all={all} of={editing === "new" ? undefined : editing} onClose={() => setEditing(undefined)} />}
+          {editing && (
+            <SystemForm all={all} of={editing === "new" ? undefined : editing} onClose={() => setEditing(undefined)} />
+          )}
           {secret && <SecretDialog of={secret} onDone={() => setSecret(undefined)} />}
         </div>
       )}
@@ -59,12 +64,14 @@ function Card({ all, of, onEdit, onSecret }: CardProps) {
     });
     return of.disabled ? "已启用" : "已停用";
   };
-  const kindName = (kind: string) => `${all.procedures.find((p) => p.kind === kind)?.name ?? "已停用的事项"}（${kind}）`;
+  const kindName = (kind: string) =>
+    `${all.procedures.find((p) => p.kind === kind)?.name ?? "已停用的事项"}（${kind}）`;
   return (
     <article className="system stack" aria-label={of.name}>
       <div className="system-bar">
         <h2>
-          {of.name} <code className="muted">{of.code}</code> {of.disabled && <span className="tag tag-grey">已停用</span>}
+          {of.name} <code className="muted">{of.code}</code>{" "}
+          {of.disabled && <span className="tag tag-grey">已停用</span>}
         </h2>
         {of.may.change && (
           <div className="row">

@@ -12,7 +12,9 @@ const lifetimes = [1, 7, 30, 90, 180, 365];
 export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret) => void }) {
   const [issuing, setIssuing] = useState(false);
   const issue = async (body: { days: number }) => {
-    const made = await data(api.POST("/api/v1/service-accounts/{code}/tokens", { params: { path: { code: of.code } }, body }));
+    const made = await data(
+      api.POST("/api/v1/service-accounts/{code}/tokens", { params: { path: { code: of.code } }, body }),
+    );
     onSecret({
       title: `「${of.name}」的令牌`,
       text: made.token,
@@ -20,7 +22,9 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
     });
   };
   const revoke = async (id: string) => {
-    await api.DELETE("/api/v1/service-accounts/{code}/tokens/{id}", { params: { header: once(), path: { code: of.code, id } } });
+    await api.DELETE("/api/v1/service-accounts/{code}/tokens/{id}", {
+      params: { header: once(), path: { code: of.code, id } },
+    });
     return "已吊销";
   };
   return (
@@ -33,27 +37,46 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
           </Button>
         )}
       </div>
-      {!of.may.issue && <p className="muted">令牌由负责人{of.responsible_name}登录后，在「我的账号」的「对接系统」里签发。</p>}
+      {!of.may.issue && (
+        <p className="muted">令牌由负责人{of.responsible_name}登录后，在「我的账号」的「对接系统」里签发。</p>
+      )}
       <ul>
         {of.tokens.map((t) => (
           <li key={t.id} className="system-line">
             <div>
               <p>
-                <span className={t.valid ? "tag tag-accent" : "tag tag-grey"}>{t.valid ? "有效" : t.revoked ? "已吊销" : "已到期"}</span> 尾号{" "}
-                <code>{t.hint}</code>，{t.revoked ? `${longMoment(t.revoked)} 吊销` : `有效期至 ${longMoment(t.expires)}`}
+                <span className={t.valid ? "tag tag-accent" : "tag tag-grey"}>
+                  {t.valid ? "有效" : t.revoked ? "已吊销" : "已到期"}
+                </span>{" "}
+                尾号 <code>{t.hint}</code>，
+                {t.revoked ? `${longMoment(t.revoked)} 吊销` : `有效期至 ${longMoment(t.expires)}`}
               </p>
               <p className="muted">
-                {t.issuer_name} {longMoment(t.issued)} 签发 · {t.used ? `最近 ${longMoment(t.used)} 从 ${t.used_from} 使用` : "没有用过"}
+                {t.issuer_name} {longMoment(t.issued)} 签发 ·{" "}
+                {t.used ? `最近 ${longMoment(t.used)} 从 ${t.used_from} 使用` : "没有用过"}
               </p>
             </div>
             {t.valid && of.may.operate && (
-              <WriteButton label="吊销" danger confirm="用这个令牌的请求马上被拒绝，不能恢复。" write={() => revoke(t.id)} />
+              <WriteButton
+                label="吊销"
+                danger
+                confirm="用这个令牌的请求马上被拒绝，不能恢复。"
+                write={() => revoke(t.id)}
+              />
             )}
           </li>
         ))}
       </ul>
       {issuing && (
-        <CreateModal open title="签发令牌" submit="签发" initial={{ days: 90 }} create={issue} list={systemsKey} onClose={() => setIssuing(false)}>
+        <CreateModal
+          open
+          title="签发令牌"
+          submit="签发"
+          initial={{ days: 90 }}
+          create={issue}
+          list={systemsKey}
+          onClose={() => setIssuing(false)}
+        >
           <Form.Item name="days" label="有效期" extra="同时可以有两个有效的令牌：先签发新的，对方换用以后再吊销旧的。">
             <Select options={lifetimes.map((value) => ({ value, label: `${value} 天` }))} />
           </Form.Item>

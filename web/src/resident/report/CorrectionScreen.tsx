@@ -26,11 +26,7 @@ const remark: Field = { name: "the-remark", title: "要说明的话", type: "lon
 export function Missing({ correction: c }: { correction: Correction }) {
   return (
     <>
-      {c.missing?.length ? (
-        <p className="r-pre r-note">{c.missing.join("\n")}</p>
-      ) : (
-        <p>要补什么，请问{c.unit}。</p>
-      )}
+      {c.missing?.length ? <p className="r-pre r-note">{c.missing.join("\n")}</p> : <p>要补什么，请问{c.unit}。</p>}
       {c.due && <p>{c.due}</p>}
     </>
   );

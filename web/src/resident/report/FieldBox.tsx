@@ -51,7 +51,13 @@ export function Group({ field, problem, children }: { field: Field; problem?: st
   const { name } = field;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be a grid in Chromium 78
-    <div id={`box-${name}`} className="r-field" role="group" aria-labelledby={`title-${name}`} aria-describedby={describers(field, problem)}>
+    <div
+      id={`box-${name}`}
+      className="r-field"
+      role="group"
+      aria-labelledby={`title-${name}`}
+      aria-describedby={describers(field, problem)}
+    >
       <p id={`title-${name}`} className="r-question">
         {titleOf(field)}
       </p>

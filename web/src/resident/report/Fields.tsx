@@ -26,7 +26,18 @@ interface Props {
 }
 
 /** The fields that a form asks for, of every type. */
-export function Fields({ of, filled, typed, problems, communities, fixed, chosenNote, onChange, onFiles, ...papers }: Props) {
+export function Fields({
+  of,
+  filled,
+  typed,
+  problems,
+  communities,
+  fixed,
+  chosenNote,
+  onChange,
+  onFiles,
+  ...papers
+}: Props) {
   const computed = useComputed(of, filled);
   const box = (field: Field) => {
     const { name } = field;

@@ -97,7 +97,15 @@ export function FollowScreen({ code, correcting, go }: { code: string; correctin
       leave();
       answered(words, now);
     };
-    return <CorrectionScreen key={correction.answers?.[0]?.task} code={code} correction={correction} onDone={done} onLeave={leave} />;
+    return (
+      <CorrectionScreen
+        key={correction.answers?.[0]?.task}
+        code={code}
+        correction={correction}
+        onDone={done}
+        onLeave={leave}
+      />
+    );
   }
   return (
     <Screen title="办理进展">
@@ -115,7 +123,11 @@ export function FollowScreen({ code, correcting, go }: { code: string; correctin
       </div>
       {problem}
       {correction && (
-        <button type="button" className="r-button r-main-button" onClick={() => go({ at: "follow", code, correcting: true })}>
+        <button
+          type="button"
+          className="r-button r-main-button"
+          onClick={() => go({ at: "follow", code, correcting: true })}
+        >
           去补正
         </button>
       )}
@@ -153,7 +165,12 @@ export function FollowScreen({ code, correcting, go }: { code: string; correctin
         <section aria-labelledby="objection">
           <h2 id="objection">还没有解决？</h2>
           <p>{seen.objection.hint}</p>
-          <CallBack key={seen.objection.task + seen.objection.answer} code={code} asks={[seen.objection]} onDone={answered} />
+          <CallBack
+            key={seen.objection.task + seen.objection.answer}
+            code={code}
+            asks={[seen.objection]}
+            onDone={answered}
+          />
         </section>
       )}
       {seen.withdrawal && <Withdrawal code={code} ask={seen.withdrawal} onDone={answered} />}

@@ -55,7 +55,10 @@ export function FormScreen({ form, community, go, onStale }: Props) {
     savePictures(kind, []); // they may fill the storage in which the code has to find room
     keep({ number: receipt.number, code: receipt.code, title, application: form.application });
     saveDraft(kind, undefined);
-    go({ at: "receipt", receipt, title, changed, application: form.application }, onScreen.current ? "instead" : undefined);
+    go(
+      { at: "receipt", receipt, title, changed, application: form.application },
+      onScreen.current ? "instead" : undefined,
+    );
   };
 
   const send = async () => {
@@ -65,7 +68,12 @@ export function FormScreen({ form, community, go, onStale }: Props) {
     }
     const { papers } = filled;
     const shots = named ? [] : pictures;
-    const sent = { form: JSON.stringify(filled.values), pictures: shots.length, papers: papers.length, title: titleOf(form, filled) };
+    const sent = {
+      form: JSON.stringify(filled.values),
+      pictures: shots.length,
+      papers: papers.length,
+      title: titleOf(form, filled),
+    };
     const filing = { kind, form: sent.form, notice: filled.notice.version, pictures: shots.map(blobOf), papers };
     const others = draft.unsure.filter((s) => s.form !== sent.form || s.pictures !== sent.pictures);
     save({ typed, unsure: [...others, sent] }); // before it leaves: the page may not live to see the answer

@@ -21,7 +21,9 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
   const only = forms?.length === 1 ? forms[0] : undefined;
   const reports = takesReports(forms);
   return (
-    <Screen title={reports ? (forms?.some((f) => f.application) ? "我要报事、办事" : "我要报事") : (only?.name ?? "网上办事")}>
+    <Screen
+      title={reports ? (forms?.some((f) => f.application) ? "我要报事、办事" : "我要报事") : (only?.name ?? "网上办事")}
+    >
       {reports && <Danger />}
       {!forms && !problem && <p role="status">正在打开，请稍候…</p>}
       {!forms && problem && (

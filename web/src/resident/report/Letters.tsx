@@ -61,7 +61,8 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
   if (!letter) {
     return error ? <Problem>{whyNotRead(error)}收起以后再点一次，可以重试。</Problem> : <p role="status">正在打开…</p>;
   }
-  const save = () => saveBlob(`${letter.title}.docx`, new Blob([Uint8Array.from(atob(letter.word), (c) => c.charCodeAt(0))]));
+  const save = () =>
+    saveBlob(`${letter.title}.docx`, new Blob([Uint8Array.from(atob(letter.word), (c) => c.charCodeAt(0))]));
   return (
     <>
       <article className="r-letter" aria-label={letter.title}>

@@ -21,8 +21,9 @@ export function NoticeScreen({ id, go }: { id: string; go: Navigate }) {
   const [problem, setProblem] = useState<string>();
   const load = useCallback(() => {
     setProblem(undefined);
-    data(api.GET("/api/v1/public/notices/{id}", { params: { path: { id } }, signal: impatient() })).then(setNotice, (error) =>
-      setProblem(whyNotRead(error)),
+    data(api.GET("/api/v1/public/notices/{id}", { params: { path: { id } }, signal: impatient() })).then(
+      setNotice,
+      (error) => setProblem(whyNotRead(error)),
     );
   }, [id]);
   useEffect(load, [load]);
@@ -154,7 +155,11 @@ export function ObjectedScreen({ report, go }: { report: SavedReport; go: Naviga
       <p className="r-question">{report.title}</p>
       <Slip report={{ ...report, objector: true }} />
       <p>公示期满后核查，答复凭查询码查看。请把查询码抄下来，或者截屏，丢了不能补发。</p>
-      <button type="button" className="r-button r-main-button" onClick={() => go({ at: "follow", code: report.code }, "instead")}>
+      <button
+        type="button"
+        className="r-button r-main-button"
+        onClick={() => go({ at: "follow", code: report.code }, "instead")}
+      >
         查看进展
       </button>
       <SaveOptions report={report} go={go} />

@@ -52,7 +52,11 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
   return (
     <Group field={field} problem={problem}>
       <p className="r-quiet" role="status">
-        {busy ? "正在处理…" : names.length > 0 ? `已放 ${names.length} 份，最多 ${most} 份。` : "一页拍一张，字要看得清。"}
+        {busy
+          ? "正在处理…"
+          : names.length > 0
+            ? `已放 ${names.length} 份，最多 ${most} 份。`
+            : "一页拍一张，字要看得清。"}
       </p>
       {refusal && <Problem>{refusal}</Problem>}
       {names.map((name, i) => {
@@ -67,7 +71,13 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
                 第 {i + 1} 份：{isUnsent(name) ? "PDF 文件" : "已经交过"}
               </p>
             )}
-            <button type="button" className="r-button" disabled={busy} aria-label={`去掉${called}`} onClick={() => remove(name)}>
+            <button
+              type="button"
+              className="r-button"
+              disabled={busy}
+              aria-label={`去掉${called}`}
+              onClick={() => remove(name)}
+            >
               去掉
             </button>
           </div>

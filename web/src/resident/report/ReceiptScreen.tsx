@@ -31,7 +31,9 @@ export function ReceiptScreen({ receipt, title, changed, application, go }: Prop
       </p>
       {receipt.texted && <p>编号和结果会发短信到您留的手机号，夜里不发。短信里没有查询码。</p>}
       {application && (
-        <p>收到不等于批准。{receipt.texted ? "" : "有了进展不发短信，"}请过几天凭查询码来看：要补的材料和结果都在那里。</p>
+        <p>
+          收到不等于批准。{receipt.texted ? "" : "有了进展不发短信，"}请过几天凭查询码来看：要补的材料和结果都在那里。
+        </p>
       )}
       <button
         type="button"

@@ -51,7 +51,11 @@ export function RowsBox({ field, rows, problems, onChange }: Props) {
         </fieldset>
       ))}
       {shown.length < (field.most || usualRows) && (
-        <button type="button" className="r-button" onClick={() => onChange([...shown, { id: newKey(), cells: {} }], field.name)}>
+        <button
+          type="button"
+          className="r-button"
+          onClick={() => onChange([...shown, { id: newKey(), cells: {} }], field.name)}
+        >
           {shown.length > 0 ? "再加一行" : "填写一行"}
         </button>
       )}

@@ -27,9 +27,7 @@ export function Slip({ report }: { report: SavedReport }) {
         <br />
         <span className="r-code">{report.number}</span>
       </p>
-      <p className="r-quiet">
-        有查询码就能{powersOf(report)}，只给信得过的人。工作人员问起，说办件编号就行。
-      </p>
+      <p className="r-quiet">有查询码就能{powersOf(report)}，只给信得过的人。工作人员问起，说办件编号就行。</p>
     </div>
   );
 }

@@ -46,7 +46,12 @@ describe("an application", () => {
     expect(fill(form, { ...typed, needs: ["失业"] }, files).papers).toEqual([]));
 
   it("says what is wrong at its field or cell", () => {
-    const wrong = { born: "40-3-2", area: "0.5", needs: ["重病", "失业"], members: [{ id: "a", cells: { income: "1" } }] };
+    const wrong = {
+      born: "40-3-2",
+      area: "0.5",
+      needs: ["重病", "失业"],
+      members: [{ id: "a", cells: { income: "1" } }],
+    };
     expect(Object.keys(check(fill(form, wrong))).sort()).toEqual(["area", "born", "members.a.card", "needs", "proof"]);
   });
 

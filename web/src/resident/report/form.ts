@@ -37,7 +37,15 @@ const maxBytes = 19 << 20;
 
 /** Goes through the fields in their order: one that is not asked says nothing to the tests of later ones, whatever was typed there. */
 export function fill(form: Form, typed: Values, files: Files = {}): Filled {
-  const out: Filled = { asked: [], values: {}, problems: {}, papers: [], listed: {}, notice: form.notice, urgent: false };
+  const out: Filled = {
+    asked: [],
+    values: {},
+    problems: {},
+    papers: [],
+    listed: {},
+    notice: form.notice,
+    urgent: false,
+  };
   const hold = (tests: Field["when"]) => (tests ?? []).every((test) => holds(form, test, out.values));
   for (const field of form.fields) {
     // Nobody is asked whether a telephone may be passed on that he has not given.

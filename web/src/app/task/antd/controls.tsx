@@ -1,11 +1,38 @@
 import type { ButtonProps, CheckboxProps } from "antd";
-import { type ComponentProps, createContext, type ReactElement, type ReactNode, useContext, useId, useState } from "react";
+import {
+  type ComponentProps,
+  createContext,
+  type ReactElement,
+  type ReactNode,
+  useContext,
+  useId,
+  useState,
+} from "react";
 import { numberText } from "../../../lib/numbers";
 
 const classes = (...names: (string | false | undefined)[]) => names.filter(Boolean).join(" ");
 
-export function Button({ type, size, block, danger, loading, disabled, htmlType, icon, className, children, ...rest }: ButtonProps) {
-  const looks = classes("ant-btn", type && `ant-btn-${type}`, size === "small" && "ant-btn-sm", block && "ant-btn-block", danger && "ant-btn-dangerous", className);
+export function Button({
+  type,
+  size,
+  block,
+  danger,
+  loading,
+  disabled,
+  htmlType,
+  icon,
+  className,
+  children,
+  ...rest
+}: ButtonProps) {
+  const looks = classes(
+    "ant-btn",
+    type && `ant-btn-${type}`,
+    size === "small" && "ant-btn-sm",
+    block && "ant-btn-block",
+    danger && "ant-btn-dangerous",
+    className,
+  );
   if (rest.href) {
     return (
       <a href={rest.href} target={rest.target} rel={rest.rel} className={looks}>
@@ -14,7 +41,13 @@ export function Button({ type, size, block, danger, loading, disabled, htmlType,
     );
   }
   return (
-    <button {...(rest as ComponentProps<"button">)} type={htmlType ?? "button"} className={looks} disabled={disabled || Boolean(loading)} aria-busy={Boolean(loading)}>
+    <button
+      {...(rest as ComponentProps<"button">)}
+      type={htmlType ?? "button"}
+      className={looks}
+      disabled={disabled || Boolean(loading)}
+      aria-busy={Boolean(loading)}
+    >
       {icon}
       {children}
     </button>
@@ -23,13 +56,22 @@ export function Button({ type, size, block, danger, loading, disabled, htmlType,
 
 type Decorations = { size?: string; prefix?: ReactNode; allowClear?: boolean };
 
-export function Input({ size: _size, prefix: _prefix, allowClear: _clear, ...rest }: Omit<ComponentProps<"input">, keyof Decorations> & Decorations) {
+export function Input({
+  size: _size,
+  prefix: _prefix,
+  allowClear: _clear,
+  ...rest
+}: Omit<ComponentProps<"input">, keyof Decorations> & Decorations) {
   return <input className="ant-input" autoCapitalize="none" {...rest} />;
 }
 
 Input.Password = (props: Parameters<typeof Input>[0]) => <Input {...props} type="password" />;
 
-Input.TextArea = ({ autoSize, showCount, ...rest }: ComponentProps<"textarea"> & { autoSize?: { minRows: number }; showCount?: boolean }) => (
+Input.TextArea = ({
+  autoSize,
+  showCount,
+  ...rest
+}: ComponentProps<"textarea"> & { autoSize?: { minRows: number }; showCount?: boolean }) => (
   <>
     <textarea className="ant-input" rows={autoSize?.minRows} {...rest} />
     {showCount && <span className="muted">{`${String(rest.value).length} / ${rest.maxLength}`}</span>}
@@ -46,7 +88,12 @@ interface NumberProps {
 export function InputNumber({ id, value, onChange, addonAfter }: NumberProps) {
   return (
     <span className="row">
-      <Input id={id} inputMode="numeric" defaultValue={value} onChange={(e) => onChange(Number(numberText(e.target.value)) || null)} />
+      <Input
+        id={id}
+        inputMode="numeric"
+        defaultValue={value}
+        onChange={(e) => onChange(Number(numberText(e.target.value)) || null)}
+      />
       {addonAfter}
     </span>
   );
@@ -70,7 +117,11 @@ function Choice({ onChoose, children, ...input }: ChoiceProps) {
   );
 }
 
-export function Checkbox({ checked, onChange, children }: Pick<CheckboxProps, "checked" | "children"> & { onChange: (e: { target: { checked: boolean } }) => void }) {
+export function Checkbox({
+  checked,
+  onChange,
+  children,
+}: Pick<CheckboxProps, "checked" | "children"> & { onChange: (e: { target: { checked: boolean } }) => void }) {
   return (
     <Choice type="checkbox" checked={checked} onChoose={(checked) => onChange({ target: { checked } })}>
       {children}
@@ -88,7 +139,12 @@ const GroupContext = createContext<(Group & { name: string }) | undefined>(undef
 export function Radio({ value, children }: { value: unknown; children: ReactNode }) {
   const group = useContext(GroupContext);
   return (
-    <Choice type="radio" name={group?.name} checked={group?.value === value} onChoose={() => group?.onChange({ target: { value } })}>
+    <Choice
+      type="radio"
+      name={group?.name}
+      checked={group?.value === value}
+      onChoose={() => group?.onChange({ target: { value } })}
+    >
       {children}
     </Choice>
   );
@@ -138,7 +194,17 @@ interface SelectProps {
 }
 
 /** A list of radio buttons or checkboxes. What is chosen stays in it when a search no longer finds it. */
-export function Select({ id, mode, maxCount, value, onChange, options, placeholder, showSearch, ...render }: SelectProps) {
+export function Select({
+  id,
+  mode,
+  maxCount,
+  value,
+  onChange,
+  options,
+  placeholder,
+  showSearch,
+  ...render
+}: SelectProps) {
   const chosen = [value ?? []].flat();
   const [picked, setPicked] = useState<Option[]>([]);
   const listed = options.flatMap((o) => o.options ?? o);
@@ -159,7 +225,14 @@ export function Select({ id, mode, maxCount, value, onChange, options, placehold
       onChange(mode ? [...chosen.filter((c) => c !== key), ...(on ? [key] : [])] : key);
     };
     return (
-      <Choice key={key} type={mode ? "checkbox" : "radio"} name={id} checked={checked} disabled={!checked && chosen.length === maxCount} onChoose={choose}>
+      <Choice
+        key={key}
+        type={mode ? "checkbox" : "radio"}
+        name={id}
+        checked={checked}
+        disabled={!checked && chosen.length === maxCount}
+        onChoose={choose}
+      >
         {render.optionRender?.({ data: option }) ?? label}
       </Choice>
     );

@@ -32,7 +32,8 @@ export function Result({ title, subTitle, extra }: ResultProps) {
   );
 }
 
-interface DialogProps extends Pick<ModalProps, "open" | "title" | "okText" | "cancelText" | "confirmLoading" | "children"> {
+interface DialogProps
+  extends Pick<ModalProps, "open" | "title" | "okText" | "cancelText" | "confirmLoading" | "children"> {
   onOk: () => void;
   onCancel: () => void;
 }

@@ -36,7 +36,15 @@ class Handle {
   }
 }
 
-export function Form({ form, onFinish, children }: { form?: Handle; onFinish: (values: Values) => void; children: ReactNode }) {
+export function Form({
+  form,
+  onFinish,
+  children,
+}: {
+  form?: Handle;
+  onFinish: (values: Values) => void;
+  children: ReactNode;
+}) {
   return (
     <form
       className="stack"
@@ -49,7 +57,11 @@ export function Form({ form, onFinish, children }: { form?: Handle; onFinish: (v
       onSubmit={(e) => {
         e.preventDefault();
         if (e.currentTarget.checkValidity()) {
-          onFinish(Object.fromEntries([...e.currentTarget.querySelectorAll("input")].map((input) => [input.name, input.value])));
+          onFinish(
+            Object.fromEntries(
+              [...e.currentTarget.querySelectorAll("input")].map((input) => [input.name, input.value]),
+            ),
+          );
         }
       }}
     >
@@ -75,7 +87,13 @@ Form.Item = function Item({ name, label, extra, rules: [rule], children }: ItemP
   return (
     <div className="field">
       <label htmlFor={name}>{label}</label>
-      {cloneElement(children, { id: name, name, required: Boolean(rule), onInvalid: () => setMissing(true), onInput: () => setMissing(false) })}
+      {cloneElement(children, {
+        id: name,
+        name,
+        required: Boolean(rule),
+        onInvalid: () => setMissing(true),
+        onInput: () => setMissing(false),
+      })}
       {missing && (
         <p className="login-error" role="alert">
           {rule?.message}

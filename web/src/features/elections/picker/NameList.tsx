@@ -26,7 +26,11 @@ export function NameList({ id, schema, value, onChange, roll }: Props) {
           <li key={name}>
             <Tag>
               {name}{" "}
-              <button type="button" aria-label={`移除 ${name}`} onClick={() => onChange(names.filter((n) => n !== name))}>
+              <button
+                type="button"
+                aria-label={`移除 ${name}`}
+                onClick={() => onChange(names.filter((n) => n !== name))}
+              >
                 ×
               </button>
             </Tag>

@@ -59,7 +59,15 @@ export function PeopleTable(props: Props) {
     const [widget, sources] = widgets[`${name}.${key}`]?.split(":") ?? [];
     const set = (value: unknown) => replace(i, { ...row, [key]: value });
     if (widget === "roll") {
-      return <NameList id={`${id}_${i}_${key}`} schema={item.properties?.[key] ?? {}} value={row[key]} onChange={set} roll={roll} />;
+      return (
+        <NameList
+          id={`${id}_${i}_${key}`}
+          schema={item.properties?.[key] ?? {}}
+          value={row[key]}
+          onChange={set}
+          roll={roll}
+        />
+      );
     }
     const choices = widget === "among" && sources ? choicesOf(sources, form, recorded) : undefined;
     return (
@@ -89,7 +97,10 @@ export function PeopleTable(props: Props) {
           </button>
         )}
       </p>
-      <table className={`picker-table${columns.length > 2 ? " picker-table-wide" : ""}`} aria-labelledby={`${id}-label`}>
+      <table
+        className={`picker-table${columns.length > 2 ? " picker-table-wide" : ""}`}
+        aria-labelledby={`${id}-label`}
+      >
         <thead>
           <tr>
             <th scope="col" className="picker-index">
@@ -110,7 +121,11 @@ export function PeopleTable(props: Props) {
             <tr>
               <td className="picker-index muted num">{i + 1}</td>
               {slots.map((slot) => (
-                <td key={slot.name} className="picker-name" data-title={slots.length > 1 ? titleOf(slot.name) : undefined}>
+                <td
+                  key={slot.name}
+                  className="picker-name"
+                  data-title={slots.length > 1 ? titleOf(slot.name) : undefined}
+                >
                   {fixed && roll && row[slot.no] && !refused.has(i) ? (
                     <span className="picker-person">
                       {textOf(row[slot.name])} <span className="muted num">{describe(personIn(row, slot))}</span>

@@ -105,7 +105,9 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
   );
   const listed = (o: Offer) => o.people.length === 1 && o.people.some(has);
   const ticked = (o: Offer) => !listed(o) && (ticks[o.key] ?? o.sure);
-  const chosenIn = (all: Entry[]) => [...new Map(all.flatMap((e) => e.offers.filter(ticked)).map((o) => [o.key, o])).values()];
+  const chosenIn = (all: Entry[]) => [
+    ...new Map(all.flatMap((e) => e.offers.filter(ticked)).map((o) => [o.key, o])).values(),
+  ];
 
   const add = async () => {
     const terms = termsOf(text, pairs);
@@ -166,7 +168,8 @@ export function RollSearch({ id, title, number, pair, has, onAdd, children }: Pr
         </Button>
       </div>
       <p className="muted picker-how" id={`${id}__how`}>
-        {number ? "从选民名单里找，" : "这里不能查找选民名单，请输入姓名，"}按回车加入。几个人用顿号隔开，也可以从表格里粘贴。
+        {number ? "从选民名单里找，" : "这里不能查找选民名单，请输入姓名，"}
+        按回车加入。几个人用顿号隔开，也可以从表格里粘贴。
         {pair && `一行写两个人、用空格隔开的，前一位是${pair[0]}，后一位是${pair[1]}。`}
       </p>
       {search.error && <p className="field-errors">{errorMessage(search.error)}</p>}

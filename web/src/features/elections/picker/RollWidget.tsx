@@ -73,7 +73,12 @@ function Rows(props: Props) {
           ))}
           {second && (
             <div data-title={`${titleOf(second.name)}（这一批）`}>
-              <PersonInput label={`${titleOf(second.name)}（这一批）`} number={roll} value={partner} onChange={setPartner} />
+              <PersonInput
+                label={`${titleOf(second.name)}（这一批）`}
+                number={roll}
+                value={partner}
+                onChange={setPartner}
+              />
             </div>
           )}
         </div>

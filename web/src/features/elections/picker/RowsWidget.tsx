@@ -17,7 +17,8 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
       </p>
     );
   }
-  const set = (at: number, key: string, next: unknown) => onChange(rows.map((row, i) => (i === at ? { ...row, [key]: next } : row)));
+  const set = (at: number, key: string, next: unknown) =>
+    onChange(rows.map((row, i) => (i === at ? { ...row, [key]: next } : row)));
   return (
     <div id={id} className="picker form-wide">
       <table className="picker-table">
@@ -38,7 +39,12 @@ export default function RowsWidget({ id, schema, value, onChange }: FormWidgetPr
                   {column.readOnly ? (
                     valueText(column, row[key], key, {}, String)
                   ) : (
-                    <Cell label={`${textOf(row.name)}：${column.title}`} schema={column} value={row[key]} onChange={(v) => set(i, key, v)} />
+                    <Cell
+                      label={`${textOf(row.name)}：${column.title}`}
+                      schema={column}
+                      value={row[key]}
+                      onChange={(v) => set(i, key, v)}
+                    />
                   )}
                 </td>
               ))}

@@ -11,7 +11,12 @@ it.each([
 ])("splits %j into terms", (text, want) => expect(entriesOf(text, false)).toEqual(want));
 
 it("reads two names on a line as a pair, and a list as single people", () => {
-  expect(entriesOf("赵一\t李 明\r\n赵二 12\n赵三、赵四", true)).toEqual([["赵一", "李明"], ["赵二", "12"], ["赵三"], ["赵四"]]);
+  expect(entriesOf("赵一\t李 明\r\n赵二 12\n赵三、赵四", true)).toEqual([
+    ["赵一", "李明"],
+    ["赵二", "12"],
+    ["赵三"],
+    ["赵四"],
+  ]);
 });
 
 const wang: RollPick = { no: "00001", name: "王芳", group: "1组", sex: "female", kind: "resident", namesake: true };

@@ -46,7 +46,11 @@ function View({ of: c }: { of: Contract }) {
             {c.terms.channel === "grant"
               ? `${c.buyer}资助${providerName(c.terms.provider)}`
               : `${c.buyer}向${providerName(c.terms.provider)}购买`}
-            ，{c.places.length > 5 ? `${c.places[0]?.name}等 ${c.places.length} 个社区` : c.places.map((p) => p.name).join("、")}受益
+            ，
+            {c.places.length > 5
+              ? `${c.places[0]?.name}等 ${c.places.length} 个社区`
+              : c.places.map((p) => p.name).join("、")}
+            受益
           </p>
         </div>
         <div className="row">
@@ -90,7 +94,8 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           showIcon
           title={
             <>
-              请回到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link> 点「已验收并付清，办结」。
+              请回到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
+              点「已验收并付清，办结」。
             </>
           }
         />
@@ -102,7 +107,8 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           title="办件记下的验收或者支付在这里改动过"
           description={
             <>
-              重新登记以后，请到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link> 里办理「更正验收和支付」。
+              重新登记以后，请到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
+              里办理「更正验收和支付」。
             </>
           }
         />
@@ -119,7 +125,10 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
             title={`${l.by}${l.text}`}
             description={
               l.review ? (
-                <Button type="primary" onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.text}${l.demands ?? ""}` })}>
+                <Button
+                  type="primary"
+                  onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.text}${l.demands ?? ""}` })}
+                >
                   {isAgreement(c, l.seq) ? "复核合同" : "复核预算"}
                 </Button>
               ) : isAgreement(c, l.seq) ? (
@@ -138,7 +147,13 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
 function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const line = c.lines.find((l) => l.seq === registration);
   if (c.rejected && !c.void) {
-    return <Alert type="warning" showIcon title="复核没有通过，不能支付。请「作废登记」，改正以后重新登记，或者先办理采购。" />;
+    return (
+      <Alert
+        type="warning"
+        showIcon
+        title="复核没有通过，不能支付。请「作废登记」，改正以后重新登记，或者先办理采购。"
+      />
+    );
   }
   if (!line?.pending) {
     return null;
@@ -152,7 +167,10 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
         <>
           <p>{line.demands}</p>
           {line.review ? (
-            <Button type="primary" onClick={() => onDo({ kind: "review", seq: line.seq, text: `${line.text}${line.demands ?? ""}` })}>
+            <Button
+              type="primary"
+              onClick={() => onDo({ kind: "review", seq: line.seq, text: `${line.text}${line.demands ?? ""}` })}
+            >
               复核合同
             </Button>
           ) : (
@@ -205,7 +223,8 @@ function Ended({ of: c }: { of: Contract }) {
         t.ground !== "annulled" && (
           <>
             {c.small ? "结清以后，请到" : `${c.terms.channel === "below_limit" ? "" : "公告、备案和"}归档在`}{" "}
-            <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link> {c.small ? "里办结。" : "里办理，期限从解除日期起算。"}
+            <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link>{" "}
+            {c.small ? "里办结。" : "里办理，期限从解除日期起算。"}
           </>
         )
       }
@@ -280,7 +299,8 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
           <>
             <dt>解除后释放的预算</dt>
             <dd>
-              {formatYuan(c.freed ?? 0)} 元 {c.back ? <span className="muted">另有 {formatYuan(c.back)} 元，退回以后释放</span> : null}
+              {formatYuan(c.freed ?? 0)} 元{" "}
+              {c.back ? <span className="muted">另有 {formatYuan(c.back)} 元，退回以后释放</span> : null}
             </dd>
           </>
         )}
@@ -323,7 +343,15 @@ function YearPair({ year, granted, paid, ended }: Contract["years"][number] & { 
   );
 }
 
-function BondPair({ of: b, may, onDo }: { of: Contract["bonds"][number]; may: boolean; onDo: (d: EntryTarget) => void }) {
+function BondPair({
+  of: b,
+  may,
+  onDo,
+}: {
+  of: Contract["bonds"][number];
+  may: boolean;
+  onDo: (d: EntryTarget) => void;
+}) {
   return (
     <>
       <dt>{b.title}</dt>

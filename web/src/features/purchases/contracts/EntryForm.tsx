@@ -6,7 +6,18 @@ import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { CreateModal } from "../../../components/CreateModal";
 import { write } from "./api";
-import { AcceptanceFields, Day, Long, Money, People, Place, RefundFields, ReviewFields, Short, TerminationFields } from "./fields";
+import {
+  AcceptanceFields,
+  Day,
+  Long,
+  Money,
+  People,
+  Place,
+  RefundFields,
+  ReviewFields,
+  Short,
+  TerminationFields,
+} from "./fields";
 import { type Ground, isAgreement, isOpen, namesOf, surplusOf, type Verdict } from "./labels";
 
 /** The kind and subject of the contract entry that is being made. */
@@ -131,10 +142,20 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
 const placeOf = (c: Contract, code: string) => c.places.find((p) => p.code === code)?.name ?? code;
 
 /** The dialog for one contract entry. The input is kept if the server refuses it, and resubmitting is idempotent. */
-export function EntryForm({ contract: c, target, onClose }: { contract: Contract; target: EntryTarget; onClose: () => void }) {
+export function EntryForm({
+  contract: c,
+  target,
+  onClose,
+}: {
+  contract: Contract;
+  target: EntryTarget;
+  onClose: () => void;
+}) {
   const today = useToday();
   const { posts } = useMe();
-  const own = c.places.find((p) => posts.some((post) => post.unit === p.code)) ?? (c.places.length === 1 ? c.places[0] : undefined);
+  const own =
+    c.places.find((p) => posts.some((post) => post.unit === p.code)) ??
+    (c.places.length === 1 ? c.places[0] : undefined);
   const { header, answered } = useIdempotencyKey();
   const stage = "place" in target ? c.stages[target.place - 1] : undefined;
   const [initial] = useState<Partial<Values>>(() => ({
@@ -203,7 +224,9 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
     case "settlement":
       return (
         <>
-          <p className="muted">项目结束以后登记一次。没有验收、没有支付的不再按协议付：认定的支出比已付的多，付差额；比已付的少，退回结余。</p>
+          <p className="muted">
+            项目结束以后登记一次。没有验收、没有支付的不再按协议付：认定的支出比已付的多，付差额；比已付的少，退回结余。
+          </p>
           <Money name="fen" label="认定的支出" />
           <Day name="day" label="结算日期" />
           <Long name="text" label="谁核对了票据，核减了什么" />
@@ -236,7 +259,9 @@ function Fields({ of: c, target }: { of: Contract; target: EntryTarget }) {
         </>
       );
     case "review":
-      return <ReviewFields text={target.text} against={isAgreement(c, target.seq) ? "合同和纸质的审批材料" : "批复文件"} />;
+      return (
+        <ReviewFields text={target.text} against={isAgreement(c, target.seq) ? "合同和纸质的审批材料" : "批复文件"} />
+      );
     case "void":
       return (
         <>

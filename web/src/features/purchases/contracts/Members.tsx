@@ -19,14 +19,17 @@ export function MemberList({ of: members }: { of: Member[] }) {
 
 /** Edits the members of a consortium beside its lead, for a contract without a case. */
 export function PartnersEditor({ partners, onChange }: { partners: Member[]; onChange: (all: Member[]) => void }) {
-  const set = (at: number, more: Partial<Member>) => onChange(partners.map((m, i) => (i === at ? { ...m, ...more } : m)));
+  const set = (at: number, more: Partial<Member>) =>
+    onChange(partners.map((m, i) => (i === at ? { ...m, ...more } : m)));
   return (
     <>
       {partners.map((m, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no identity while they are typed
         <div key={i} className="form-pair">
           <Field label={`联合体成员 ${i + 2} 的名称`}>
-            {(id) => <Input id={id} maxLength={120} value={m.name} onChange={(e) => set(i, { name: e.target.value })} />}
+            {(id) => (
+              <Input id={id} maxLength={120} value={m.name} onChange={(e) => set(i, { name: e.target.value })} />
+            )}
           </Field>
           <Field label={`联合体成员 ${i + 2} 的信用代码`}>
             {(id) => <Input id={id} maxLength={30} value={m.code} onChange={(e) => set(i, { code: e.target.value })} />}

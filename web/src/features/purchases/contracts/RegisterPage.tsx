@@ -125,7 +125,9 @@ function What({ f, set, known }: Part) {
   const fixed = Boolean(known);
   const me = useMe();
   const all = useUnits().data ?? [];
-  const units = (f.case ? districtUnits : ownUnits)(all, me.posts).filter((u) => u.level === "community" && !u.disabled);
+  const units = (f.case ? districtUnits : ownUnits)(all, me.posts).filter(
+    (u) => u.level === "community" && !u.disabled,
+  );
   return (
     <section className="panel panel-pad stack" aria-labelledby="what-title">
       <h2 id="what-title">合同</h2>
@@ -134,19 +136,53 @@ function What({ f, set, known }: Part) {
         <Text label="合同名称" value={f.title} onChange={(title) => set({ title })} long />
         <Text label="采购品目" value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
         <Field label="采购方式">
-          {(id) => <Select id={id} placeholder="请选择" value={f.channel} onChange={(channel) => set({ channel })} options={channels} disabled={fixed} />}
-        </Field>
-        <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
-        <Text label="统一社会信用代码" value={f.code} onChange={(code) => set({ code })} disabled={Boolean(known?.provider.code)} />
-        <Text label="更名情况（与以前的合同不同时填写）" value={f.renamed} onChange={(renamed) => set({ renamed })} long />
-        <Field label="为哪些社区服务">
           {(id) => (
-            <UnitsSelect id={id} disabled={fixed} offered={units} value={f.communities} onChange={(communities) => set({ communities })} />
+            <Select
+              id={id}
+              placeholder="请选择"
+              value={f.channel}
+              onChange={(channel) => set({ channel })}
+              options={channels}
+              disabled={fixed}
+            />
           )}
         </Field>
-        <Text label="采购办件编号（没有可不填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />
+        <Text label="承接单位" value={f.provider} onChange={(provider) => set({ provider })} long disabled={fixed} />
+        <Text
+          label="统一社会信用代码"
+          value={f.code}
+          onChange={(code) => set({ code })}
+          disabled={Boolean(known?.provider.code)}
+        />
+        <Text
+          label="更名情况（与以前的合同不同时填写）"
+          value={f.renamed}
+          onChange={(renamed) => set({ renamed })}
+          long
+        />
+        <Field label="为哪些社区服务">
+          {(id) => (
+            <UnitsSelect
+              id={id}
+              disabled={fixed}
+              offered={units}
+              value={f.communities}
+              onChange={(communities) => set({ communities })}
+            />
+          )}
+        </Field>
+        <Text
+          label="采购办件编号（没有可不填）"
+          value={f.case}
+          onChange={(text) => set({ case: text })}
+          disabled={fixed}
+        />
         {!f.case && f.channel && ["talks", "negotiation", "sole_source"].includes(f.channel) && (
-          <Text label="不招标的批准文号（达到招标数额的填写）" value={f.approval} onChange={(approval) => set({ approval })} />
+          <Text
+            label="不招标的批准文号（达到招标数额的填写）"
+            value={f.approval}
+            onChange={(approval) => set({ approval })}
+          />
         )}
         {!f.case && f.channel && !["tender", "grant"].includes(f.channel) && (
           <Text label="与相近品目的区别（没有可不填）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
@@ -158,7 +194,8 @@ function What({ f, set, known }: Part) {
           showIcon
           title={
             <>
-              这里只登记已经在别处批准的合同，街道负责人复核以后才能支付。还没有批准的，请办 <Link to="/launch/small-purchase">小额采购</Link>。
+              这里只登记已经在别处批准的合同，街道负责人复核以后才能支付。还没有批准的，请办{" "}
+              <Link to="/launch/small-purchase">小额采购</Link>。
             </>
           }
         />
@@ -180,10 +217,24 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
           {(id) => <DayInput id={id} value={f.signed} onChange={(signed) => set({ signed })} disabled={dated} />}
         </Field>
         <Field label="履行第一天">
-          {(id) => <DayInput id={id} value={term.from} onChange={(from) => set({ term: { ...term, from } })} disabled={fixed} />}
+          {(id) => (
+            <DayInput
+              id={id}
+              value={term.from}
+              onChange={(from) => set({ term: { ...term, from } })}
+              disabled={fixed}
+            />
+          )}
         </Field>
         <Field label="履行最后一天">
-          {(id) => <DayInput id={id} value={term.until} onChange={(until) => set({ term: { ...term, until } })} disabled={fixed} />}
+          {(id) => (
+            <DayInput
+              id={id}
+              value={term.until}
+              onChange={(until) => set({ term: { ...term, until } })}
+              disabled={fixed}
+            />
+          )}
         </Field>
         <Field label="验收后几日内付款">
           {(id) => (
@@ -253,7 +304,15 @@ interface TextProps {
 function Text({ label, value, onChange, long, disabled = false }: TextProps) {
   return (
     <Field label={label}>
-      {(id) => <Input id={id} disabled={disabled} value={value} maxLength={long ? 120 : 60} onChange={(e) => onChange(e.target.value)} />}
+      {(id) => (
+        <Input
+          id={id}
+          disabled={disabled}
+          value={value}
+          maxLength={long ? 120 : 60}
+          onChange={(e) => onChange(e.target.value)}
+        />
+      )}
     </Field>
   );
 }

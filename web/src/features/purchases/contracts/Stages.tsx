@@ -13,9 +13,7 @@ interface Props {
 /** Lists each milestone with its items and the entries that can be made for it. */
 export function Stages({ of: c, onDo }: Props) {
   return (
-    <>
-      {c.stages.map((s, i) => !s.reversed && <Stage key={s.name} of={s} place={i + 1} contract={c} onDo={onDo} />)}
-    </>
+    <>{c.stages.map((s, i) => !s.reversed && <Stage key={s.name} of={s} place={i + 1} contract={c} onDo={onDo} />)}</>
   );
 }
 

@@ -76,7 +76,11 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
 export const ReviewFields = ({ text, against }: { text: string; against: string }) => (
   <>
     <p>{text}</p>
-    <Form.Item name="approved" label={`对照${against}，是否同意`} rules={[{ required: true, message: "请选择是否同意" }]}>
+    <Form.Item
+      name="approved"
+      label={`对照${against}，是否同意`}
+      rules={[{ required: true, message: "请选择是否同意" }]}
+    >
       <Radio.Group
         options={[
           { value: true, label: "同意" },
@@ -140,7 +144,11 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
           stage &&
           getFieldValue("day") < stage.due && (
             <Form.Item>
-              <Alert type="info" showIcon title={`这个节点到${shortDay(stage.due)}才期满：只有已经做完的才能验收合格。`} />
+              <Alert
+                type="info"
+                showIcon
+                title={`这个节点到${shortDay(stage.due)}才期满：只有已经做完的才能验收合格。`}
+              />
             </Form.Item>
           )
         }
@@ -170,7 +178,11 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
                       name={["items", i, "fen"]}
                       label="减价后付多少"
                       rules={needed("金额")}
-                      extra={stage?.set_off ? `不含以预付款抵的 ${formatYuan(stage.set_off)} 元。这一期没有做完就解除的，填已做部分的价款` : undefined}
+                      extra={
+                        stage?.set_off
+                          ? `不含以预付款抵的 ${formatYuan(stage.set_off)} 元。这一期没有做完就解除的，填已做部分的价款`
+                          : undefined
+                      }
                     >
                       <MoneyInput />
                     </Form.Item>
@@ -190,7 +202,9 @@ export function AcceptanceFields({ of: stage, belowLimit }: { of: ContractStage 
         {({ getFieldValue }) =>
           stage &&
           getFieldValue("day") < stage.due &&
-          items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && <Long name="early" label="提前完成的情况" />
+          items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && (
+            <Long name="early" label="提前完成的情况" />
+          )
         }
       </Form.Item>
       {belowLimit && <p className="muted">买的是物品，或者没有服务对象的，下面三项不用填。</p>}

@@ -63,7 +63,10 @@ export function initialTerms(today: string, known?: ContractTerms): TermsForm {
 
 /** Converts the form to the request body. The server validates it. */
 export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): ContractTerms {
-  const firm = (name: string, code: string) => ({ name: name.trim(), code: code.normalize("NFKC").replace(/\s/g, "").toUpperCase() });
+  const firm = (name: string, code: string) => ({
+    name: name.trim(),
+    code: code.normalize("NFKC").replace(/\s/g, "").toUpperCase(),
+  });
   const lead = firm(f.provider, f.code);
   return {
     number: f.number.trim(),
@@ -71,7 +74,8 @@ export function termsOf(f: TermsForm, channel: ContractTerms["channel"]): Contra
     item: f.item.trim(),
     communities: f.communities,
     channel,
-    provider: f.partners.length > 0 ? { ...lead, members: [lead, ...f.partners.map((m) => firm(m.name, m.code))] } : lead,
+    provider:
+      f.partners.length > 0 ? { ...lead, members: [lead, ...f.partners.map((m) => firm(m.name, m.code))] } : lead,
     price: sumOf(f.lines),
     budget: f.budget ?? 0,
     signed: f.signed,

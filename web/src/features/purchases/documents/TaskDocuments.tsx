@@ -36,7 +36,11 @@ export default function TaskDocuments({ detail, stage = "", answer, opinion, for
           <p className="muted">按现在填写的内容生成草稿，可以下载、打印。办理以后，正式的在「文书」里，不用上传。</p>
           <span className="document-buttons">
             {drafts.map(([kind, name]) => (
-              <Button key={kind} loading={draft.isPending && draft.variables === kind} onClick={() => draft.mutate(kind)}>
+              <Button
+                key={kind}
+                loading={draft.isPending && draft.variables === kind}
+                onClick={() => draft.mutate(kind)}
+              >
                 预览{name}
               </Button>
             ))}

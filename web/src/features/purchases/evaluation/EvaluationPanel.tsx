@@ -13,7 +13,9 @@ export default function EvaluationPanel({ detail }: CaseProps) {
   }
   const { standings, members, signs } = data;
   const rows = standings.experts.flatMap((expert) =>
-    standings.bidders.flatMap((b) => b.sheets.filter((s) => s.expert === expert && s.total).map((s) => ({ ...s, bidder: b.label }))),
+    standings.bidders.flatMap((b) =>
+      b.sheets.filter((s) => s.expert === expert && s.total).map((s) => ({ ...s, bidder: b.label })),
+    ),
   );
   const notes = members.flatMap((m) => [
     ...(m.replaced ? [`${m.name}已更换，打的分不算：${m.replaced}`] : []),

@@ -25,7 +25,13 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
   const { criteria = [], bidders = [] } = standings ?? {};
   const valid = bidders.filter((b) => b.status === "valid").map((b) => b.label);
   const { judges = [], sheets = [] } = report;
-  const typedRows = rowsOf(judges.map((j) => j.name), valid, criteria, sheets, members);
+  const typedRows = rowsOf(
+    judges.map((j) => j.name),
+    valid,
+    criteria,
+    sheets,
+    members,
+  );
   const rows = withObjectiveMarks(typedRows, criteria);
 
   useEffect(() => {
@@ -47,7 +53,16 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
   }, [client, steps]);
 
   const failure = query.error && (
-    <Alert type="warning" showIcon title={errorMessage(query.error)} action={<Button size="small" onClick={() => query.refetch()}>重试</Button>} />
+    <Alert
+      type="warning"
+      showIcon
+      title={errorMessage(query.error)}
+      action={
+        <Button size="small" onClick={() => query.refetch()}>
+          重试
+        </Button>
+      }
+    />
   );
   if (!standings) {
     return failure || <p className="muted">正在打开…</p>;
@@ -74,7 +89,14 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
         "评审人员",
         "每人可以用手机自己打分；用纸质评分表的，在下面录入。",
         <>
-          <Judges number={number} report={report} members={members} bidders={bidders.map((b) => b.name).filter((n, i, all) => all.indexOf(n) === i)} call={call} onChange={onFields} />
+          <Judges
+            number={number}
+            report={report}
+            members={members}
+            bidders={bidders.map((b) => b.name).filter((n, i, all) => all.indexOf(n) === i)}
+            call={call}
+            onChange={onFields}
+          />
           <History members={members} />
         </>,
         "replaced",
@@ -84,16 +106,37 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
           "signs",
           "串通的迹象",
           "这些是系统比对出来的，不是结论。请评审人员逐项认定。",
-          <Signs found={signs} decided={report.signs ?? []} strike={call ? "在上面取消「通过初审」" : "在下面勾选「响应无效」"} onChange={(decided) => onFields({ signs: decided })} />,
+          <Signs
+            found={signs}
+            decided={report.signs ?? []}
+            strike={call ? "在上面取消「通过初审」" : "在下面勾选「响应无效」"}
+            onChange={(decided) => onFields({ signs: decided })}
+          />,
         )}
       {!call &&
-        part("offers", "报价", "", <OfferRows report={report} bidders={bidders} fields={fields.offers?.items?.properties ?? {}} onChange={(offers) => onFields({ offers })} />)}
+        part(
+          "offers",
+          "报价",
+          "",
+          <OfferRows
+            report={report}
+            bidders={bidders}
+            fields={fields.offers?.items?.properties ?? {}}
+            onChange={(offers) => onFields({ offers })}
+          />,
+        )}
       {criteria.length > 0 &&
         part(
           "sheets",
           "打分",
           rows.length > 0 ? "回车到下一格，可以从 Excel 整块粘贴。客观分只填一次。" : "添加评审人员以后，在这里打分。",
-          rows.length > 0 && <MarksGrid criteria={criteria} rows={rows} onChange={(next) => onFields({ sheets: sheetsOf(next, sheets) })} />,
+          rows.length > 0 && (
+            <MarksGrid
+              criteria={criteria}
+              rows={rows}
+              onChange={(next) => onFields({ sheets: sheetsOf(next, sheets) })}
+            />
+          ),
         )}
       {failure}
       <div aria-busy={!query.current} className="eval-part">
@@ -107,8 +150,21 @@ export default function EvaluationWidget({ form, fields, onFields, findings, num
           "并列的怎样排序",
           "",
           <>
-            <Select allowClear aria-label="并列的怎样排序" options={choicesOf(fields.tie_by)} value={report.tie_by} onChange={(tie_by?: string) => onFields({ tie_by })} />
-            <Input id="f_tie_note" aria-label="排序的经过和理由" placeholder="排序的经过和理由" maxLength={500} value={report.tie_note} onChange={(e) => onFields({ tie_note: e.target.value })} />
+            <Select
+              allowClear
+              aria-label="并列的怎样排序"
+              options={choicesOf(fields.tie_by)}
+              value={report.tie_by}
+              onChange={(tie_by?: string) => onFields({ tie_by })}
+            />
+            <Input
+              id="f_tie_note"
+              aria-label="排序的经过和理由"
+              placeholder="排序的经过和理由"
+              maxLength={500}
+              value={report.tie_note}
+              onChange={(e) => onFields({ tie_note: e.target.value })}
+            />
           </>,
           "tie_note",
         )}

@@ -19,7 +19,9 @@ const maxName = 30;
 
 function stateOf(m: Member): string {
   const link = { none: "", sent: "链接已发出，还没有声明", used: "已声明没有利害关系", expired: "链接已过期" }[m.link];
-  return [link, m.sheets.length > 0 && `已打 ${m.sheets.length} 家`, m.asked && "等本人复核"].filter(Boolean).join("，");
+  return [link, m.sheets.length > 0 && `已打 ${m.sheets.length} 家`, m.asked && "等本人复核"]
+    .filter(Boolean)
+    .join("，");
 }
 
 /** The members of the committee. A name is typed here once; the sheets follow it. */
@@ -53,12 +55,18 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
   const set = (judge: Judge, values: Partial<Judge>) => judges.map((j) => (j === judge ? { ...j, ...values } : j));
   const rename = (judge: Judge, input: HTMLInputElement) => {
     const name = input.value.trim();
-    const why = whyNot(name, judges.filter((j) => j !== judge));
+    const why = whyNot(
+      name,
+      judges.filter((j) => j !== judge),
+    );
     setRefusal(why);
     if (why || !name) {
       input.value = judge.name;
     } else if (name !== judge.name) {
-      onChange({ judges: set(judge, { name }), sheets: sheets.map((s) => (s.expert === judge.name ? { ...s, expert: name } : s)) });
+      onChange({
+        judges: set(judge, { name }),
+        sheets: sheets.map((s) => (s.expert === judge.name ? { ...s, expert: name } : s)),
+      });
     }
   };
   return (
@@ -80,16 +88,29 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
         {judges.map((j) => {
           const member = members.find((m) => sameName(m.name, j.name));
           const linked = Boolean(member && takesPart(member));
-          const remove = () => onChange({ judges: judges.filter((o) => o !== j), sheets: sheets.filter((s) => s.expert !== j.name) });
+          const remove = () =>
+            onChange({ judges: judges.filter((o) => o !== j), sheets: sheets.filter((s) => s.expert !== j.name) });
           return (
             <li key={j.name} className="row eval-item">
-              <input className="eval-name" aria-label={`姓名：${j.name}`} defaultValue={j.name} readOnly={linked} onBlur={(e) => rename(j, e.target)} />
+              <input
+                className="eval-name"
+                aria-label={`姓名：${j.name}`}
+                defaultValue={j.name}
+                readOnly={linked}
+                onBlur={(e) => rename(j, e.target)}
+              />
               {!call && (
                 <>
-                  <Checkbox checked={j.expert} onChange={(e) => onChange({ judges: set(j, { expert: e.target.checked }) })}>
+                  <Checkbox
+                    checked={j.expert}
+                    onChange={(e) => onChange({ judges: set(j, { expert: e.target.checked }) })}
+                  >
                     抽取的专家
                   </Checkbox>
-                  <Checkbox checked={j.advised} onChange={(e) => onChange({ judges: set(j, { advised: e.target.checked }) })}>
+                  <Checkbox
+                    checked={j.advised}
+                    onChange={(e) => onChange({ judges: set(j, { advised: e.target.checked }) })}
+                  >
                     参与过需求编制
                   </Checkbox>
                 </>
@@ -105,7 +126,13 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
                 onChange={(ties: string[]) => onChange({ judges: set(j, { ties }) })}
               />
               {member && stateOf(member) && <span className="muted">{stateOf(member)}</span>}
-              <MemberActions number={number} name={j.name} member={member} form={report} onRemove={linked ? undefined : remove} />
+              <MemberActions
+                number={number}
+                name={j.name}
+                member={member}
+                form={report}
+                onRemove={linked ? undefined : remove}
+              />
             </li>
           );
         })}

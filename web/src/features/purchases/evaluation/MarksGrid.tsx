@@ -26,7 +26,8 @@ function move(e: KeyboardEvent<HTMLInputElement>) {
 /** The marks of all members: a line for each member and bidder, a column for each factor. */
 export function MarksGrid({ criteria, rows, onChange }: Props) {
   const experts = [...new Set(rows.map((r) => r.expert))];
-  const enter = (row: GridRow, column: number, block: string[][]) => onChange?.(withMarks(rows, criteria, rows.indexOf(row), column, block));
+  const enter = (row: GridRow, column: number, block: string[][]) =>
+    onChange?.(withMarks(rows, criteria, rows.indexOf(row), column, block));
   const paste = (e: ClipboardEvent, row: GridRow, column: number) => {
     const block = blockOf(e.clipboardData.getData("text/plain"));
     if (block.flat().length > 1) {
@@ -107,5 +108,9 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
 }
 
 function Source({ online }: { online: boolean }) {
-  return online ? <span className="tag tag-accent">本人在线打分</span> : <span className="tag tag-grey">按纸质表录入</span>;
+  return online ? (
+    <span className="tag tag-accent">本人在线打分</span>
+  ) : (
+    <span className="tag tag-grey">按纸质表录入</span>
+  );
 }

@@ -46,7 +46,12 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
     }
   };
   const button = (label: string, onClick: () => void) => (
-    <Button size="small" aria-label={`${label}：${name}`} disabled={invitation.isPending || change.isPending} onClick={onClick}>
+    <Button
+      size="small"
+      aria-label={`${label}：${name}`}
+      disabled={invitation.isPending || change.isPending}
+      onClick={onClick}
+    >
       {label}
     </Button>
   );
@@ -87,8 +92,16 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
         <div className="row eval-line eval-link">
           <Qr text={invitation.data.url} label={`${name}的打分链接`} />
           <div className="eval-text">
-            <p>请{name}本人用手机扫码，或者把链接单独发给本人。只显示这一次，{invitation.data.hours} 小时内有效。</p>
-            <Input.TextArea readOnly autoSize aria-label={`${name}的打分网址`} value={invitation.data.url} onFocus={(e) => e.target.select()} />
+            <p>
+              请{name}本人用手机扫码，或者把链接单独发给本人。只显示这一次，{invitation.data.hours} 小时内有效。
+            </p>
+            <Input.TextArea
+              readOnly
+              autoSize
+              aria-label={`${name}的打分网址`}
+              value={invitation.data.url}
+              onFocus={(e) => e.target.select()}
+            />
           </div>
         </div>
       )}

@@ -15,7 +15,8 @@ interface Props {
   onChange: (offers: Offer[]) => void;
 }
 
-export const choicesOf = (field?: FieldSchema) => field?.oneOf?.map((o) => ({ value: String(o.const), label: o.title }));
+export const choicesOf = (field?: FieldSchema) =>
+  field?.oneOf?.map((o) => ({ value: String(o.const), label: o.title }));
 
 /** The offers of the qualified bidders: price, size, and the committee's verdict. */
 export function OfferRows({ report, bidders, fields, onChange }: Props) {
@@ -33,7 +34,8 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
       const offer = offers[at];
       if (offer && b.on_record && taken.current.get(b.label) !== b.on_record) {
         taken.current.set(b.label, b.on_record);
-        next[at] = offer.price === b.on_record || (offer.price && !negotiated) ? offer : { ...offer, price: b.on_record };
+        next[at] =
+          offer.price === b.on_record || (offer.price && !negotiated) ? offer : { ...offer, price: b.on_record };
       }
     }
     if (next.some((o, i) => o !== offers[i])) {
@@ -55,7 +57,11 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
       );
     }
     const set = (values: Partial<Offer>) => onChange(offers.map((o) => (o === offer ? { ...o, ...values } : o)));
-    const text = (field: "proof" | "declared" | "code" | "correction_note" | "points", label = fields[field]?.title, hint = "") => (
+    const text = (
+      field: "proof" | "declared" | "code" | "correction_note" | "points",
+      label = fields[field]?.title,
+      hint = "",
+    ) => (
       <label className="eval-line" htmlFor={`offer-${bidders.indexOf(b)}-${field}`}>
         <span className="muted">{label}</span>
         <Input
@@ -73,10 +79,16 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
     };
     const consortium = Boolean(b.members?.length);
     const declares = offer.small || consortium || report.reserve === "whole";
-    const corrected = !negotiated && (Boolean(offer.correction) || (b.first_price > 0 && offer.price !== b.first_price));
+    const corrected =
+      !negotiated && (Boolean(offer.correction) || (b.first_price > 0 && offer.price !== b.first_price));
     return (
       <>
-        <MoneyInput aria-label={`${b.label}的报价`} placeholder={negotiated ? "最后报价" : "报价"} value={offer.price} onChange={(price) => set({ price })} />
+        <MoneyInput
+          aria-label={`${b.label}的报价`}
+          placeholder={negotiated ? "最后报价" : "报价"}
+          value={offer.price}
+          onChange={(price) => set({ price })}
+        />
         {b.first_price > 0 && offer.price !== b.first_price && (
           <span className="muted">
             {negotiated ? "首次报价" : "递交的是"} {formatYuan(b.first_price)} 元
@@ -116,7 +128,14 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
         {b.tied && (
           <span className="row eval-line">
             并列时的先后
-            <NumberInput aria-label={`${b.label}并列时的先后`} min={1} max={100} precision={0} value={offer.tie} onChange={(tie) => set({ tie: tie ?? undefined })} />
+            <NumberInput
+              aria-label={`${b.label}并列时的先后`}
+              min={1}
+              max={100}
+              precision={0}
+              value={offer.tie}
+              onChange={(tie) => set({ tie: tie ?? undefined })}
+            />
           </span>
         )}
       </>

@@ -20,12 +20,26 @@ export function Signs({ found, decided, strike, onChange }: Props) {
     <ul>
       {found.map(({ key, text }) => {
         const own = decided.find((s) => s.key === key);
-        const set = (values: Partial<Sign>) => onChange([...decided.filter((s) => s !== own), { ...own, key, ...values }]);
+        const set = (values: Partial<Sign>) =>
+          onChange([...decided.filter((s) => s !== own), { ...own, key, ...values }]);
         return (
           <li key={key} className="row eval-item">
             <p className="eval-line eval-note">{text}</p>
-            <Radio.Group name={key} aria-label={`认定：${text}`} options={decisions} value={own?.decision} onChange={(e) => set({ decision: e.target.value })} />
-            <Input className="eval-text" aria-label={`理由：${text}`} placeholder="认定的理由" maxLength={500} value={own?.reason} onChange={(e) => set({ reason: e.target.value })} />
+            <Radio.Group
+              name={key}
+              aria-label={`认定：${text}`}
+              options={decisions}
+              value={own?.decision}
+              onChange={(e) => set({ decision: e.target.value })}
+            />
+            <Input
+              className="eval-text"
+              aria-label={`理由：${text}`}
+              placeholder="认定的理由"
+              maxLength={500}
+              value={own?.reason}
+              onChange={(e) => set({ reason: e.target.value })}
+            />
             {own?.decision === "colluded" && <p className="eval-line muted">参与串通的各家，请{strike}。</p>}
           </li>
         );

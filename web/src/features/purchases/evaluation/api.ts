@@ -32,9 +32,16 @@ export function useTypedEvaluation(number: string, form: FormData) {
   const text = useDebounced(now, 300);
   const query = useQuery({
     queryKey: [...typedKey(number), text],
-    queryFn: () => data(api.POST("/api/v1/cases/{number}/evaluation", { params: { path: { number } }, body: { form: JSON.parse(text) } })),
+    queryFn: () =>
+      data(
+        api.POST("/api/v1/cases/{number}/evaluation", {
+          params: { path: { number } },
+          body: { form: JSON.parse(text) },
+        }),
+      ),
     placeholderData: (old) => old,
-    refetchInterval: ({ state }) => (!isUnattended() && state.data?.members.some((m) => m.link === "sent" || m.link === "used") ? 5000 : false),
+    refetchInterval: ({ state }) =>
+      !isUnattended() && state.data?.members.some((m) => m.link === "sent" || m.link === "used") ? 5000 : false,
     gcTime: 0,
   });
   return { ...query, current: text === now && !query.isPlaceholderData };

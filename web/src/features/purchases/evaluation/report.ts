@@ -51,5 +51,8 @@ export function following(members: Member[], { judges = [], sheets = [] }: Repor
   if (staying.length === judges.length && missing.length === 0 && paper.length === sheets.length) {
     return undefined;
   }
-  return { judges: [...staying, ...missing.map(({ name, expert }) => (expert ? { name, expert } : { name }))], sheets: paper };
+  return {
+    judges: [...staying, ...missing.map(({ name, expert }) => (expert ? { name, expert } : { name }))],
+    sheets: paper,
+  };
 }

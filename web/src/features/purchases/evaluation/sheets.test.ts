@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import type { Member } from "./api";
 import { blockOf, problemAt, rowsOf, sheetsOf, withMarks, withObjectiveMarks } from "./sheets";
 
-const criteria = [{ name: "方案", most: 50 }, { name: "业绩", most: 30, objective: true }];
+const criteria = [
+  { name: "方案", most: 50 },
+  { name: "业绩", most: 30, objective: true },
+];
 const own = { expert: "丙评", bidder: "甲", marks: "40 29", total: "69", online: true };
 const members: Member[] = [{ name: "丙评", expert: true, link: "used", sheets: [own], history: [] }];
 const blank = rowsOf(["甲评", "乙评", "丙评"], ["甲", "乙"], criteria, [], members);
@@ -21,7 +24,13 @@ describe("the grid of marks", () => {
   });
 
   it("gives a member who is added later the objective marks", () => {
-    const rows = rowsOf(["甲评", "丁评"], ["甲"], criteria, [{ expert: "甲评", bidder: "甲", marks: "46 30", total: "76" }], []);
+    const rows = rowsOf(
+      ["甲评", "丁评"],
+      ["甲"],
+      criteria,
+      [{ expert: "甲评", bidder: "甲", marks: "46 30", total: "76" }],
+      [],
+    );
     expect(withObjectiveMarks(rows, criteria)[1]?.marks).toEqual(["", "30"]);
   });
 

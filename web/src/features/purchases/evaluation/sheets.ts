@@ -32,23 +32,47 @@ export function ownSheet(members: Member[], expert: string, bidder: string): She
   return members.find((m) => sameName(m.name, expert))?.sheets.find((s) => s.bidder === bidder);
 }
 
-export function rowsOf(experts: string[], bidders: string[], criteria: Criterion[], sheets: Sheet[], members: Member[]): GridRow[] {
+export function rowsOf(
+  experts: string[],
+  bidders: string[],
+  criteria: Criterion[],
+  sheets: Sheet[],
+  members: Member[],
+): GridRow[] {
   return experts.flatMap((expert) =>
     bidders.map((bidder) => {
       const own = ownSheet(members, expert, bidder);
-      const marks = (own ?? sheets.find((s) => !s.online && s.expert === expert && s.bidder === bidder))?.marks.trim().split(/[\s,，、]+/) ?? [];
-      return { expert, bidder, online: Boolean(own), marks: criteria.map((_, i) => (marks[i] === empty ? "" : (marks[i] ?? ""))) };
+      const marks =
+        (own ?? sheets.find((s) => !s.online && s.expert === expert && s.bidder === bidder))?.marks
+          .trim()
+          .split(/[\s,，、]+/) ?? [];
+      return {
+        expert,
+        bidder,
+        online: Boolean(own),
+        marks: criteria.map((_, i) => (marks[i] === empty ? "" : (marks[i] ?? ""))),
+      };
     }),
   );
 }
 
 /** Makes one word of what was typed into a cell: a sheet separates its marks by spaces and commas. */
 function cleaned(typed: string): string {
-  return typed.normalize("NFKC").replace(/[。,、]/g, ".").replace(/[\s_]/g, "").slice(0, 9);
+  return typed
+    .normalize("NFKC")
+    .replace(/[。,、]/g, ".")
+    .replace(/[\s_]/g, "")
+    .slice(0, 9);
 }
 
 /** Enters a block of marks with its top left corner at a cell. An objective mark goes to all paper sheets of its bidder. */
-export function withMarks(rows: GridRow[], criteria: Criterion[], top: number, left: number, block: string[][]): GridRow[] {
+export function withMarks(
+  rows: GridRow[],
+  criteria: Criterion[],
+  top: number,
+  left: number,
+  block: string[][],
+): GridRow[] {
   const next = rows.map((r) => ({ ...r, marks: [...r.marks] }));
   block.forEach((line, down) => {
     const row = next[top + down];
@@ -68,8 +92,12 @@ export function withMarks(rows: GridRow[], criteria: Criterion[], top: number, l
 
 /** Gives paper sheets the objective marks that they lack and another paper sheet of the bidder has. */
 export function withObjectiveMarks(rows: GridRow[], criteria: Criterion[]): GridRow[] {
-  const given = (row: GridRow, i: number) => rows.find((r) => r.bidder === row.bidder && !r.online && r.marks[i])?.marks[i] ?? "";
-  return rows.map((r) => ({ ...r, marks: r.marks.map((mark, i) => mark || (criteria[i]?.objective ? given(r, i) : "")) }));
+  const given = (row: GridRow, i: number) =>
+    rows.find((r) => r.bidder === row.bidder && !r.online && r.marks[i])?.marks[i] ?? "";
+  return rows.map((r) => ({
+    ...r,
+    marks: r.marks.map((mark, i) => mark || (criteria[i]?.objective ? given(r, i) : "")),
+  }));
 }
 
 /** The form's sheets with those of the grid's rows. Sheets that the grid does not show, as of an offer that is struck out, stay. */
@@ -77,13 +105,21 @@ export function sheetsOf(rows: GridRow[], old: Sheet[]): Sheet[] {
   const typed = rows.filter((r) => !r.online && r.marks.some(Boolean));
   return [
     ...old.filter((s) => !rows.some((r) => r.expert === s.expert && r.bidder === s.bidder)),
-    ...typed.map(({ expert, bidder, marks }) => ({ expert, bidder, marks: marks.map((m) => m || empty).join(" "), total: totalOf(marks) || "0" })),
+    ...typed.map(({ expert, bidder, marks }) => ({
+      expert,
+      bidder,
+      marks: marks.map((m) => m || empty).join(" "),
+      total: totalOf(marks) || "0",
+    })),
   ];
 }
 
 /** Splits what was copied from a spreadsheet into lines and cells. */
 export function blockOf(text: string): string[][] {
-  return text.replace(/[\r\n]+$/, "").split(/\r\n|\r|\n/).map((line) => (text.includes("\t") ? line.split("\t") : line.trim().split(/\s+/)));
+  return text
+    .replace(/[\r\n]+$/, "")
+    .split(/\r\n|\r|\n/)
+    .map((line) => (text.includes("\t") ? line.split("\t") : line.trim().split(/\s+/)));
 }
 
 /** What is wrong with a cell; empty: nothing. */

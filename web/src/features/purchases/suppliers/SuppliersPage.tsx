@@ -41,7 +41,8 @@ export function Component() {
 function Suppliers({ text }: { text: string | undefined }) {
   const query = useSuppliers();
   const fold = (v: string) => v.normalize("NFKC").toUpperCase();
-  const fits = (s: KnownSupplier) => !text || [s.name, s.code, s.contact, s.phone].some((v) => fold(v).includes(fold(text)));
+  const fits = (s: KnownSupplier) =>
+    !text || [s.name, s.code, s.contact, s.phone].some((v) => fold(v).includes(fold(text)));
   return (
     <section className="panel" aria-label="供应商">
       <Loaded query={query} rows={6}>

@@ -79,7 +79,8 @@ func TestDoctor_Causes(t *testing.T) {
 	var outside *httptest.Server
 	outside = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		switch _, secret, _ := r.BasicAuth(); {
+		_, secret, _ := r.BasicAuth()
+		switch {
 		case strings.HasSuffix(r.URL.Path, "/openid-configuration"):
 			_ = json.NewEncoder(w).Encode(map[string]string{"issuer": outside.URL, "token_endpoint": outside.URL + "/token", "jwks_uri": outside.URL + "/keys"})
 		case r.URL.Path == "/keys":

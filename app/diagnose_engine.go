@@ -15,8 +15,8 @@ import (
 
 	"gongzhi/app/doctor"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/netfault"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/worker"

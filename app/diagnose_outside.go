@@ -15,9 +15,9 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 
 	"gongzhi/app/doctor"
-	"gongzhi/internal/netfault"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/sso"
 	"gongzhi/store/pooler"
 )

@@ -24,7 +24,7 @@ import (
 	_ "gocloud.dev/blob/s3blob"   // s3://…
 	"gocloud.dev/gcerrors"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/procedure"
 )
 

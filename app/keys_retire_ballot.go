@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store/rolls"

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 )
 
 // ballotSetting keeps the public half of the votes' secret, by which another secret is noticed: with it every personal code that was

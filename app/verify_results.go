@@ -11,8 +11,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/resultcheck"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"

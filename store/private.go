@@ -12,8 +12,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )

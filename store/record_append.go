@@ -13,7 +13,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/gorm"
 
-	"gongzhi/internal/groupcommit"
+	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"

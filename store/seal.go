@@ -8,7 +8,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

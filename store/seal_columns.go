@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

@@ -9,7 +9,7 @@ import (
 
 	"go.opentelemetry.io/otel/trace"
 
-	"gongzhi/internal/groupcommit"
+	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/storetest"

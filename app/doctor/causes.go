@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/procedure"
 )
 

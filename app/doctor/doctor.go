@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 )
 
 // Level is the outcome of a check, as it is printed.

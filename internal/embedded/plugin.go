@@ -15,7 +15,7 @@ import (
 	sqliteplugin "go.temporal.io/server/common/persistence/sql/sqlplugin/sqlite"
 	"go.temporal.io/server/common/resolver"
 
-	"gongzhi/internal/sqlitepool"
+	"gongzhi/internal/platform/sqlitepool"
 )
 
 // pluginName is the engine's SQLite plugin with one read of ours, on connections of ours (writes.go).

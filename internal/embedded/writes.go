@@ -12,7 +12,7 @@ import (
 	"go.temporal.io/server/common/config"
 	"go.temporal.io/server/common/persistence/sql/sqlplugin"
 
-	"gongzhi/internal/sqlitepool"
+	"gongzhi/internal/platform/sqlitepool"
 )
 
 // All of the engine's work passes through one connection, so any time saved there raises its throughput.

@@ -12,7 +12,7 @@ import (
 	"go.temporal.io/server/common/persistence/sql/sqlplugin"
 	sqliteplugin "go.temporal.io/server/common/persistence/sql/sqlplugin/sqlite"
 
-	"gongzhi/internal/sqlitepool"
+	"gongzhi/internal/platform/sqlitepool"
 )
 
 // The pool that the engine gets is set as the one that it had, once for all its parts.

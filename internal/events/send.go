@@ -8,10 +8,10 @@ import (
 	"net/http"
 	"time"
 
-	"gongzhi/internal/netfault"
 	"gongzhi/internal/notify/channel"
+	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
-	"gongzhi/internal/webhook"
 )
 
 const (

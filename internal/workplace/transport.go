@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 )
 
 const (

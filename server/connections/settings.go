@@ -5,8 +5,8 @@ import (
 	"net/url"
 	"strings"
 
+	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
-	"gongzhi/internal/webhook"
 	"gongzhi/server/rest"
 )
 

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/personal"
-	"gongzhi/internal/picture"
+	"gongzhi/internal/platform/picture"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongzhi/internal/picture"
+	"gongzhi/internal/platform/picture"
 	"gongzhi/server/rest"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/picture"
+	"gongzhi/internal/platform/picture"
 )
 
 func TestAnOrdinaryPictureDoesNotWaitForLargeOnes(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/events"
+	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
-	"gongzhi/internal/webhook"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

@@ -18,7 +18,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/logger"
 
-	"gongzhi/internal/sqlitepool"
+	"gongzhi/internal/platform/sqlitepool"
 )
 
 // Options says which database to open.

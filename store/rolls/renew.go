@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/store/db"
 )
 

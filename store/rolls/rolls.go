@@ -7,7 +7,7 @@ import (
 
 	jsonv2 "github.com/go-json-experiment/json"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 )
 
 // Roll seals what lies on one roll.

@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 )
 
 // Safe seals rolls. It gets its secrets after the database was opened, which says whether they are the right ones; until then it refuses.

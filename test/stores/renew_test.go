@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/features/purchases/committee"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 	"gongzhi/store/rolls"
 	"gongzhi/store/storetest"

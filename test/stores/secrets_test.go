@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/procedure"
 )
 

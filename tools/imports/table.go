@@ -69,12 +69,12 @@ var Table = []Rule{
 	{Folder: "internal/telemetry", Never: frameworks},
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
-	{Folder: "internal/envfile", Never: join(frameworks, effects)},
-	{Folder: "internal/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
+	{Folder: "internal/platform/envfile", Never: join(frameworks, effects)},
+	{Folder: "internal/platform/groupcommit", Never: join(frameworks, effects)},
+	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/platform/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/platform/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
-	{Folder: "store/db", Ours: []string{"procedure", "internal/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
-	{Folder: "internal/sqlitepool", Ours: []string{"internal/groupcommit"}, Never: frameworks},
+	{Folder: "store/db", Ours: []string{"procedure", "internal/platform/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
+	{Folder: "internal/platform/sqlitepool", Ours: []string{"internal/platform/groupcommit"}, Never: frameworks},
 	{Folder: "store/dump", Ours: []string{"store/pooler"}, Never: frameworks},
 	{Folder: "store/pooler", Never: frameworks},
 	// The backup file is given its members. It reads the engine's tables without the engine's code.
@@ -82,11 +82,11 @@ var Table = []Rule{
 	// The inventory of personal data, which the store is checked against, and the privacy notices.
 	{Folder: "internal/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
 	// Rolls are encrypted and searched in one way, whatever they are for.
-	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/seal", "store/db"}, Never: []string{temporal, gin}},
+	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/platform/seal", "store/db"}, Never: []string{temporal, gin}},
 	{Folder: "store/storetest", Ours: []string{"calendar", "rules", "procedure", "internal/record", "internal/ops", "store"}, Never: []string{temporal, gin, "gongzhi/procedure/catalog"}},
 	// Uploaded tables are parsed in one place, which does not know what they are for.
 	{Folder: "internal/table", Ours: []string{"calendar", "internal/identity", "procedure", "rules"}, Never: join(frameworks, effects)},
-	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/groupcommit", "internal/roll", "internal/seal", "internal/table"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/platform/groupcommit", "internal/roll", "internal/platform/seal", "internal/table"}), Never: join(frameworks, effects)},
 	// The print layout of a notice: it is given the text and knows no case.
 	{Folder: "internal/noticedoc", Ours: join(pure, []string{"internal/document"}), Never: join(frameworks, effects)},
 	// Templates are filled with the data that they are given: the package reads neither cases nor the database.
@@ -104,13 +104,13 @@ var Table = []Rule{
 	{Folder: "internal/apiclient", Ours: pure, Never: frameworks},
 	{Folder: "internal/sampleform", Ours: pure, Never: join(frameworks, effects)},
 	// Checks pictures from the public, and removes their metadata.
-	{Folder: "internal/picture", Never: join(frameworks, effects)},
+	{Folder: "internal/platform/picture", Never: join(frameworks, effects)},
 	// One implementation of encryption at rest, whatever is encrypted.
-	{Folder: "internal/seal", Never: join(frameworks, effects)},
+	{Folder: "internal/platform/seal", Never: join(frameworks, effects)},
 	// Offers are encrypted and opened in one place; its storage is injected.
 	{Folder: "internal/features/purchases/committee", Ours: pure, Never: join(frameworks, effects)},
 	{Folder: "internal/features/purchases/placement", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/features/purchases/bidding", Ours: join(pure, []string{"internal/seal"}), Never: join(frameworks, effects)},
+	{Folder: "internal/features/purchases/bidding", Ours: join(pure, []string{"internal/platform/seal"}), Never: join(frameworks, effects)},
 	// Who may vote, and how many voted for whom, are kept apart.
 	{Folder: "internal/features/elections/electorate", Ours: join(pure, []string{"internal/roll", "internal/table"}), Never: join(frameworks, effects)},
 	// People and addresses are compared in one place, whatever the list is for.
@@ -120,15 +120,15 @@ var Table = []Rule{
 	{Folder: "verify", Never: join(frameworks, effects)},
 	// Choosing messages, recipients and times is pure; only the channels below do I/O.
 	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/webhook", Never: frameworks},
+	{Folder: "internal/platform/webhook", Never: frameworks},
 	// Calls of definitions leave through the same allow-list as webhooks.
-	{Folder: "internal/calls", Ours: join(pure, []string{"internal/netfault", "internal/notify/channel", "internal/webhook"}), Never: frameworks},
-	{Folder: "internal/netfault", Never: frameworks},
-	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/netfault", "internal/notify"}), Never: frameworks},
+	{Folder: "internal/calls", Ours: join(pure, []string{"internal/platform/netfault", "internal/notify/channel", "internal/platform/webhook"}), Never: frameworks},
+	{Folder: "internal/platform/netfault", Never: frameworks},
+	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/platform/netfault", "internal/notify"}), Never: frameworks},
 	// Single sign-on establishes identity, and knows nothing of accounts and posts.
 	{Folder: "internal/sso", Never: frameworks},
 	// The app in 企业微信 or 钉钉 knows workplace accounts and parcels; its storage is injected.
-	{Folder: "internal/workplace", Ours: []string{"calendar", "internal/netfault", "internal/notify"}, Never: frameworks},
+	{Folder: "internal/workplace", Ours: []string{"calendar", "internal/platform/netfault", "internal/notify"}, Never: frameworks},
 	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
 	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
 
@@ -140,7 +140,7 @@ var Table = []Rule{
 	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.
-	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/netfault", "internal/notify/channel", "internal/webhook"}), Never: frameworks},
+	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/platform/netfault", "internal/notify/channel", "internal/platform/webhook"}), Never: frameworks},
 	{Folder: "internal/roll", Ours: join(pure, []string{"internal/table"}), Never: join(frameworks, effects)},
 	// The server registers the modules that it is given, and imports none of them.
 	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
@@ -148,20 +148,20 @@ var Table = []Rule{
 	{Folder: "server/auth", Ours: join(services, []string{"internal/personal", "internal/sso", "internal/workplace"}), Never: []string{temporal, gorm}},
 	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/staff"}), Never: frameworks},
 	{Folder: "server/caseapi", Ours: join(services, []string{"internal/archive", "internal/lists", "internal/noticedoc", "internal/personal"}), Never: frameworks},
-	{Folder: "server/connections", Ours: join(services, []string{"internal/webhook"}), Never: frameworks},
+	{Folder: "server/connections", Ours: join(services, []string{"internal/platform/webhook"}), Never: frameworks},
 	{Folder: "server/definitions", Ours: services, Never: frameworks},
 	{Folder: "server/feedback", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
 	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
 	{Folder: "server/reporting", Ours: join(services, []string{"internal/indicators", "internal/registers"}), Never: frameworks},
-	{Folder: "server/residents", Ours: join(services, []string{"internal/personal", "internal/picture"}), Never: frameworks},
-	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/webhook"}), Never: frameworks},
+	{Folder: "server/residents", Ours: join(services, []string{"internal/personal", "internal/platform/picture"}), Never: frameworks},
+	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/platform/webhook"}), Never: frameworks},
 	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/staff", "internal/workplace"}), Never: frameworks},
 	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features", "gongzhi/procedure/catalog", "gongzhi/procedure/purchase", "gongzhi/procedure/election"}},
 
 	// A feature imports the core and itself, and no other feature. Only its store uses GORM; its handlers reach neither the database nor the engine.
 	{Folder: "internal/features/polls", Ours: modules, Never: join(frameworks, []string{database})},
-	{Folder: "internal/features/polls/store", Ours: join(featureStores, []string{"internal/features/polls/ballot", "internal/groupcommit", "internal/ops"}), Never: []string{temporal, gin}},
+	{Folder: "internal/features/polls/store", Ours: join(featureStores, []string{"internal/features/polls/ballot", "internal/platform/groupcommit", "internal/ops"}), Never: []string{temporal, gin}},
 	{Folder: "internal/features/elections", Ours: modules, Never: join(frameworks, []string{database})},
 	{Folder: "internal/features/elections/store", Ours: join(featureStores, []string{"internal/features/elections/count", "internal/features/elections/electorate"}), Never: []string{temporal, gin}},
 	{Folder: "internal/features/purchases", Ours: modules, Never: join(frameworks, []string{database})},
@@ -178,7 +178,7 @@ var Table = []Rule{
 	{Folder: "internal/features/purchases/smallpapers", Ours: join(pure, []string{"internal/document", "internal/features/purchases/contracts", "internal/record"}), Never: join(frameworks, effects)},
 	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/apiclient", "internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},
 
-	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/sqlitepool"}, Never: []string{gin, gorm}},
+	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/platform/sqlitepool"}, Never: []string{gin, gorm}},
 	{Folder: "web", Never: frameworks},
 	{Folder: "internal/demo", Ours: join(pure, []string{"internal/apiclient", "internal/sampleform", "internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
 

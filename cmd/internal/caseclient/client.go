@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/server/rest"
 )
 

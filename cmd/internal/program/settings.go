@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/envfile"
+	"gongzhi/internal/platform/envfile"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/seal"
 	"gongzhi/store"
 )
 

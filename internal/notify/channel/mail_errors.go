@@ -9,7 +9,7 @@ import (
 
 	"github.com/wneessen/go-mail"
 
-	"gongzhi/internal/netfault"
+	"gongzhi/internal/platform/netfault"
 )
 
 // MailError is a failure of the mail server or of the connection to it. Its text is shown to users; the rest is for the operator.

@@ -14,8 +14,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gongzhi/internal/netfault"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/record"
 )
 

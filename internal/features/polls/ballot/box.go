@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"gongzhi/internal/groupcommit"
+	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/procedure"
 )
 

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/internal/identity"
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 )
 
 // Secret is the secret of a poll. Pseudonyms, personal codes and the checkpoint signing key are derived from it, so none of them is stored.

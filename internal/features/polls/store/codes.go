@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/groupcommit"
+	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/store/db"
 )
 

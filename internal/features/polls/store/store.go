@@ -8,8 +8,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/groupcommit"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/groupcommit"
 	core "gongzhi/store"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"

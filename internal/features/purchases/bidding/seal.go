@@ -8,7 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/procedure"
 )
 

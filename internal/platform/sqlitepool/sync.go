@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gongzhi/internal/groupcommit"
+	"gongzhi/internal/platform/groupcommit"
 )
 
 type unsynced struct{}

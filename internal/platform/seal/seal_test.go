@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/seal"
+	"gongzhi/internal/platform/seal"
 )
 
 // TestLock: what was sealed opens for its owner and with its key, and for nobody else; nobody sees that two contents are the same.

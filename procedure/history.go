@@ -1,0 +1,182 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+)
+
+// History is the part of a case's state that every procedure folds alike. A procedure's State embeds it. All lists are in the order of the
+// record, and hold only what the given events show: the writer of a notice gets only some types of events.
+type History struct {
+	// Pinned is the filing, which has the rules that the case runs on. It is zero if the first event is not among the events.
+	Pinned Filing
+	// Last is the latest event. Its Form is the form in force.
+	Last     Moment
+	Entries  []StageEntry
+	Exits    []StageExit // only those with an answer
+	Answers  []TaskAnswer
+	Notices  []PostedNotice
+	Children []ChildNews // as they were opened
+	Outcomes []ChildNews // of the children that have ended
+	Closing  *Closing    // nil: the case has not ended
+
+	open map[string]bool // by stage
+}
+
+// Moment is an event at its place in the record.
+type Moment struct {
+	Event
+	// Index is the event's position among the folded events, from 0.
+	Index int
+	// Form is the form as the last answer up to this event has left it; nil: it is still as it was filed.
+	Form json.RawMessage
+}
+
+// StageEntry is a StageEntered event.
+type StageEntry struct {
+	Moment
+	Entered
+}
+
+// StageExit is a StageLeft event.
+type StageExit struct {
+	Moment
+	Left
+}
+
+// TaskAnswer is a TaskAnswered event.
+type TaskAnswer struct {
+	Moment
+	Answered
+}
+
+// PostedNotice is a NoticePosted event.
+type PostedNotice struct {
+	Moment
+	Posted
+}
+
+// ChildNews is a ChildOpened or a ChildEnded event.
+type ChildNews struct {
+	Moment
+	Child
+}
+
+// Closing is the CaseClosed event.
+type Closing struct {
+	Moment
+	Closed
+}
+
+// Fold adds events to the history. After each one it calls apply, which may be nil, with the event's payload: a Started, Phased, Closed,
+// Entered, Left, Opened, Answered, Waiting, Clocked, Posted, Child or Counted, and nil for other events. An event that cannot be decoded
+// is an error.
+func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) error {
+	for i, e := range events {
+		payload, err := decodePayload(e)
+		if err != nil {
+			return fmt.Errorf("decode event %d of %s: %w", e.Seq, e.Case, err)
+		}
+		h.add(Moment{Event: e, Index: i, Form: h.Last.Form}, payload)
+		if apply == nil {
+			continue
+		}
+		if err := apply(h.Last, payload); err != nil {
+			return fmt.Errorf("apply event %d of %s: %w", e.Seq, e.Case, err)
+		}
+	}
+	return nil
+}
+
+func decodePayload(e Event) (any, error) {
+	switch e.Type {
+	case CaseStarted:
+		return decodeAs[Started](e)
+	case CasePhased:
+		return decodeAs[Phased](e)
+	case CaseClosed:
+		return decodeAs[Closed](e)
+	case StageEntered:
+		return decodeAs[Entered](e)
+	case StageLeft:
+		return decodeAs[Left](e)
+	case TaskOpened:
+		return decodeAs[Opened](e)
+	case TaskAnswered:
+		return decodeAs[Answered](e)
+	case WaitOpened, WaitClosed:
+		return decodeAs[Waiting](e)
+	case ClockStarted:
+		return decodeAs[Clocked](e)
+	case NoticePosted:
+		return decodeAs[Posted](e)
+	case ChildOpened, ChildEnded:
+		return decodeAs[Child](e)
+	case BallotCounted:
+		return decodeAs[Counted](e)
+	}
+	return nil, nil
+}
+
+func decodeAs[P any](e Event) (payload P, err error) {
+	err = json.Unmarshal(e.Data, &payload)
+	return payload, err
+}
+
+func (h *History) add(m Moment, payload any) {
+	if h.open == nil {
+		h.open = map[string]bool{}
+	}
+	switch p := payload.(type) {
+	case Started:
+		h.Pinned = p.Filing
+	case Entered:
+		h.open[p.Stage] = true
+		h.Entries = append(h.Entries, StageEntry{m, p})
+	case Left:
+		h.open[p.Stage] = false
+		if p.Answer != NoAnswer {
+			h.Exits = append(h.Exits, StageExit{m, p})
+		}
+	case Answered:
+		if p.Amends != nil && len(m.Fields) > 0 {
+			m.Form = m.Fields
+		}
+		h.Answers = append(h.Answers, TaskAnswer{m, p})
+	case Posted:
+		h.Notices = append(h.Notices, PostedNotice{m, p})
+	case Child:
+		if m.Type == ChildOpened {
+			h.Children = append(h.Children, ChildNews{m, p})
+		} else {
+			h.Outcomes = append(h.Outcomes, ChildNews{m, p})
+		}
+	case Closed:
+		h.Closing = &Closing{m, p}
+	}
+	h.Last = m
+}
+
+// Awaits reports whether a stage is open.
+func (h History) Awaits(stage string) bool { return h.Closing == nil && h.open[stage] }
+
+// HasEntered reports whether the case has ever come to a stage.
+func (h History) HasEntered(stage string) bool {
+	return slices.ContainsFunc(h.Entries, func(e StageEntry) bool { return e.Stage == stage })
+}
+
+// HasPassed reports whether the case has ever left a stage with an answer other than giving it up.
+func (h History) HasPassed(stage string) bool {
+	return slices.ContainsFunc(h.Exits, func(e StageExit) bool { return e.Stage == stage && e.Answer != Abandon })
+}
+
+// LastAnswer returns the last answer to a task of a stage.
+func (h History) LastAnswer(stage string) (TaskAnswer, bool) {
+	for _, a := range slices.Backward(h.Answers) {
+		if a.Stage == stage {
+			return a, true
+		}
+	}
+	return TaskAnswer{}, false
+}

@@ -1,0 +1,44 @@
+package procedure
+
+import (
+	"encoding/json"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestHistoryFold(t *testing.T) {
+	t.Parallel()
+	event := func(kind EventType, payload any) Event { return NewEvent(kind, time.Time{}, SystemEngine, "", payload) }
+	amended := event(TaskAnswered, Answered{Stage: "a", Answer: Submit, Amends: &Amends{}})
+	amended.Fields = json.RawMessage(`{"v":2}`)
+	events := []Event{
+		event(CaseStarted, Started{Filing: Filing{Case: "X-1"}}),
+		event(NoticePosted, Posted{What: "first"}),
+		event(StageEntered, Entered{Stage: "a"}),
+		amended,
+		event(StageLeft, Left{Stage: "a", Answer: Submit}),
+		event(NoticePosted, Posted{What: "second"}),
+		event(StageLeft, Left{Stage: "b", Answer: Abandon}),
+		event(StageLeft, Left{Stage: "c"}),
+		event(ChildOpened, Child{Case: "X-2"}),
+		event(StageEntered, Entered{Stage: "d"}),
+	}
+	var h History
+	require.NoError(t, h.Fold(events, nil))
+	require.Equal(t, "X-1", h.Pinned.Case)
+	require.Nil(t, h.Notices[0].Form)
+	require.Equal(t, amended.Fields, h.Notices[1].Form)
+	require.Equal(t, []bool{true, false, false}, []bool{h.HasPassed("a"), h.HasPassed("b"), h.HasPassed("c")})
+	require.Equal(t, []bool{false, true}, []bool{h.Awaits("a"), h.Awaits("d")})
+	require.Equal(t, "X-2", h.Children[0].Case)
+	require.Empty(t, h.Outcomes)
+
+	var closed History
+	require.NoError(t, closed.Fold(append(events, event(CaseClosed, Closed{})), nil))
+	require.False(t, closed.Awaits("d"))
+
+	damaged := Event{Case: "X-1", Seq: 7, Type: StageLeft, Data: json.RawMessage(`{"stage":1}`)}
+	require.ErrorContains(t, new(History).Fold([]Event{damaged}, nil), "event 7 of X-1")
+}

@@ -11,12 +11,14 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // addFeatures builds the modules of a list, and hands the case service and the intakes what they provide.
 func (c *services) addFeatures(list []feature) error {
-	reads := module.Reads{Votes: absent{}, Electorates: absent{}, Books: absent{}, Offers: absent{}}
+	c.judges.Votes, c.judges.Electorates, c.judges.Books, c.judges.Offers = absent{}, absent{}, absent{}, absent{}
 	for _, f := range list {
 		m, err := f.build(c)
 		if err != nil {
@@ -24,20 +26,7 @@ func (c *services) addFeatures(list []feature) error {
 		}
 		m.Topic.Kinds = catalog.Topic(f.name)
 		c.features = append(c.features, m)
-		if m.Reads.Votes != nil {
-			reads.Votes = m.Reads.Votes
-		}
-		if m.Reads.Electorates != nil {
-			reads.Electorates = m.Reads.Electorates
-		}
-		if m.Reads.Books != nil {
-			reads.Books = m.Reads.Books
-		}
-		if m.Reads.Offers != nil {
-			reads.Offers = m.Reads.Offers
-		}
 	}
-	c.judges.Reads = reads
 	c.missing = map[procedure.Kind]bool{}
 	for kind, name := range catalog.Features() {
 		if c.feature(name).Name == "" {
@@ -132,7 +121,7 @@ func blockAll(_ context.Context, _ procedure.Procedure, t record.Task) (map[proc
 // absent refuses the reads of a feature that the program lacks. An empty result would pass for a fact.
 type absent struct{}
 
-func (absent) FailedVotes(context.Context, string) ([]procedure.FailedVote, error) {
+func (absent) FailedVotes(context.Context, string) ([]polling.FailedVote, error) {
 	return nil, errMissingFeature()
 }
 
@@ -160,7 +149,7 @@ func (absent) StruckOff(context.Context, string, []string) ([]procedure.RollLine
 	return nil, errMissingFeature()
 }
 
-func (absent) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
+func (absent) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return nil, errMissingFeature()
 }
 
@@ -172,14 +161,14 @@ func (absent) ContractWithVoucher(context.Context, string, string, int) (string,
 	return "", errMissingFeature()
 }
 
-func (absent) OpenedOffers(context.Context, string, procedure.Tender) ([]procedure.OpenedOffer, error) {
+func (absent) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) FinalPrices(context.Context, string, procedure.Tender) ([]procedure.FinalPrice, bool, error) {
+func (absent) FinalPrices(context.Context, string, purchasing.Tender) ([]purchasing.FinalPrice, bool, error) {
 	return nil, false, errMissingFeature()
 }
 
-func (absent) UnregisteredLetters(context.Context, string) ([]procedure.Letter, error) {
+func (absent) UnregisteredLetters(context.Context, string) ([]purchasing.Letter, error) {
 	return nil, errMissingFeature()
 }

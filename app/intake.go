@@ -5,18 +5,24 @@ import (
 	"errors"
 	"slices"
 
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store"
 )
 
-// applying reads for the judges of applications (procedure.Reads) what each kind asks for.
+// applying implements catalog.Reads, the read access of intakes.
 type applying struct {
 	*store.Reader
-	numbers      map[string]string // of notices
-	module.Reads                   // set by assemble
+	numbers map[string]string // of notices
+
+	// Each feature sets its parts when it is built.
+	polling.Votes
+	procedure.Electorates
+	purchasing.Books
+	purchasing.Offers
 }
 
 // judging is what the judges of applications read. The setting was checked when the program started.

@@ -55,7 +55,7 @@ func (k kinds) find(kind procedure.Kind) procedure.Procedure {
 }
 
 // intakes are the judges of applications.
-func (k kinds) intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
+func (k kinds) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
 		judges[own.Kind] = own.Intake

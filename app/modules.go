@@ -49,16 +49,22 @@ func (c *services) polls() (module.Module, error) {
 	if err == nil && c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
 	}
-	return polls.New(d), err
+	m, reads := polls.New(d)
+	c.judges.Votes = reads
+	return m, err
 }
 
 func (c *services) elections() (module.Module, error) {
-	return elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Clock: c.clock, Logger: c.log}), nil
+	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Clock: c.clock, Logger: c.log})
+	c.judges.Electorates = reads
+	return m, nil
 }
 
 func (c *services) purchases() (module.Module, error) {
-	return purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
-		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log}), nil
+	m, reads := purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
+		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log})
+	c.judges.Books, c.judges.Offers = reads, reads
+	return m, nil
 }
 
 // assemble builds the services of the core and all modules. It calls none of the dependencies.

@@ -7,7 +7,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/features/purchases"
 	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/internal/resultcheck"
 	"gongzhi/procedure"
@@ -17,7 +16,7 @@ import (
 
 // checkBuyer returns the findings on a unit's purchases below the limit, by the number of the case or the contract.
 func (r *resultReader) checkBuyer(ctx context.Context, unit record.Unit) (map[string]resultcheck.Finding, error) {
-	reads := &applying{Reader: r.store.Reader(), Reads: module.Reads{Books: purchases.Books(r.store.Reader())}}
+	reads := &applying{Reader: r.store.Reader(), Books: purchases.Books(r.store.Reader())}
 	bought, err := catalog.ListOwnPurchases(ctx, reads, procedure.Filer{Actor: procedure.Actor{Unit: unit.Code}, District: unit.District})
 	if err != nil {
 		return nil, err

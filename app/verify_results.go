@@ -5,16 +5,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	purchasestore "gongzhi/internal/features/purchases/store"
 	"io"
 	"maps"
 	"slices"
 
 	"gongzhi/internal/features/purchases/bidding"
+	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/resultcheck"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store"
 )
 
@@ -160,7 +161,7 @@ func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Ro
 func (r *resultReader) challenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
 	letters, err := r.purchases.Letters(ctx, number)
 	for _, l := range letters {
-		if l.About != procedure.AboutOutcome {
+		if l.About != purchasing.AboutOutcome {
 			continue
 		}
 		registration, err := r.store.Command(ctx, "letter."+l.ID)

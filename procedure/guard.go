@@ -16,3 +16,9 @@ type Rechecker interface {
 	// Recheck returns what the holder of an open stage is told. A blocking finding refuses the answer Agree.
 	Recheck(ctx context.Context, number, stage string) (Findings, error)
 }
+
+// SubjectNamer is an Intake that supplies the name of whom a task is about, since the workflow has no names.
+type SubjectNamer interface {
+	// NameSubject returns what an open task's own subject leaves out; empty: nothing.
+	NameSubject(ctx context.Context, number, stage, subject string) (string, error)
+}

@@ -4,13 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"iter"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/rules"
 )
 
-// Reads is all the read access that intakes validate applications with. Each intake declares the parts that it needs.
+// Reads is the read access that the core gives to intakes. Each intake declares the parts that it needs. A feature adds its own parts
+// in its package below a kind, as purchasing.Reads does.
 type Reads interface {
 	Calendars
 	Staffing
@@ -19,11 +19,8 @@ type Reads interface {
 	Lists
 	Cases
 	TitledCases
-	Votes
 	Numbers
 	Electorates
-	Books
-	Offers
 }
 
 // Calendars returns the working calendar of a version; the empty version is the one in force.
@@ -138,19 +135,6 @@ type Filed struct {
 	Followers int             // how many cases follow it (Filing.Follows)
 }
 
-// Votes reads the votes of a unit.
-type Votes interface {
-	// FailedVotes returns those of the last few hundred votes that were counted and did not pass.
-	FailedVotes(ctx context.Context, unit string) ([]FailedVote, error)
-}
-
-// FailedVote is a vote that did not pass.
-type FailedVote struct {
-	Number string // of its case
-	Title  string
-	Ended  time.Time
-}
-
 // Numbers returns the local numbering of election notices, by Posted.What. Notices that it omits keep their number.
 type Numbers interface {
 	NoticeNumbers() map[string]string
@@ -167,35 +151,4 @@ type Electorates interface {
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
 	// StruckOff returns the lines with such names that only earlier versions of the roll have.
 	StruckOff(ctx context.Context, number string, names []string) ([]RollLine, error)
-}
-
-// Books reads the contract ledger (合同台账).
-type Books interface {
-	// ContractBook returns the ledger state of the contract that a case has led to, or nil if none is registered.
-	ContractBook(ctx context.Context, number string) (*ContractBook, error)
-	// WithContracts adds to the purchases that a unit has made in cases those that only its contracts show.
-	WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error)
-	// ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the voucher; empty: none has.
-	ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error)
-}
-
-// Offers reads what suppliers have submitted for a purchase.
-type Offers interface {
-	// OpenedOffers returns the offers of a tender's last round in order of arrival; none until they are opened.
-	OpenedOffers(ctx context.Context, number string, t Tender) ([]OpenedOffer, error)
-	// FinalPrices returns what was submitted in the closed rounds of final prices of a tender's last round, and whether one is still sealed.
-	FinalPrices(ctx context.Context, number string, t Tender) (prices []FinalPrice, sealed bool, err error)
-	// UnregisteredLetters returns the letters of suppliers about a purchase that have not become cases, the oldest first.
-	UnregisteredLetters(ctx context.Context, number string) ([]Letter, error)
-}
-
-// OpenedOffer is the summary of an offer that is read out at the opening.
-type OpenedOffer struct {
-	Name    string // of the supplier
-	Code    string // its 统一社会信用代码
-	Contact string // the person who acts for it
-	Fen     int64
-	Project string // that it proposes; empty: it offers what was asked for
-	// Members are the firms of a consortium, the supplier first; none: it bids alone.
-	Members []ConsortiumMember
 }

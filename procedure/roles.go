@@ -104,3 +104,6 @@ func (r Role) Level() Level {
 func (r Role) OfDistrict() bool {
 	return r.Level() == Department && r != Assistant && r != UnitReader && r != Member && !r.Own()
 }
+
+// Supplier is the role in which a supplier files a letter on its own pages. It is not a post.
+const Supplier Role = "supplier"

@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The suppliers that have accounts.
@@ -32,7 +32,7 @@ func (p *player) inquires(who contracts.Provider, question string) func() error 
 		if err := p.supplierPost(c, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {
 			return err
 		}
-		return p.supplierPost(c, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(procedure.AboutQuestion)}, "points": {question}})
+		return p.supplierPost(c, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(purchasing.AboutQuestion)}, "points": {question}})
 	}
 }
 

@@ -35,8 +35,6 @@ type Module struct {
 	// Recall returns what one of those activities may have returned in the past, the likeliest result first, and nothing for other
 	// activities. It writes nothing. An activity with a result needs it, so that its cases can be rebuilt from their records.
 	Recall func(context.Context, record.PastCall) ([]any, error)
-	// Reads are what intakes may read of the module's tables.
-	Reads Reads
 	// Detectors find incidents in the module's data, in every sweep.
 	Detectors []ops.Detector
 	// Remind queues the reminders that are due. It must be idempotent; an activity of the housekeeping calls it.
@@ -50,14 +48,6 @@ type Module struct {
 	Run func(context.Context) error
 	// Close waits for pending writes, after the last request and before the database is closed.
 	Close func()
-}
-
-// Reads are the parts of procedure.Reads that features provide. A module sets its own.
-type Reads struct {
-	procedure.Votes
-	procedure.Electorates
-	procedure.Books
-	procedure.Offers
 }
 
 // Every calls work at once and then at an interval, until the context ends.

@@ -6,6 +6,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/convention"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
@@ -17,6 +18,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/procedure/refusal"
@@ -30,36 +32,62 @@ const (
 	Purchases = "purchases"
 )
 
+// Reads is the read access of all procedures: that of the core, and what each feature adds.
+type Reads interface {
+	polling.Reads
+	purchasing.Reads
+}
+
 // entry is a procedure with the validator of its applications.
 type entry struct {
 	procedure func() procedure.Procedure
-	intake    func(procedure.Reads) procedure.Intake
+	intake    func(Reads) procedure.Intake
 	feature   string // the module that its cases need; empty: none
+}
+
+// coreEntry registers a procedure that needs no feature.
+func coreEntry(p func() procedure.Procedure, intake func(procedure.Reads) procedure.Intake) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }}
+}
+
+// pollEntry registers a procedure of the polls feature.
+func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedure.Intake) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Polls}
+}
+
+// electionEntry registers a procedure of the elections feature.
+func electionEntry(p func() procedure.Procedure, intake func(procedure.Reads) procedure.Intake) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Elections}
+}
+
+// purchaseEntry registers a procedure of the purchases feature.
+func purchaseEntry(p func() procedure.Procedure, intake func(purchasing.Reads) procedure.Intake) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Purchases}
 }
 
 // entries are in the order of the catalogue.
 var entries = []entry{
-	{admission.Procedure, admission.Intake, ""},
-	{refusal.Procedure, refusal.Intake, ""},
-	{revision.Procedure, revision.Intake, ""},
-	{consent.Procedure, consent.Intake, Polls},
-	{convention.Procedure, convention.Intake, ""},
-	{programme.Procedure, programme.Intake, Elections},
-	{party.Procedure, party.Intake, ""},
-	{election.Procedure, election.Intake, Elections},
-	{recall.Procedure, recall.Intake, Elections},
-	{departure.Procedure, departure.Intake, Elections},
-	{byelection.Procedure, byelection.Intake, Elections},
-	{ruling.Complaints, ruling.ComplaintIntake, Elections},
-	{ruling.Annulments, ruling.AnnulmentIntake, Elections},
-	{ruling.Postponements, ruling.PostponementIntake, Elections},
-	{small.Procedure, small.Intake, Purchases},
-	{purchase.Procedure, purchase.Intake, Purchases},
-	{remedy.Inquiries, remedy.InquiryIntake, Purchases},
-	{remedy.Challenges, remedy.ChallengeIntake, Purchases},
-	{remedy.Complaints, remedy.ComplaintIntake, Purchases},
-	{grant.Procedure, grant.Intake, Purchases},
-	{project.Procedure, project.Intake, Purchases},
+	coreEntry(admission.Procedure, admission.Intake),
+	coreEntry(refusal.Procedure, refusal.Intake),
+	coreEntry(revision.Procedure, revision.Intake),
+	pollEntry(consent.Procedure, consent.Intake),
+	coreEntry(convention.Procedure, convention.Intake),
+	electionEntry(programme.Procedure, programme.Intake),
+	coreEntry(party.Procedure, party.Intake),
+	electionEntry(election.Procedure, election.Intake),
+	electionEntry(recall.Procedure, recall.Intake),
+	electionEntry(departure.Procedure, departure.Intake),
+	electionEntry(byelection.Procedure, byelection.Intake),
+	electionEntry(ruling.Complaints, ruling.ComplaintIntake),
+	electionEntry(ruling.Annulments, ruling.AnnulmentIntake),
+	electionEntry(ruling.Postponements, ruling.PostponementIntake),
+	purchaseEntry(small.Procedure, small.Intake),
+	purchaseEntry(purchase.Procedure, purchase.Intake),
+	purchaseEntry(remedy.Inquiries, remedy.InquiryIntake),
+	purchaseEntry(remedy.Challenges, remedy.ChallengeIntake),
+	purchaseEntry(remedy.Complaints, remedy.ComplaintIntake),
+	purchaseEntry(grant.Procedure, grant.Intake),
+	purchaseEntry(project.Procedure, project.Intake),
 }
 
 // All returns the procedures in the order of the catalogue.
@@ -73,7 +101,7 @@ func All() []procedure.Procedure {
 
 // Intakes returns the validators of applications, by kind. Without reads they can only produce the texts of their own
 // cases.
-func Intakes(r procedure.Reads) map[procedure.Kind]procedure.Intake {
+func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
 	for _, e := range entries {
 		all[e.procedure().Kind] = e.intake(r)

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -12,12 +13,12 @@ import (
 const PurchasePack = purchase.PackID
 
 // ListOwnPurchases returns the purchases and contracts of a buyer, without those of the units that were merged into it.
-func ListOwnPurchases(ctx context.Context, r procedure.Reads, buyer procedure.Filer) ([]rules.Bought, error) {
+func ListOwnPurchases(ctx context.Context, r purchasing.Reads, buyer procedure.Filer) ([]rules.Bought, error) {
 	return purchase.ListOwn(ctx, r, buyer)
 }
 
 // ReadPurchaseLimit returns the purchase limit of a case, in yuan. It is 0 for a renewal that is still open, which is not held to it yet.
-func ReadPurchaseLimit(ctx context.Context, r procedure.Reads, filing procedure.Filing) (int64, error) {
+func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure.Filing) (int64, error) {
 	if filing.Kind == purchase.Kind {
 		kase, err := purchase.ReadRecord[purchase.Form](ctx, r, filing.Case)
 		if err != nil || kase == nil || kase.Form.IsRenewal() && kase.Filed.State.Open() {

@@ -14,7 +14,7 @@ type reads interface {
 	procedure.Calendars
 	procedure.Seats
 	procedure.Units
-	procedure.Votes
+	polling.Votes
 }
 
 type intake struct{ reads }
@@ -25,7 +25,7 @@ var (
 )
 
 // Intake returns the validator of votes that are proposed.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r polling.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Agency acts for the buyer (采购代理机构), under a written mandate.
@@ -82,7 +83,7 @@ func (k *checker) agency(stage string) {
 
 // bids reports whether the agency is a bidder, or a member of one.
 func (a Agency) bids(b Bidder) bool {
-	return identity.SameName(b.Name, a.Name) || slices.ContainsFunc(b.Members, func(m procedure.ConsortiumMember) bool { return identity.SameName(m.Name, a.Name) })
+	return identity.SameName(b.Name, a.Name) || slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return identity.SameName(m.Name, a.Name) })
 }
 
 func (k *checker) agencyTerms() {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -18,7 +19,7 @@ type Bidder struct {
 	Passed bool   `json:"passed,omitempty"` // 资格审查
 	Why    string `json:"why,omitempty"`    // it did not pass
 	// Members are the firms of a consortium, the lead first. Name and Code are then the lead's.
-	Members []procedure.ConsortiumMember `json:"members,omitempty"`
+	Members []purchasing.ConsortiumMember `json:"members,omitempty"`
 }
 
 func (b Bidder) firm() identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} }
@@ -30,7 +31,7 @@ func (f Form) bidderFirms() (all []identity.Firm) {
 	return all
 }
 
-func sealedFirms(offers []procedure.OpenedOffer) (all []identity.Firm) {
+func sealedFirms(offers []purchasing.OpenedOffer) (all []identity.Firm) {
 	for _, o := range offers {
 		all = append(all, identity.Firm{Name: o.Name, Code: o.Code})
 	}
@@ -114,7 +115,7 @@ func (k *checker) opening() {
 			if sealed := k.Offered[at].Fen; b.Price != 0 && b.Price != sealed && !k.secondBid(b, k.Offered[at]) {
 				k.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", b.Name, rules.Yuan(sealed), lawTender)
 			}
-		} else if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
+		} else if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SimilarFirm(o.Name, b.Name) }); at >= 0 && b.Code == "" {
 			k.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", b.Name, k.Offered[at].Name)
 		}
 	}

@@ -8,20 +8,21 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // ChallengeDeadline returns the last day for a 质疑 of the documents, a step or the result. It is zero while there is nothing to challenge.
-func (f Form) ChallengeDeadline(about procedure.LetterAbout, h History, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
+func (f Form) ChallengeDeadline(about purchasing.LetterAbout, h History, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (calendar.Date, error) {
 	from, begun := h.Days[Start]
 	if !begun {
 		return calendar.Date{}, nil
 	}
 	var planned calendar.Date
 	switch about {
-	case procedure.AboutOutcome:
+	case purchasing.AboutOutcome:
 		return f.resultChallengeEnd(h, cal, pack), nil
-	case procedure.AboutDocuments:
+	case purchasing.AboutDocuments:
 		plan, err := f.plan(cal, pack, h.Days, calendar.Date{}, today)
 		if err != nil {
 			return calendar.Date{}, err
@@ -112,7 +113,7 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 	if err != nil {
 		return nil, err
 	}
-	letters = slices.DeleteFunc(letters, func(l procedure.Letter) bool { return l.About == procedure.AboutQuestion })
+	letters = slices.DeleteFunc(letters, func(l purchasing.Letter) bool { return l.About == purchasing.AboutQuestion })
 	wayOn := slices.Repeat([]string{"请在「供应商的来函」里登记，答复以后再签订"}, len(letters))
 	running, err := i.Running(ctx, filed.District, Challenge)
 	if err != nil {
@@ -122,7 +123,7 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 		var form struct {
 			Purchase, By string
 			Received     calendar.Date
-			About        procedure.LetterAbout
+			About        purchasing.LetterAbout
 		}
 		if err := json.Unmarshal(c.Form, &form); err != nil {
 			return nil, err
@@ -135,7 +136,7 @@ func (i intake) unansweredChallenge(ctx context.Context, filed procedure.Filed, 
 			return nil, err
 		}
 		if !slices.ContainsFunc(events, entersDismissal) {
-			letters, wayOn = append(letters, procedure.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
+			letters, wayOn = append(letters, purchasing.Letter{By: form.By, Received: form.Received, About: form.About}), append(wayOn, "请先办结 "+c.Number)
 		}
 	}
 	for n, l := range letters {

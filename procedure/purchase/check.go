@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -32,7 +33,7 @@ type Context struct {
 	// TerminatedOn is the day on which the book has the contract ended early; zero: it has not.
 	TerminatedOn calendar.Date
 	// Offered is what suppliers have handed in online, once it is opened.
-	Offered []procedure.OpenedOffer
+	Offered []purchasing.OpenedOffer
 	// Of a lot: the budget of the whole purchase, and the committee that has evaluated another lot.
 	WholeBudget   int64
 	SiblingJudges []rules.Assessor

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -91,7 +92,7 @@ func (k *checker) committee() {
 				k.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
 			}
 		}
-		if at := slices.IndexFunc(k.Offered, func(o procedure.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
+		if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
 			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -172,7 +173,7 @@ func TestSubmittedPrice(t *testing.T) {
 	t.Parallel()
 	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit} {
 		r := reported(t, channel)
-		r.c.Offered = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 900_000_00}}
+		r.c.Offered = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 900_000_00}}
 		r.Bidders[2].Price = 950_000_00
 		r.passes(Reported)
 		r.finds(Reported, procedure.Warn, "purchase.price_unrecorded", "甲")
@@ -193,7 +194,7 @@ func TestSubmittedPrice(t *testing.T) {
 	}
 	for _, channel := range []rules.Channel{rules.Talks, rules.Negotiation} {
 		r := reported(t, channel)
-		r.c.Offered = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 880_000_00}}
+		r.c.Offered = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 880_000_00}}
 		r.passes(Reported)
 		r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价是 880,000.00 元")
 		r.c.Offered[0].Fen = 920_000_00
@@ -276,7 +277,7 @@ func TestTies(t *testing.T) {
 func TestNamesakes(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Tender)
-	r.c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00}, {Name: "甲", Code: codeB, Fen: 900_000_00}}
+	r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00}, {Name: "甲", Code: codeB, Fen: 900_000_00}}
 	r.finds(Open, procedure.Block, "purchase.ambiguous", "统一社会信用代码")
 	r.Bidders[0].Code = codeA
 	r.finds(Open, procedure.Block, "purchase.bidder_left_out", codeB)
@@ -313,7 +314,7 @@ func TestEvaluatorTiedToABidder(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
 	r.Bidders[0].Name, r.Offers[0].Name = "示例-安康养老", "示例-安康养老"
-	r.c.Offered = []procedure.OpenedOffer{{Name: "示例-安康养老", Code: codeA, Contact: "二", Fen: 500_000_00}}
+	r.c.Offered = []purchasing.OpenedOffer{{Name: "示例-安康养老", Code: codeA, Contact: "二", Fen: 500_000_00}}
 	for _, tie := range []string{"示例－安康 养老", "安康养老", "安康养老有限公司", codeA} {
 		r.Judges[0].Ties = []string{tie}
 		r.finds(Reported, procedure.Block, rules.CodeConflict, "第九条")

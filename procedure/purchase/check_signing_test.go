@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -90,13 +91,13 @@ func TestDoubtfulTermAtTheSigning(t *testing.T) {
 
 // signingRecord answers the reads of a purchase that waits for its signing.
 type signingRecord struct {
-	procedure.Reads
+	purchasing.Reads
 	t          *testing.T
 	form       Form
 	announced  string // of the winner
 	signed     bool
 	untimely   string // the challenge that waits for its dismissal
-	letters    []procedure.Letter
+	letters    []purchasing.Letter
 	challenges []procedure.Filed
 }
 
@@ -126,7 +127,7 @@ func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) 
 	return events, nil
 }
 
-func (w signingRecord) UnregisteredLetters(context.Context, string) ([]procedure.Letter, error) {
+func (w signingRecord) UnregisteredLetters(context.Context, string) ([]purchasing.Letter, error) {
 	return w.letters, nil
 }
 
@@ -134,15 +135,15 @@ func (w signingRecord) Running(context.Context, string, procedure.Kind) ([]proce
 	return w.challenges, nil
 }
 
-func (w signingRecord) OpenedOffers(context.Context, string, procedure.Tender) ([]procedure.OpenedOffer, error) {
-	return []procedure.OpenedOffer{{Name: "丙", Code: codeA}}, nil
+func (w signingRecord) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
+	return []purchasing.OpenedOffer{{Name: "丙", Code: codeA}}, nil
 }
 
 func TestSigningIsRefused(t *testing.T) {
 	t.Parallel()
-	letter := func(about procedure.LetterAbout, received string) func(*signingRecord) {
+	letter := func(about purchasing.LetterAbout, received string) func(*signingRecord) {
 		return func(w *signingRecord) {
-			w.letters = []procedure.Letter{{By: "乙", About: about, Received: day(t, received)}}
+			w.letters = []purchasing.Letter{{By: "乙", About: about, Received: day(t, received)}}
 		}
 	}
 	open := func(purchase, received string) func(*signingRecord) {
@@ -155,9 +156,9 @@ func TestSigningIsRefused(t *testing.T) {
 		code   string
 	}{
 		"nothing stands against it":               {func(*signingRecord) {}, ""},
-		"a letter of the last day":                {letter(procedure.AboutOutcome, "2026-11-04"), "purchase.challenged"},
-		"a late letter":                           {letter(procedure.AboutOutcome, "2026-11-05"), ""},
-		"a question":                              {letter(procedure.AboutQuestion, "2026-09-25"), ""},
+		"a letter of the last day":                {letter(purchasing.AboutOutcome, "2026-11-04"), "purchase.challenged"},
+		"a late letter":                           {letter(purchasing.AboutOutcome, "2026-11-05"), ""},
+		"a question":                              {letter(purchasing.AboutQuestion, "2026-09-25"), ""},
 		"an open challenge":                       {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
 		"a late one":                              {open("XW-CG-1", "2026-11-05"), ""},
 		"one that was late for an earlier result": {func(w *signingRecord) { open("XW-CG-1", "2026-10-20")(w); w.untimely = "XW-ZY-1" }, ""},

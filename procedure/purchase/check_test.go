@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -213,7 +214,7 @@ func TestProposals(t *testing.T) {
 	f := homeCare(t)
 	f.Judges, f.Offers = nil, nil
 	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c), "丁 did not pass")
-	c.Offered, f.Channel = []procedure.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
+	c.Offered, f.Channel = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
 	require.Equal(t, map[string]any{"meeting.day": c.Today, "offers": []map[string]any{{"name": "甲"}, {"name": "乙", "code": codeA, "price": int64(5)}, {"name": "丙"}}}, proposals(f, Evaluation.Name, c))
 	require.Equal(t, map[string]any{"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}}}, proposals(Form{}, Opening.Name, c), "nobody types who has handed in")
 	f = homeCare(t)

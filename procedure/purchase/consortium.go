@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -17,7 +16,7 @@ import (
 func (f Form) AdmitsConsortia() bool { return !f.NoConsortia }
 
 // Label names a bidder: a consortium with all its members.
-func (b Bidder) Label() string { return procedure.BidderName(b.Name, b.Members) }
+func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members) }
 
 func (b Bidder) firms() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
@@ -33,7 +32,7 @@ func (b Bidder) consenting() []identity.Firm {
 }
 
 // MembersOf returns the members of the consortium that made an offer; none for a single firm.
-func (f Form) MembersOf(o Offer) []procedure.ConsortiumMember {
+func (f Form) MembersOf(o Offer) []purchasing.ConsortiumMember {
 	if at := (identity.Firm{Name: o.Name, Code: o.Code}).Find(f.bidderFirms()); len(at) == 1 {
 		return f.Bidders[at[0]].Members
 	}
@@ -83,7 +82,7 @@ var consortiumShare = sync.OnceValue(func() int64 {
 })
 
 // smallShare is the percentage of the contract that a consortium's small and micro firms hold.
-func smallShare(members []procedure.ConsortiumMember) (share int64) {
+func smallShare(members []purchasing.ConsortiumMember) (share int64) {
 	for _, m := range members {
 		if m.Small {
 			share += m.Share
@@ -106,8 +105,8 @@ func (f Form) size(o Offer) (small, mixed bool) {
 }
 
 // declaredByMembers is what the members of a consortium have declared of their size; empty: none is small.
-func declaredByMembers(members []procedure.ConsortiumMember) string {
-	var small []procedure.ConsortiumMember
+func declaredByMembers(members []purchasing.ConsortiumMember) string {
+	var small []purchasing.ConsortiumMember
 	var places []string
 	for i, m := range members {
 		if m.Small {
@@ -124,7 +123,7 @@ func declaredByMembers(members []procedure.ConsortiumMember) string {
 	return fmt.Sprintf("%s声明为小微企业，合同份额合计 %d%%", who, smallShare(members))
 }
 
-func memberNames(members []procedure.ConsortiumMember) (all []string) {
+func memberNames(members []purchasing.ConsortiumMember) (all []string) {
 	for _, m := range members {
 		all = append(all, m.Name)
 	}
@@ -132,9 +131,9 @@ func memberNames(members []procedure.ConsortiumMember) (all []string) {
 }
 
 // sameMembers reports whether two lists name the same firms with the same shares, in any order.
-func sameMembers(a, b []procedure.ConsortiumMember) bool {
-	return len(a) == len(b) && !slices.ContainsFunc(a, func(m procedure.ConsortiumMember) bool {
-		return !slices.ContainsFunc(b, func(o procedure.ConsortiumMember) bool {
+func sameMembers(a, b []purchasing.ConsortiumMember) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(m purchasing.ConsortiumMember) bool {
+		return !slices.ContainsFunc(b, func(o purchasing.ConsortiumMember) bool {
 			return purchasing.MemberFirm(m).Same(purchasing.MemberFirm(o)) && identity.SameName(m.Name, o.Name) && m.Share == o.Share
 		})
 	})
@@ -168,7 +167,7 @@ func (b Bidder) withLead() Bidder {
 }
 
 // secondBid reports whether a row is a paper bid of a firm that another row records with its sealed offer.
-func (k *checker) secondBid(b Bidder, sealed procedure.OpenedOffer) bool {
+func (k *checker) secondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(k.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
 	})
@@ -182,7 +181,7 @@ func (k *checker) completeBidders() []Bidder {
 	rows := k.form.Bidders
 	for i, b := range rows {
 		for _, o := range k.Offered {
-			if len(o.Members) > 0 && identity.SameName(b.Name, procedure.BidderName(o.Name, o.Members)) {
+			if len(o.Members) > 0 && identity.SameName(b.Name, purchasing.BidderName(o.Name, o.Members)) {
 				b.Name = o.Name
 			}
 		}
@@ -216,7 +215,7 @@ func (k *checker) consortium(b Bidder) {
 			k.Block(code, "bidders", "%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
 			return
 		case !sameMembers(b.Members, sealed):
-			k.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写", procedure.BidderName(b.Name, sealed))
+			k.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写", purchasing.BidderName(b.Name, sealed))
 			return
 		case smallShare(b.Members) != smallShare(sealed):
 			k.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准", b.Label(), smallShare(sealed), smallShare(b.Members))
@@ -242,7 +241,7 @@ func (k *checker) exclusion(row int) string {
 	switch {
 	case len(b.Members) > 0 && !f.AdmitsConsortia():
 		return "本次采购不接受联合体（" + lawTender + "第十九条）"
-	case slices.ContainsFunc(b.Members, func(m procedure.ConsortiumMember) bool { return m.Unsigned }):
+	case slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return m.Unsigned }):
 		return "联合协议没有经全体成员签署（" + lawBuy + "第二十四条）"
 	}
 	for _, firm := range b.firms() {

@@ -28,8 +28,8 @@ func creditCode(first string) string {
 }
 
 // pair is 甲 leading a consortium with the small firm 戊.
-func pair(share int64) []procedure.ConsortiumMember {
-	return []procedure.ConsortiumMember{{Name: "甲", Code: codeA, Share: 100 - share}, {Name: "戊", Code: codeE, Share: share, Small: true}}
+func pair(share int64) []purchasing.ConsortiumMember {
+	return []purchasing.ConsortiumMember{{Name: "甲", Code: codeA, Share: 100 - share}, {Name: "戊", Code: codeE, Share: share, Small: true}}
 }
 
 // joint is a purchase at its report in which 甲 leads a consortium.
@@ -128,7 +128,7 @@ func TestConsortiumRateIsPublished(t *testing.T) {
 func TestSealedConsortiumAtTheOpening(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
-	r.c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
+	r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
 	for _, typed := range []string{"甲", "联合体（甲、戊）"} {
 		r.Bidders[0].Name = typed
 		r.passes(Open)
@@ -143,14 +143,14 @@ func TestSealedConsortiumAtTheOpening(t *testing.T) {
 func TestPaperConsortium(t *testing.T) {
 	t.Parallel()
 	r := joint(t, rules.Talks, 40)
-	r.Bidders[0].Members[0] = procedure.ConsortiumMember{Share: 60}
+	r.Bidders[0].Members[0] = purchasing.ConsortiumMember{Share: 60}
 	r.passes(Open)
 	require.Equal(t, pair(40), derivedTerms(r.Form, Open, r.c)["bidders"].([]Bidder)[0].Members, "the lead is typed once")
-	for words, spoil := range map[string]func(m []procedure.ConsortiumMember){
-		"合计 101%":  func(m []procedure.ConsortiumMember) { m[1].Share++ },
-		"没有填写或者有误": func(m []procedure.ConsortiumMember) { m[1].Code = "" },
-		"每家只写一次":   func(m []procedure.ConsortiumMember) { m[1].Code = codeA },
-		"是社会组织":    func(m []procedure.ConsortiumMember) { m[1].Code = codeB },
+	for words, spoil := range map[string]func(m []purchasing.ConsortiumMember){
+		"合计 101%":  func(m []purchasing.ConsortiumMember) { m[1].Share++ },
+		"没有填写或者有误": func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
+		"每家只写一次":   func(m []purchasing.ConsortiumMember) { m[1].Code = codeA },
+		"是社会组织":    func(m []purchasing.ConsortiumMember) { m[1].Code = codeB },
 	} {
 		r := joint(t, rules.Talks, 40)
 		spoil(r.Bidders[0].Members)
@@ -164,11 +164,11 @@ func TestMemberBidsTwice(t *testing.T) {
 	t.Parallel()
 	for name, second := range map[string]Bidder{
 		"alone":                 {Name: "戊"},
-		"in another consortium": {Name: "己", Code: codeF, Members: []procedure.ConsortiumMember{{Share: 50}, {Name: "戊公司", Code: codeE, Share: 50}}},
+		"in another consortium": {Name: "己", Code: codeF, Members: []purchasing.ConsortiumMember{{Share: 50}, {Name: "戊公司", Code: codeE, Share: 50}}},
 		"the lead on paper":     {Name: "甲", Code: codeA, Price: 1},
 	} {
 		r := joint(t, rules.Talks, 40)
-		r.c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
+		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
 		r.Bidders[3] = second
 		r.finds(Open, procedure.Block, "purchase.excluded", "请不要给联合体（甲、戊）勾选")
 		r.Bidders[0].Passed, r.Bidders[3].Passed = false, true
@@ -209,7 +209,7 @@ func TestOnlyEnterprisesAreSmall(t *testing.T) {
 	r.Offers[0].Code = codeOfLawFirm
 	r.passes(Reported)
 	r.finds(Reported, procedure.Warn, "purchase.not_small", "核对")
-	r.Offers[0].Code, r.c.Offered = "", []procedure.OpenedOffer{{Name: "甲", Code: codeB, Fen: 500_000_00}}
+	r.Offers[0].Code, r.c.Offered = "", []purchasing.OpenedOffer{{Name: "甲", Code: codeB, Fen: 500_000_00}}
 	r.finds(Reported, procedure.Block, "purchase.not_small", "社会组织")
 	r.c.Offered[0].Code = codeA
 	r.passes(Reported)
@@ -227,7 +227,7 @@ func TestReservationExcludesOrganisations(t *testing.T) {
 	r.Bidders[0].Code = codeA
 	r.passes(Open)
 	r.Bidders[0].Members = pair(40)
-	r.Bidders[0].Members[1] = procedure.ConsortiumMember{Name: "戊", Code: codeB, Share: 40}
+	r.Bidders[0].Members[1] = purchasing.ConsortiumMember{Name: "戊", Code: codeB, Share: 40}
 	r.finds(Open, procedure.Block, "purchase.excluded", "戊是社会组织")
 	r.Reserve = KeptOpen
 	r.passes(Open)

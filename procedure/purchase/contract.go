@@ -54,7 +54,7 @@ func (i intake) rivals(ctx context.Context, number string, raw []byte, events []
 	firms := f.bidderFirms()
 	tender, err := i.Tender(raw, events)
 	if last := tender.Last(); err == nil && last != nil && last.Opened {
-		var sealed []procedure.OpenedOffer
+		var sealed []purchasing.OpenedOffer
 		sealed, err = i.OpenedOffers(ctx, number, tender)
 		firms = append(firms, sealedFirms(sealed)...)
 	}

@@ -31,7 +31,7 @@ func CorrectionOf(segment string, asks []string, after string, during ...string)
 
 // SettleCorrections says what the amendment records, and blocks any other stage while there is something to record. It returns nil if
 // that stage can go on.
-func SettleCorrections(ctx context.Context, cases procedure.Cases, number, stage string, book *procedure.ContractBook) (*purchasing.Settlement, error) {
+func SettleCorrections(ctx context.Context, cases procedure.Cases, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
 	var texts []string
 	if len(book.Corrections) > 0 {
 		events, err := cases.Events(ctx, number, 0, 0)
@@ -63,7 +63,7 @@ func Passed(events []procedure.Event, stage string) bool {
 }
 
 // TakenOver implements purchasing.Corrector.
-func (i intake) TakenOver(ctx context.Context, number string, m procedure.BookedMilestone) (t purchasing.Taken, err error) {
+func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return t, err
@@ -85,7 +85,7 @@ func (i intake) TakenOver(ctx context.Context, number string, m procedure.Booked
 }
 
 // corrections returns the fields that the amendment writes: the items of the part that was accepted last, and the text of the notice.
-func (f Form) corrections(book *procedure.ContractBook, h History, events []procedure.Event) map[string]any {
+func (f Form) corrections(book *purchasing.ContractBook, h History, events []procedure.Event) map[string]any {
 	part := h.Paid
 	if !h.Checked.IsZero() {
 		part++
@@ -97,7 +97,7 @@ func (f Form) corrections(book *procedure.ContractBook, h History, events []proc
 	var lines []string
 	unrecorded := purchasing.Unrecorded(book, events)
 	for _, m := range book.Milestones {
-		if slices.ContainsFunc(unrecorded, func(c procedure.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
+		if slices.ContainsFunc(unrecorded, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			lines = append(lines, f.correctionText(m, events))
 		}
 	}
@@ -109,9 +109,9 @@ func (f Form) corrections(book *procedure.ContractBook, h History, events []proc
 
 // payBy is the last day on which the book wants some milestones paid; nil: nothing was accepted. Those that are paid count only when
 // all are.
-func payBy(milestones []procedure.BookedMilestone) any {
+func payBy(milestones []purchasing.BookedMilestone) any {
 	var first calendar.Date
-	owing := slices.ContainsFunc(milestones, func(m procedure.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })
+	owing := slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })
 	for _, m := range milestones {
 		if !m.Advance && (m.Owed > 0 || !owing) && !m.PayBy.IsZero() && (first.IsZero() || m.PayBy.Before(first)) {
 			first = m.PayBy

@@ -33,17 +33,17 @@ func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
 	first := written(t, f, PaperAccepted)
 	second := strings.NewReplacer("第 1 期", "第 2 期", "送餐", "陪诊").Replace(first)
 	events := []procedure.Event{postedOn(t, "2027-06-01", PaperAccepted, first), postedOn(t, "2027-12-01", PaperAccepted, second)}
-	says(t, f.correctionText(procedure.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, events), "首次公告日期：2027年6月1日", "原内容：送餐")
-	says(t, f.correctionText(procedure.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, events), "首次公告日期：2027年12月1日", "原内容：陪诊")
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, events), "首次公告日期：2027年6月1日", "原内容：送餐")
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, events), "首次公告日期：2027年12月1日", "原内容：陪诊")
 }
 
 func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	t.Parallel()
 	f := Form{Parts: []Part{{}}}
-	book := &procedure.ContractBook{Milestones: []procedure.BookedMilestone{{Name: "全年", Unjudged: true}},
-		Corrections: []procedure.BookCorrection{{Milestone: "全年", Text: "冲销支付"}}}
+	book := &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
+		Corrections: []purchasing.BookCorrection{{Milestone: "全年", Text: "冲销支付"}}}
 	require.NotContains(t, f.corrections(book, History{Paid: 1}, nil), "corrected")
-	book.Corrections = append(book.Corrections, procedure.BookCorrection{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
+	book.Corrections = append(book.Corrections, purchasing.BookCorrection{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
 	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, f.corrections(book, History{Paid: 1}, nil)["corrected"])
 	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
 	require.NotContains(t, f.corrections(book, History{Paid: 1}, recorded), "corrected")

@@ -70,16 +70,16 @@ func TestHistory(t *testing.T) {
 
 // purchased is a purchase whose second supplier has signed, because the first did not.
 type purchased struct {
-	procedure.Reads
+	purchasing.Reads
 	form   Form
 	events []procedure.Event
-	book   *procedure.ContractBook
+	book   *purchasing.ContractBook
 	merged []string
 }
 
 func (p purchased) MergedInto(context.Context, string) ([]string, error) { return p.merged, nil }
 
-func (p purchased) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
+func (p purchased) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return p.book, nil
 }
 
@@ -194,34 +194,34 @@ func TestSettles(t *testing.T) {
 	left := func(stage string, n int) procedure.Event { // the n-th hour of a day
 		return procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-02").Start().Add(time.Duration(n)*time.Hour), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
-	judged := func(n int, passed bool) procedure.BookedMilestone {
-		return procedure.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Judged: day(t, "2027-06-02").Start().Add(time.Duration(n) * time.Hour),
-			Items: []procedure.AcceptedItem{{Name: "送餐", Passed: passed}}}
+	judged := func(n int, passed bool) purchasing.BookedMilestone {
+		return purchasing.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Judged: day(t, "2027-06-02").Start().Add(time.Duration(n) * time.Hour),
+			Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: passed}}}
 	}
-	with := func(m procedure.BookedMilestone, change func(*procedure.BookedMilestone)) procedure.BookedMilestone {
+	with := func(m purchasing.BookedMilestone, change func(*purchasing.BookedMilestone)) purchasing.BookedMilestone {
 		change(&m)
 		return m
 	}
-	book := func(all ...procedure.BookedMilestone) *procedure.ContractBook {
-		return &procedure.ContractBook{Milestones: append(all, procedure.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true})}
+	book := func(all ...purchasing.BookedMilestone) *purchasing.ContractBook {
+		return &purchasing.ContractBook{Milestones: append(all, purchasing.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true})}
 	}
 	for name, r := range map[string]struct {
 		stage      string
 		events     []procedure.Event
-		book       *procedure.ContractBook
+		book       *purchasing.ContractBook
 		code, says string
 	}{
 		"it is not registered":       {Accepted, nil, nil, "purchase.unregistered", "还没有登记"},
-		"nobody has judged":          {Accepted, nil, book(with(judged(0, true), func(m *procedure.BookedMilestone) { m.Unjudged = true })), "purchase.unjudged", "“上半年”"},
+		"nobody has judged":          {Accepted, nil, book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })), "purchase.unjudged", "“上半年”"},
 		"an item is refused":         {Accepted, nil, book(judged(1, false)), "", ""},
 		"which was not judged again": {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(1, false)), "purchase.unjudged", "逐项验收"},
 		"and is refused once more":   {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(3, false)), "", ""},
 		"what was mended":            {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(3, true)), "", ""},
 		"the second part is its own": {Accepted, []procedure.Event{left(Payment.Name, 2)}, book(judged(1, true)), "purchase.unjudged", "“下半年”"},
-		"money is owed":              {Payment.Name, nil, book(with(judged(1, true), func(m *procedure.BookedMilestone) { m.Owed = 456_000_00 })), "purchase.unpaid", "456,000.00 元"},
-		"it is paid":                 {Payment.Name, nil, book(with(judged(1, true), func(m *procedure.BookedMilestone) { m.Payments = []string{"已付。"} })), "", "已付。"},
-		"something is left to do":    {Archive.Name, nil, &procedure.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, "purchase.unsettled", "退还履约保证金 45,600.00 元；“下半年”"},
-		"nothing is":                 {Archive.Name, nil, &procedure.ContractBook{}, "", ""},
+		"money is owed":              {Payment.Name, nil, book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Owed = 456_000_00 })), "purchase.unpaid", "456,000.00 元"},
+		"it is paid":                 {Payment.Name, nil, book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Payments = []string{"已付。"} })), "", "已付。"},
+		"something is left to do":    {Archive.Name, nil, &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, "purchase.unsettled", "退还履约保证金 45,600.00 元；“下半年”"},
+		"nothing is":                 {Archive.Name, nil, &purchasing.ContractBook{}, "", ""},
 	} {
 		s, err := Intake(purchased{form: homeCare(t), events: r.events, book: r.book}).(purchasing.Settler).Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)

@@ -130,7 +130,7 @@ func (d *discloser) awards(n *purchasing.Notice, f Form, p purchasing.Posting) e
 	firms := f.MembersOf(won)
 	firm := f.firmOf(won)
 	if len(firms) == 0 {
-		firms = []procedure.ConsortiumMember{{Name: firm.Name, Code: firm.Code}}
+		firms = []purchasing.ConsortiumMember{{Name: firm.Name, Code: firm.Code}}
 	}
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
 	return nil
@@ -182,7 +182,7 @@ func (d *discloser) terms(n *purchasing.Notice, p purchasing.Posting) error {
 }
 
 // tenderers returns everybody who was recorded at the opening. A credit code may be known from the evaluation only.
-func (f Form) tenderers() (all []procedure.ConsortiumMember) {
+func (f Form) tenderers() (all []purchasing.ConsortiumMember) {
 	for _, b := range f.Bidders {
 		firm := f.firmOf(Offer{Name: b.Name, Code: b.Code})
 		for _, o := range f.Offers {
@@ -190,7 +190,7 @@ func (f Form) tenderers() (all []procedure.ConsortiumMember) {
 				firm = evaluated
 			}
 		}
-		all = append(all, procedure.ConsortiumMember{Name: firm.Name, Code: firm.Code})
+		all = append(all, purchasing.ConsortiumMember{Name: firm.Name, Code: firm.Code})
 	}
 	return all
 }

@@ -233,7 +233,7 @@ func (r *dossierReader) solicitation(act purchasing.Act, raw json.RawMessage) er
 }
 
 // sealed returns the online offers of the round that an event belongs to. They are read only if the form lacks something that they have.
-func (r *dossierReader) sealed(ctx context.Context, f Form, n int) ([]procedure.OpenedOffer, error) {
+func (r *dossierReader) sealed(ctx context.Context, f Form, n int) ([]purchasing.OpenedOffer, error) {
 	if len(f.Bidders) > 0 && !slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
 		return nil, nil
 	}
@@ -264,7 +264,7 @@ func (r *dossierReader) opening(ctx context.Context, act purchasing.Act, raw jso
 	o := purchasing.Opening{Act: act, Project: f.project(r.number)}
 	for _, b := range f.Bidders {
 		known := k.recorded(b)
-		bid := purchasing.Bid{Name: procedure.BidderName(b.Name, b.Members), Code: known.Code, Members: b.Members, First: known.Price}
+		bid := purchasing.Bid{Name: purchasing.BidderName(b.Name, b.Members), Code: known.Code, Members: b.Members, First: known.Price}
 		if reviewed {
 			bid.Qualified = &b.Passed
 		}
@@ -320,7 +320,7 @@ func (r *dossierReader) winning(ctx context.Context, raw json.RawMessage, n, pla
 	bid = purchasing.Bid{Name: firm.Name, Code: firm.Code}
 	if row, listed := s.Of(firm); listed {
 		bid = BidOf(row)
-		bid.Name = procedure.BidderName(row.Name, row.Members)
+		bid.Name = purchasing.BidderName(row.Name, row.Members)
 	}
 	bid.Final = won.Price
 	return f, bid, found, err

@@ -60,13 +60,13 @@ func (f FinalPrices) finalUntil() time.Time {
 }
 
 // finalBidders are the qualified bidders, with the prices that were entered from paper.
-func (f Form) finalBidders() (all []procedure.FinalBidder) {
+func (f Form) finalBidders() (all []purchasing.FinalBidder) {
 	firms := f.bidderFirms()
 	for i, b := range f.Bidders {
 		if !b.Passed {
 			continue
 		}
-		bidder := procedure.FinalBidder{Name: b.Name, Code: b.Code}
+		bidder := purchasing.FinalBidder{Name: b.Name, Code: b.Code}
 		for _, p := range f.FinalPaper {
 			if slices.Equal(identity.Firm{Name: p.Name, Code: p.Code}.Find(firms), []int{i}) {
 				bidder.PaperFen = p.Price
@@ -78,7 +78,7 @@ func (f Form) finalBidders() (all []procedure.FinalBidder) {
 }
 
 // addFinalRounds derives the rounds of final prices from the events, each within its round of offers.
-func addFinalRounds(rounds []procedure.TenderRound, events []procedure.Event) error {
+func addFinalRounds(rounds []purchasing.TenderRound, events []procedure.Event) error {
 	no := 0
 	end := func() {
 		if no > 0 {
@@ -110,7 +110,7 @@ func addFinalRounds(rounds []procedure.TenderRound, events []procedure.Event) er
 			}
 			r := &rounds[no-1]
 			if f.FinalRound > len(r.Finals) || len(r.Finals) == 0 {
-				r.Finals = append(r.Finals, procedure.FinalRound{From: e.At})
+				r.Finals = append(r.Finals, purchasing.FinalRound{From: e.At})
 			}
 			last := &r.Finals[len(r.Finals)-1]
 			last.Until, last.Changed, last.Note, last.Bidders = f.finalUntil(), e.At, e.Note, f.finalBidders()

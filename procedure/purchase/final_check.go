@@ -10,18 +10,19 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
 // Finals is the state of the final prices in the current round of offers.
 type Finals struct {
-	Rounds []procedure.FinalRound
-	Sealed bool                   // the last round has not closed
-	Prices []procedure.FinalPrice // of the closed rounds, the oldest first
+	Rounds []purchasing.FinalRound
+	Sealed bool                    // the last round has not closed
+	Prices []purchasing.FinalPrice // of the closed rounds, the oldest first
 	Now    time.Time
 }
 
-func (i intake) finals(ctx context.Context, number string, t procedure.Tender, now time.Time) (f Finals, err error) {
+func (i intake) finals(ctx context.Context, number string, t purchasing.Tender, now time.Time) (f Finals, err error) {
 	f.Now = now
 	if t.Last() == nil || len(t.Last().Finals) == 0 {
 		return f, nil
@@ -101,14 +102,14 @@ func (k *checker) finalCallProposals() map[string]any {
 }
 
 // submitted is the last that a bidder has submitted online in a closed round.
-func (k *checker) submitted(b Bidder) (procedure.FinalPrice, bool) {
+func (k *checker) submitted(b Bidder) (purchasing.FinalPrice, bool) {
 	known := k.recorded(b)
 	for _, p := range slices.Backward(k.Finals.Prices) {
 		if p.Code == known.Code {
 			return p, true
 		}
 	}
-	return procedure.FinalPrice{}, false
+	return purchasing.FinalPrice{}, false
 }
 
 // onPaper is a bidder's price as it was entered from paper for the last round, and the first round that had this price.

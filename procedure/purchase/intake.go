@@ -19,8 +19,8 @@ type reads interface {
 	procedure.Units
 	procedure.Merges
 	procedure.Cases
-	procedure.Books
-	procedure.Offers
+	purchasing.Books
+	purchasing.Offers
 }
 
 type intake struct{ reads }
@@ -45,7 +45,7 @@ var (
 )
 
 // Intake returns the validator of purchases.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

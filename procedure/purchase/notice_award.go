@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -48,7 +49,7 @@ func (f Form) announces(body string, o Offer) bool {
 
 // supplierName names the firm or the consortium that made an offer, as its contract does.
 func (f Form) supplierName(o Offer) string {
-	return oneLine(procedure.BidderName(f.firmOf(o).Name, f.MembersOf(o)))
+	return oneLine(purchasing.BidderName(f.firmOf(o).Name, f.MembersOf(o)))
 }
 
 // committee lists those who evaluated, and marks the buyer's representatives.

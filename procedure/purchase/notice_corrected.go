@@ -7,13 +7,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The notice that corrects a published acceptance.
 
 // correctionText is what the notice says of one milestone: when its result was published, that result, the last correction, and the
 // present result.
-func (f Form) correctionText(m procedure.BookedMilestone, events []procedure.Event) string {
+func (f Form) correctionText(m purchasing.BookedMilestone, events []procedure.Event) string {
 	const now = "更正内容"
 	var first, was, since string
 	for _, e := range events {
@@ -48,11 +49,11 @@ func publishedVerdicts(body string) string {
 }
 
 // correctedResult is the present result of a milestone, for the public.
-func correctedResult(m procedure.BookedMilestone) string {
+func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
 		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
 	}
-	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + said(Judged([]procedure.BookedMilestone{m})) + "。"
+	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + said(Judged([]purchasing.BookedMilestone{m})) + "。"
 	if len(m.Group) > 0 {
 		text += "验收小组：" + strings.Join(m.Group, "、") + "。"
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -191,7 +192,7 @@ func (i intake) lastUsed(ctx context.Context, unit, item string, last Form) (For
 }
 
 // bookedOf sums up the acceptances of a part's milestones.
-func bookedOf(number string, milestones []procedure.BookedMilestone) Booked {
+func bookedOf(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	var opinions []string
 	for _, m := range milestones {

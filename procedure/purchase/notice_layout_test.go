@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -61,7 +62,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	f.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
 	f.SignedOn, f.Checked[1] = day(t, "2026-11-18"), Checked{Item: "助浴", Passed: true, Note: "减价接收，2,800.00 元减为 1,000.00 元：少做一半"}
 	f.Booked = Booked{Day: day(t, "2027-06-01"), Group: []string{"周六", "王居民"}, Asked: 20, Satisfied: 18, Opinion: "菜再软些"}
-	f.Bidders[2].Members = []procedure.ConsortiumMember{{Name: "丙", Share: 60, Small: true}, {Name: "戊", Share: 40, Small: true}}
+	f.Bidders[2].Members = []purchasing.ConsortiumMember{{Name: "丙", Share: 60, Small: true}, {Name: "戊", Share: 40, Small: true}}
 	result := written(t, f, "result-1")
 	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")

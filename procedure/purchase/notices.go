@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -165,7 +166,7 @@ func Verdicts(checked []Checked) (items []string) {
 			verdict = "不合格"
 		}
 		switch {
-		case c.Passed && strings.HasPrefix(c.Note, procedure.ReducedNote):
+		case c.Passed && strings.HasPrefix(c.Note, purchasing.ReducedNote):
 			verdict = c.Note
 		case c.Note != "":
 			verdict += "（" + c.Note + "）"

@@ -36,7 +36,7 @@ func (f Form) bought(number string) rules.Bought {
 
 // RecheckTotal adds the buyer's other purchases of the same item and year to one that is up for approval. It warns of the total if there
 // are any, and blocks a purchase below the limit that those before it take up to the limit.
-func RecheckTotal(ctx context.Context, r procedure.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
+func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
 	return intake{r}.recheckTotal(ctx, filed, own)
 }
 
@@ -85,7 +85,7 @@ func (i intake) recheckTotal(ctx context.Context, filed procedure.Filed, own rul
 }
 
 // ListOwn is Earlier without the units merged into the filer's. What was lawful for each of two buyers stays so after their merger.
-func ListOwn(ctx context.Context, r procedure.Reads, who procedure.Filer) ([]rules.Bought, error) {
+func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{unmerged{r}}.earlier(ctx, who)
 }
 

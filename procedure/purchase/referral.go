@@ -15,7 +15,7 @@ import (
 )
 
 // Earlier returns what the filer's unit and the units merged into it have bought: in cases of every kind, and by contracts alone.
-func Earlier(ctx context.Context, r procedure.Reads, who procedure.Filer) ([]rules.Bought, error) {
+func Earlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{r}.earlier(ctx, who)
 }
 

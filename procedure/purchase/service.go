@@ -64,7 +64,7 @@ func (i intake) Heard(ctx context.Context, number string) (said []string, err er
 }
 
 // booked are the milestones in the contract ledger that belong to a part of the contract, from 1: those that were to be done by its last day.
-func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.BookedMilestone) {
+func (f Form) booked(b *purchasing.ContractBook, part int) (in []purchasing.BookedMilestone) {
 	if b == nil || part < 1 || part > len(f.Parts) {
 		return nil
 	}
@@ -77,7 +77,7 @@ func (f Form) booked(b *procedure.ContractBook, part int) (in []procedure.Booked
 }
 
 // partOf is the part of the contract to which a milestone belongs, from 1.
-func (f Form) partOf(m procedure.BookedMilestone) int {
+func (f Form) partOf(m purchasing.BookedMilestone) int {
 	if i := slices.IndexFunc(f.Parts, func(p Part) bool { return !m.Due.After(p.Day) }); i >= 0 {
 		return i + 1
 	}
@@ -85,7 +85,7 @@ func (f Form) partOf(m procedure.BookedMilestone) int {
 }
 
 // Judged returns the ledger's verdicts on the items of a part. Items of different milestones may share a name.
-func Judged(milestones []procedure.BookedMilestone) (all []Checked) {
+func Judged(milestones []purchasing.BookedMilestone) (all []Checked) {
 	for _, m := range milestones {
 		for _, item := range m.Items {
 			name := item.Name
@@ -153,7 +153,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 }
 
 // settlesPart says what the book has for the acceptance or the payment of the part that the case has come to.
-func (i intake) settlesPart(ctx context.Context, number, stage string, book *procedure.ContractBook) (*purchasing.Settlement, error) {
+func (i intake) settlesPart(ctx context.Context, number, stage string, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
@@ -161,7 +161,7 @@ func (i intake) settlesPart(ctx context.Context, number, stage string, book *pro
 	f, h := r.Form, r.History
 	owed, s := int64(0), &purchasing.Settlement{}
 	for _, m := range f.booked(book, h.Paid+1) {
-		bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
+		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		switch {
 		case m.Stopped:
 			return lacks("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, Termination.Title)

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -18,12 +19,12 @@ func (purchased) WithContracts(_ context.Context, _ string, cases []rules.Bought
 
 // booked is a signed purchase with the contract ledger.
 type booked struct {
-	procedure.Reads
+	purchasing.Reads
 	form Form
-	book procedure.ContractBook
+	book purchasing.ContractBook
 }
 
-func (b booked) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
+func (b booked) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return &b.book, nil
 }
 
@@ -38,16 +39,16 @@ func (booked) Events(context.Context, string, int64, int) ([]procedure.Event, er
 func TestSettlesTermination(t *testing.T) {
 	t.Parallel()
 	total := int64(200_000_00)
-	ended := procedure.ContractBook{Termination: "合同已解除。", Spent: &total, Milestones: []procedure.BookedMilestone{{Name: "第 1 期", Stopped: true}}}
+	ended := purchasing.ContractBook{Termination: "合同已解除。", Spent: &total, Milestones: []purchasing.BookedMilestone{{Name: "第 1 期", Stopped: true}}}
 	owing, overpaid, served := ended, ended, ended
-	served.Milestones = []procedure.BookedMilestone{{Items: []procedure.AcceptedItem{{Name: "送餐", Passed: true}}}}
+	served.Milestones = []purchasing.BookedMilestone{{Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}}
 	owing.Owed, overpaid.Back = 1, 1
 	for _, c := range []struct {
 		stage       procedure.Stage
-		book        procedure.ContractBook
+		book        purchasing.ContractBook
 		lacks, says string
 	}{
-		{Termination, procedure.ContractBook{}, "purchase.unterminated", ""},
+		{Termination, purchasing.ContractBook{}, "purchase.unterminated", ""},
 		{Termination, ended, "", "合同已解除。"},
 		{TerminationNotice, ended, "", "合同已解除。"},
 		{TerminationNotice, served, "", "合同已解除。验收结果：送餐：合格。"},

@@ -73,7 +73,7 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 // Standings returns the table of the evaluation that the form holds, under the rules of the case (History.Pinned). opened are the offers
 // that came online; they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be
 // computed so far.
-func (f Form) Standings(r procedure.Rules, opened []procedure.OpenedOffer) (Standings, error) {
+func (f Form) Standings(r procedure.Rules, opened []purchasing.OpenedOffer) (Standings, error) {
 	rule, pack, err := ruleOf(r)
 	if err != nil {
 		return Standings{}, err

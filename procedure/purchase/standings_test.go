@@ -8,10 +8,11 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-func standingsOf(t *testing.T, f Form, opened ...procedure.OpenedOffer) Standings {
+func standingsOf(t *testing.T, f Form, opened ...purchasing.OpenedOffer) Standings {
 	t.Helper()
 	s, err := f.Standings(rules.District{}, opened)
 	require.NoError(t, err)
@@ -24,7 +25,7 @@ func TestStandings(t *testing.T) {
 	f.Weight, f.Deduction, f.Reserve = 20, 10, KeptOpen
 	f.Bidders = []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, {Name: "丙", Passed: true}, {Name: "丁", Why: "没有执照"}, {Name: "戊", Passed: true}}
 	f.Offers = []Offer{{Name: "甲", Price: 900_000_00}, {Name: "乙", Price: 900_000_05, Small: true}, {Name: "丙", Price: 500_000_00, Void: true, Proof: "没有盖章"}}
-	s := standingsOf(t, f, procedure.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
+	s := standingsOf(t, f, purchasing.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
 
 	second, found := s.Of(identity.Firm{Code: codeA})
 	require.True(t, found)

@@ -10,12 +10,12 @@ import (
 )
 
 // Tender implements purchasing.Tenderer. A purchase from a single source invites nobody, and one with lots takes its offers there.
-func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, error) {
+func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Tender{}, err
+		return purchasing.Tender{}, err
 	}
-	t := procedure.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget,
+	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget,
 		Ceiling: f.Ceiling, Consortia: f.AdmitsConsortia(), Reserved: f.smallOnly(), Final: priceIsFinal(f.Channel)}
 	var until time.Time
 	if !f.Open.IsZero() {
@@ -32,12 +32,12 @@ func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, er
 }
 
 // Registration implements purchasing.Correspondent.
-func (intake) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
+func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {
 		form["code"] = l.Code
 	}
-	if l.About != procedure.AboutQuestion {
+	if l.About != purchasing.AboutQuestion {
 		kind, form["about"], form["holds"] = Challenge, l.About, true
 	}
 	raw, err := json.Marshal(form)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestTender(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	of := func(events ...procedure.Event) procedure.Tender {
+	of := func(events ...procedure.Event) purchasing.Tender {
 		raw, err := json.Marshal(f)
 		require.NoError(t, err)
 		tender, err := intake{}.Tender(raw, events)
@@ -35,9 +36,9 @@ func TestTender(t *testing.T) {
 	until := day(t, "2026-10-12").Start()
 
 	require.Nil(t, of(event(procedure.TaskOpened, procedure.Opened{Stage: Start})).Last(), "nothing is published yet")
-	require.Equal(t, []procedure.TenderRound{{From: published.At, Until: until, Taking: true, Papers: []string{"papers", "change"}}}, of(published, changed).Rounds)
-	require.Equal(t, []procedure.TenderRound{{From: published.At, Until: until, Opened: true, Papers: []string{"papers"}}}, of(published, opening).Rounds)
-	require.Equal(t, []procedure.TenderRound{{From: published.At, Until: until, Papers: []string{"papers"}}}, of(published, again).Rounds, "it ended before: nobody opens anything")
+	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Taking: true, Papers: []string{"papers", "change"}}}, of(published, changed).Rounds)
+	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Opened: true, Papers: []string{"papers"}}}, of(published, opening).Rounds)
+	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Papers: []string{"papers"}}}, of(published, again).Rounds, "it ended before: nobody opens anything")
 	require.False(t, of(published, event(procedure.CaseClosed, procedure.Closed{})).Last().Taking)
 	rounds := of(published, opening, again, published).Rounds
 	require.Len(t, rounds, 2)

@@ -70,11 +70,12 @@ func knows(folder, file, kind string) bool {
 	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
 }
 
-// usesPort reports whether a path is one of the ports, and the folder a procedure or the feature that the port serves.
+// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or app,
+// which connects the two.
 func usesPort(folder, path string) bool {
 	target, _ := module.Cut(path)
 	feature, isPort := ports[target]
-	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/"))
+	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") || folder == "app")
 }
 
 // find returns the rule of the nearest folder at or above the given one.

@@ -33,8 +33,8 @@ type Deps struct {
 	Logger *slog.Logger
 }
 
-// New builds the module. It calls none of the dependencies.
-func New(d Deps) module.Module {
+// New builds the module, and what intakes read of its tables. It calls none of the dependencies.
+func New(d Deps) (module.Module, Reads) {
 	s := electionstore.New(d.Store)
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
@@ -48,9 +48,8 @@ func New(d Deps) module.Module {
 	m.Activities = []any{counts, rolls, postponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
 	m.Recall = recall(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
-	m.Reads.Electorates = Reads{s.Reader}
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
-	return m
+	return m, Reads{s.Reader}
 }
 
 // countActivities returns the activities that open and count ballots.

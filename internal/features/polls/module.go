@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/roll"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/store"
 )
 
@@ -41,8 +42,8 @@ type Deps struct {
 	Witnesses []ballot.Witness
 }
 
-// New builds the module. It calls none of the dependencies.
-func New(d Deps) module.Module {
+// New builds the module, and what intakes read of its tables. It calls none of the dependencies.
+func New(d Deps) (module.Module, polling.Votes) {
 	s, secret := pollstore.New(d.Store), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
 	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
@@ -65,7 +66,6 @@ func New(d Deps) module.Module {
 		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()
 	m.Activities, m.Recall = []any{acts}, ballot.Recall(acts)
-	m.Reads.Votes = reads{s.Reader}
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {
@@ -88,7 +88,7 @@ func New(d Deps) module.Module {
 		}
 		return g.Wait()
 	}
-	return m
+	return m, reads{s.Reader}
 }
 
 // secrets derives the secrets of a poll from the key of its case.

@@ -45,8 +45,8 @@ const clearEvery = 10 * time.Minute
 // tellEvery is the interval at which suppliers are told of new events.
 const tellEvery = time.Minute
 
-// New builds the module. It calls none of the dependencies.
-func New(d Deps) module.Module {
+// New builds the module, and what intakes read of its tables. It calls none of the dependencies.
+func New(d Deps) (module.Module, Reads) {
 	s := purchasestore.New(d.Store)
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	service := api.New(api.Deps{
@@ -55,8 +55,6 @@ func New(d Deps) module.Module {
 		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 	})
 	m := service.Module()
-	r := reads{s.Reader, d.Store.Reader(), safe}
-	m.Reads.Books, m.Reads.Offers = r, r
 	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)
 	m.Remind = func(ctx context.Context) error {
 		return remindContracts(ctx, s, d.Store.Reader(), d.Store, d.Clock.Now())
@@ -77,7 +75,7 @@ func New(d Deps) module.Module {
 			}
 		})
 	}
-	return m
+	return m, Reads{s.Reader, d.Store.Reader(), safe}
 }
 
 // keys derives the key of a case's offers from the key of the case.

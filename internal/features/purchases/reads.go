@@ -10,24 +10,25 @@ import (
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/store"
 )
 
-// reads is what intakes read of contracts, offers and letters.
-type reads struct {
+// Reads is what intakes read of contracts, offers and letters.
+type Reads struct {
 	*purchasestore.Reader
 	core   *store.Reader
 	offers bidding.Safe
 }
 
 // Books returns the contract ledger for a reader that runs no modules.
-func Books(core *store.Reader) procedure.Books {
-	return reads{Reader: purchasestore.NewReader(core), core: core}
+func Books(core *store.Reader) purchasing.Books {
+	return Reads{Reader: purchasestore.NewReader(core), core: core}
 }
 
-// ContractBook implements procedure.Books.
-func (r reads) ContractBook(ctx context.Context, number string) (*procedure.ContractBook, error) {
+// ContractBook implements purchasing.Books.
+func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.ContractBook, error) {
 	all, err := r.Contracts(ctx)
 	if err != nil {
 		return nil, err
@@ -43,31 +44,31 @@ func (r reads) ContractBook(ctx context.Context, number string) (*procedure.Cont
 	return book.ForCase(), nil
 }
 
-// WithContracts implements procedure.Books.
-func (r reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
+// WithContracts implements purchasing.Books.
+func (r Reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
 	return contracts.Purchases(ctx, r, unit, "", cases)
 }
 
-// ContractWithVoucher implements procedure.Books.
-func (r reads) ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error) {
+// ContractWithVoucher implements purchasing.Books.
+func (r Reads) ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error) {
 	return contracts.WithVoucher(ctx, r, unit, voucher, year)
 }
 
-// OpenedOffers implements procedure.Offers.
-func (r reads) OpenedOffers(ctx context.Context, number string, t procedure.Tender) (list []procedure.OpenedOffer, err error) {
+// OpenedOffers implements purchasing.Offers.
+func (r Reads) OpenedOffers(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.OpenedOffer, err error) {
 	last := t.Last()
 	if last == nil || !last.Opened {
 		return nil, nil
 	}
 	offers, err := r.offers.Open(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until})
 	for _, o := range offers {
-		list = append(list, procedure.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Fen: o.Price, Members: o.Members, Project: o.Project})
+		list = append(list, purchasing.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Fen: o.Price, Members: o.Members, Project: o.Project})
 	}
 	return list, err
 }
 
-// FinalPrices implements procedure.Offers.
-func (r reads) FinalPrices(ctx context.Context, number string, t procedure.Tender) (list []procedure.FinalPrice, sealed bool, err error) {
+// FinalPrices implements purchasing.Offers.
+func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.FinalPrice, sealed bool, err error) {
 	last := t.Last()
 	if last == nil {
 		return nil, false, nil
@@ -76,14 +77,14 @@ func (r reads) FinalPrices(ctx context.Context, number string, t procedure.Tende
 	for _, f := range finals {
 		sealed = !f.Closed
 		for _, o := range f.Prices {
-			list = append(list, procedure.FinalPrice{Name: o.Supplier.Name, Code: o.Supplier.Code, Round: f.Round.Final, Fen: o.Price, At: o.At, Fingerprint: o.Fingerprint})
+			list = append(list, purchasing.FinalPrice{Name: o.Supplier.Name, Code: o.Supplier.Code, Round: f.Round.Final, Fen: o.Price, At: o.At, Fingerprint: o.Fingerprint})
 		}
 	}
 	return list, sealed, err
 }
 
-// UnregisteredLetters implements procedure.Offers. A letter whose case is filed but has not started counts as unregistered.
-func (r reads) UnregisteredLetters(ctx context.Context, number string) (list []procedure.Letter, err error) {
+// UnregisteredLetters implements purchasing.Offers. A letter whose case is filed but has not started counts as unregistered.
+func (r Reads) UnregisteredLetters(ctx context.Context, number string) (list []purchasing.Letter, err error) {
 	letters, err := r.Letters(ctx, number)
 	for _, l := range letters {
 		filed, err := r.core.Command(ctx, l.Key())

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/features/purchases/purchasestest"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
@@ -23,8 +24,8 @@ func TestContractBook(t *testing.T) {
 	today := calendar.DateOf(storetest.Now)
 	terms := purchasestest.AContract("HT-1")
 	terms.Case = "XW-CG-2026-001"
-	read := func(number string) *procedure.ContractBook {
-		book, err := reads{Reader: s.Reader}.ContractBook(t.Context(), number)
+	read := func(number string) *purchasing.ContractBook {
+		book, err := Reads{Reader: s.Reader}.ContractBook(t.Context(), number)
 		require.NoError(t, err)
 		return book
 	}
@@ -35,6 +36,6 @@ func TestContractBook(t *testing.T) {
 		_, err := s.WriteContract(t.Context(), "c1", e, limits, today)
 		require.NoError(t, err)
 	}
-	require.Equal(t, []procedure.AcceptedItem{{Name: "助餐", Note: "常常晚到", Standard: "每日 30 份", Fen: 10_000_00}}, read(terms.Case).Milestones[0].Items)
+	require.Equal(t, []purchasing.AcceptedItem{{Name: "助餐", Note: "常常晚到", Standard: "每日 30 份", Fen: 10_000_00}}, read(terms.Case).Milestones[0].Items)
 	require.Nil(t, read("XW-CG-2026-002"))
 }

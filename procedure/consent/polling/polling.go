@@ -2,7 +2,12 @@
 // kind, so the feature does not depend on the law of any.
 package polling
 
-import "gongzhi/procedure"
+import (
+	"context"
+	"time"
+
+	"gongzhi/procedure"
+)
 
 // PollNotices is an Intake that previews the notices of its votes, in the same words as the workflow will publish them.
 type PollNotices interface {
@@ -11,4 +16,23 @@ type PollNotices interface {
 	Paper(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
 	Schedule(f procedure.Filing) (procedure.Schedule, error)
+}
+
+// Reads is the read access of the procedures that hold polls.
+type Reads interface {
+	procedure.Reads
+	Votes
+}
+
+// Votes reads the votes of a unit.
+type Votes interface {
+	// FailedVotes returns those of the last few hundred votes that were counted and did not pass.
+	FailedVotes(ctx context.Context, unit string) ([]FailedVote, error)
+}
+
+// FailedVote is a vote that did not pass.
+type FailedVote struct {
+	Number string // of its case
+	Title  string
+	Ended  time.Time
 }

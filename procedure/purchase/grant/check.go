@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -17,9 +18,9 @@ type Context struct {
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
 	Pack        rules.Pack
-	Communities []string                // of the street, in use
-	Offered     []procedure.OpenedOffer // in all rounds, once they are opened
-	Screened    []Proposal              // as the screening has registered them
+	Communities []string                 // of the street, in use
+	Offered     []purchasing.OpenedOffer // in all rounds, once they are opened
+	Screened    []Proposal               // as the screening has registered them
 }
 
 // checker collects the findings on a form at a stage.

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -127,7 +128,7 @@ func (k *checker) selection() {
 }
 
 // rowOf is the row of the proposals that registers an online one; -1: none does.
-func (f Form) rowOf(o procedure.OpenedOffer) int {
+func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	if at := (identity.Firm{Name: o.Name, Code: o.Code}).Find(f.firms()); len(at) == 1 {
 		return at[0]
 	}
@@ -135,7 +136,7 @@ func (f Form) rowOf(o procedure.OpenedOffer) int {
 }
 
 // missing are the proposals that were handed in and are not registered yet, or were replaced since.
-func missing(f Form, offered []procedure.OpenedOffer) map[string]any {
+func missing(f Form, offered []purchasing.OpenedOffer) map[string]any {
 	var fresh []Proposal
 	rows := map[string]any{}
 	for _, o := range offered {
@@ -157,7 +158,7 @@ func missing(f Form, offered []procedure.OpenedOffer) map[string]any {
 }
 
 // is reports whether a row says what was handed in.
-func (p Proposal) is(o procedure.OpenedOffer) bool {
+func (p Proposal) is(o purchasing.OpenedOffer) bool {
 	return p.Price == o.Fen && identity.SameName(p.Title, o.Project)
 }
 
@@ -181,7 +182,7 @@ func (k *checker) asScreened() {
 	}
 	for i, was := range k.Screened {
 		p := f.Proposals[i]
-		online := slices.ContainsFunc(k.Offered, func(o procedure.OpenedOffer) bool { return f.rowOf(o) == i })
+		online := slices.ContainsFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
 		if !p.firm().Same(was.firm()) || !online && (p.Price != was.Price || p.Title != was.Title) {
 			k.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -127,7 +128,7 @@ func TestCheck(t *testing.T) {
 		}, ""},
 	} {
 		f, context := neighbours(t), contextOf(t, c.today)
-		context.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"}}
+		context.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"}}
 		context.Screened = neighbours(t).Proposals
 		c.spoil(&f)
 		said := blocks(f, c.stage, context)
@@ -166,7 +167,7 @@ func TestProposed(t *testing.T) {
 	}
 	require.Equal(t, int64(100), sum)
 	require.Equal(t, day(t, "2026-08-20"), proposed(Form{}, Notice.Name, c)["last"])
-	c.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
+	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
 	require.Len(t, proposed(Form{}, Screening.Name, c)["proposals"], 2)
 	require.Equal(t, map[string]any{"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2}}, proposed(neighbours(t), Screening.Name, c))
 }
@@ -175,7 +176,7 @@ func TestProposed(t *testing.T) {
 func TestCheck_HandedInAgain(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-08-21")
-	c.Offered = []procedure.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Fen: 45_000_00, Project: "助行"}}
+	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Fen: 45_000_00, Project: "助行"}}
 	found := Check(f, Screening.Name, c)
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Block, found[0].Level)
@@ -187,7 +188,7 @@ func TestCheck_HandedInAgain(t *testing.T) {
 func TestCheck_NamesakesAndTies(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-09-02")
-	c.Offered = []procedure.OpenedOffer{{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"}, {Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"}}
+	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"}, {Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"}}
 	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
 	require.Contains(t, blocks(f, Screening.Name, c), "91510100MA0000004X")
 	f.Proposals = nil
@@ -234,7 +235,7 @@ func TestTender(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00), tender.Call.Most)
 	require.Len(t, tender.Call.Needs, 2)
-	require.Equal(t, []procedure.TenderRound{{From: published.At, Until: day(t, "2026-08-21").Start(), Taking: true}}, tender.Rounds)
+	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: day(t, "2026-08-21").Start(), Taking: true}}, tender.Rounds)
 	tender, err = intake{}.Tender(raw, []procedure.Event{published, opened, opened, published})
 	require.NoError(t, err)
 	require.Len(t, tender.Rounds, 2, "an extension is another round")

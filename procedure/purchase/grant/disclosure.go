@@ -31,7 +31,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		award := func(place int, fen int64) {
 			proposal, _ := f.At(place)
 			n.Step = purchasing.Awarded
-			n.Awards = append(n.Awards, purchasing.PublicAward{ID: AwardID(n.Process, place), Firms: []procedure.ConsortiumMember{{Name: proposal.Name, Code: proposal.Code}}, Fen: fen})
+			n.Awards = append(n.Awards, purchasing.PublicAward{ID: AwardID(n.Process, place), Firms: []purchasing.ConsortiumMember{{Name: proposal.Name, Code: proposal.Code}}, Fen: fen})
 		}
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
 		case PaperCall, PaperChange:

@@ -18,7 +18,7 @@ type reads interface {
 	procedure.Seats
 	procedure.Units
 	procedure.Cases
-	procedure.Offers
+	purchasing.Offers
 }
 
 type intake struct{ reads }
@@ -33,7 +33,7 @@ var (
 )
 
 // Intake returns the validator of calls.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
 
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"
@@ -102,7 +102,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 // Records is the read access needed for the proposals of a call.
 type Records interface {
 	procedure.Cases
-	procedure.Offers
+	purchasing.Offers
 }
 
 // Read returns the current form of a call, with the credit codes of the proposals that came online; nil if there is no such call.
@@ -126,7 +126,7 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 
 // offered are the proposals of all rounds: an extension keeps those that came before. Of an organisation that has handed in another one since,
 // the last counts.
-func offered(ctx context.Context, i Records, raw []byte, number string) (all []procedure.OpenedOffer, err error) {
+func offered(ctx context.Context, i Records, raw []byte, number string) (all []purchasing.OpenedOffer, err error) {
 	events, err := i.Events(ctx, number, 0, 0)
 	if err != nil {
 		return nil, err

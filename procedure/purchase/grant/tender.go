@@ -9,15 +9,15 @@ import (
 )
 
 // Tender implements purchasing.Tenderer: organisations hand in their proposals where suppliers hand in offers.
-func (intake) Tender(raw []byte, events []procedure.Event) (procedure.Tender, error) {
+func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return procedure.Tender{}, err
+		return purchasing.Tender{}, err
 	}
-	t := procedure.Tender{Title: f.Title, Need: f.Conditions, Channel: rules.Grant.Label(), Budget: f.Budget, Final: true,
-		Call: &procedure.Call{Most: f.Ceiling, Social: f.Social}}
+	t := purchasing.Tender{Title: f.Title, Need: f.Conditions, Channel: rules.Grant.Label(), Budget: f.Budget, Final: true,
+		Call: &purchasing.Call{Most: f.Ceiling, Social: f.Social}}
 	for _, n := range f.Needs {
-		t.Call.Needs = append(t.Call.Needs, procedure.CallNeed{Unit: n.Community, Field: n.Field, Text: n.Text})
+		t.Call.Needs = append(t.Call.Needs, purchasing.CallNeed{Unit: n.Community, Field: n.Field, Text: n.Text})
 	}
 	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
 	var until time.Time

@@ -10,6 +10,28 @@ import (
 	"gongzhi/procedure"
 )
 
+// ConsortiumMember is a firm in a consortium (联合体).
+type ConsortiumMember struct {
+	Name  string `json:"name"`
+	Code  string `json:"code"`            // 统一社会信用代码
+	Share int64  `json:"share,omitempty"` // percent of the contract sum
+	Small bool   `json:"small,omitempty"` // a small or micro firm by its own declaration
+	// Unsigned: the buyer found at the opening that this firm has not signed the agreement.
+	Unsigned bool `json:"unsigned,omitempty"`
+}
+
+// BidderName names a bidder wherever people read of it: a single firm by its name, a consortium as 联合体（甲、乙） with the lead first.
+func BidderName(name string, members []ConsortiumMember) string {
+	if len(members) == 0 {
+		return name
+	}
+	names := make([]string, len(members))
+	for i, m := range members {
+		names[i] = m.Name
+	}
+	return "联合体（" + strings.Join(names, "、") + "）"
+}
+
 // CodeConsortium is the code of a refusal about the members of a consortium.
 const CodeConsortium = "purchase.consortium"
 
@@ -20,7 +42,7 @@ const maxMemberName = 60
 
 // CheckMembers validates the members of a consortium, the lead included: distinct firms with valid credit codes, whose shares add up to 100
 // percent. Only an enterprise can be small.
-func CheckMembers(members []procedure.ConsortiumMember) error {
+func CheckMembers(members []ConsortiumMember) error {
 	invalid := func(format string, args ...any) error {
 		return procedure.Errorf(procedure.Invalid, CodeConsortium, format, args...)
 	}
@@ -35,7 +57,7 @@ func CheckMembers(members []procedure.ConsortiumMember) error {
 			return invalid("请填写联合体第 %d 家成员的名称，最多 %d 个字。", i+1, maxMemberName)
 		case !valid:
 			return invalid("联合体成员%s的统一社会信用代码没有填写或者有误，请对照营业执照或者登记证书核对。", m.Name)
-		case slices.ContainsFunc(members[:i], func(o procedure.ConsortiumMember) bool { return MemberFirm(o).Same(MemberFirm(m)) }):
+		case slices.ContainsFunc(members[:i], func(o ConsortiumMember) bool { return MemberFirm(o).Same(MemberFirm(m)) }):
 			return invalid("联合体成员%s的统一社会信用代码与前面的成员相同，每家只写一次。", m.Name)
 		case m.Share < 1 || m.Share > 99:
 			return invalid("请按联合协议填写%s的合同份额：1 至 99 的整数，单位是 %%。", m.Name)
@@ -51,12 +73,12 @@ func CheckMembers(members []procedure.ConsortiumMember) error {
 }
 
 // MemberFirm identifies a member.
-func MemberFirm(m procedure.ConsortiumMember) identity.Firm {
+func MemberFirm(m ConsortiumMember) identity.Firm {
 	return identity.Firm{Name: m.Name, Code: m.Code}
 }
 
 // Firms are the organisations behind a bid: the members of a consortium, or else the bidder alone.
-func Firms(bidder identity.Firm, members []procedure.ConsortiumMember) []identity.Firm {
+func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 	if len(members) == 0 {
 		return []identity.Firm{bidder}
 	}

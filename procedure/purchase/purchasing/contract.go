@@ -24,9 +24,9 @@ type SignedContract struct {
 	Communities  []string
 	Channel      rules.Channel
 	Provider     string
-	ProviderCode string                       // its unified social credit code; empty: the case does not know it
-	Members      []procedure.ConsortiumMember // of a consortium, the lead first
-	Others       map[string]string            // the names of the other bidders, by their codes
+	ProviderCode string             // its unified social credit code; empty: the case does not know it
+	Members      []ConsortiumMember // of a consortium, the lead first
+	Others       map[string]string  // the names of the other bidders, by their codes
 	Budget       int64
 	BudgetLine   string
 	// The date on the paper lies between Earliest and Signed. Both are the same where the case has asked for it.

@@ -12,13 +12,13 @@ import (
 // CorrectionStage is the amendment in which a Corrector's case records a correction of its contract's book.
 const CorrectionStage = "correction"
 
-// Revoked starts a line of procedure.ContractBook.Changes that takes back the change which follows it.
+// Revoked starts a line of ContractBook.Changes that takes back the change which follows it.
 const Revoked = "以下变更登记有误，现予撤销："
 
 // Corrector is a Settler whose cases record it when an entry that they have taken over from the book is reversed or replaced.
 type Corrector interface {
 	// TakenOver returns what a case has taken over of a milestone, and of the book as a whole.
-	TakenOver(ctx context.Context, number string, m procedure.BookedMilestone) (Taken, error)
+	TakenOver(ctx context.Context, number string, m BookedMilestone) (Taken, error)
 }
 
 // Taken is what a case has taken over from the book.
@@ -31,8 +31,8 @@ type Taken struct {
 }
 
 // Unrecorded returns the corrections of a book that no answer of its case has recorded.
-func Unrecorded(book *procedure.ContractBook, events []procedure.Event) []procedure.BookCorrection {
-	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c procedure.BookCorrection) bool {
+func Unrecorded(book *ContractBook, events []procedure.Event) []BookCorrection {
+	return slices.DeleteFunc(slices.Clone(book.Corrections), func(c BookCorrection) bool {
 		return slices.ContainsFunc(events, func(e procedure.Event) bool {
 			var a procedure.Answered
 			return e.Type == procedure.TaskAnswered && strings.Contains(e.Note, c.Text) && json.Unmarshal(e.Data, &a) == nil &&

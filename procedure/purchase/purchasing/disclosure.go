@@ -65,7 +65,7 @@ type Notice struct {
 	Renewal  string // whether the contract may be renewed, and which one it renews
 	Change   string // what a correction changes
 
-	Tenderers []procedure.ConsortiumMember // one for each offer, a consortium by its lead; only with an award
+	Tenderers []ConsortiumMember // one for each offer, a consortium by its lead; only with an award
 	Contract  *PublicContract
 	Awards    []PublicAward
 	Withdrawn []string // ids of awards
@@ -98,7 +98,7 @@ type InvitedLot struct {
 // PublicAward is an award as its notice states it.
 type PublicAward struct {
 	ID    string
-	Firms []procedure.ConsortiumMember // one, or the members of a consortium; a code may be unknown
+	Firms []ConsortiumMember // one, or the members of a consortium; a code may be unknown
 	Fen   int64
 }
 

@@ -121,7 +121,7 @@ type Correction struct {
 type Bid struct {
 	Name    string // with the members of a consortium
 	Code    string
-	Members []procedure.ConsortiumMember
+	Members []ConsortiumMember
 	// Qualified is the result of the qualification review; nil: there is none yet.
 	Qualified *bool
 	Invalid   string // how it dropped out: 响应无效

@@ -80,7 +80,7 @@ type SmallCases []SmallCase
 
 // CaseReads is the read access that ReadSmallCases needs.
 type CaseReads interface {
-	procedure.Books
+	Books
 	procedure.Cases
 	procedure.Merges
 }
@@ -139,7 +139,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 }
 
 // reductions returns by how much the accepted items of a case's contract fall short of their prices.
-func reductions(ctx context.Context, r procedure.Books, number string) (fen int64, err error) {
+func reductions(ctx context.Context, r Books, number string) (fen int64, err error) {
 	book, err := r.ContractBook(ctx, number)
 	if procedure.AsError(err) != nil { // a damaged book must not stop other purchases: the full price counts
 		return 0, nil

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 )
 
 // Standings is the table of an evaluation. Points are computed exactly and rounded once, to two decimals.
@@ -37,15 +36,15 @@ func (s BidStatus) Title() string {
 
 // Standing is one bidder's row. A text is empty, and a number 0, where it is not known or does not apply.
 type Standing struct {
-	Label   string                       `json:"label"` // its name in rankings and sheets: with the credit code if it has a namesake
-	Name    string                       `json:"name"`
-	Code    string                       `json:"code"`
-	Members []procedure.ConsortiumMember `json:"members,omitempty"`
-	Status  BidStatus                    `json:"status"`
-	Why     string                       `json:"why"` // it is not valid
-	Low     string                       `json:"low"` // why its price must be explained as abnormally low
-	Small   bool                         `json:"small"`
-	Mixed   bool                         `json:"mixed,omitempty"` // a consortium whose small firms earn it the deduction for consortia
+	Label   string             `json:"label"` // its name in rankings and sheets: with the credit code if it has a namesake
+	Name    string             `json:"name"`
+	Code    string             `json:"code"`
+	Members []ConsortiumMember `json:"members,omitempty"`
+	Status  BidStatus          `json:"status"`
+	Why     string             `json:"why"` // it is not valid
+	Low     string             `json:"low"` // why its price must be explained as abnormally low
+	Small   bool               `json:"small"`
+	Mixed   bool               `json:"mixed,omitempty"` // a consortium whose small firms earn it the deduction for consortia
 	// NonEnterprise is what its credit code says that it is, such as 社会组织, if that is no enterprise.
 	NonEnterprise string `json:"non_enterprise,omitempty"`
 
@@ -88,7 +87,7 @@ func (s Standings) Of(firm identity.Firm) (Standing, bool) {
 		return s.Bidders[at[0]], true
 	}
 	for _, b := range s.Bidders {
-		if slices.ContainsFunc(b.Members, func(m procedure.ConsortiumMember) bool { return firm.Same(identity.Firm{Name: m.Name, Code: m.Code}) }) {
+		if slices.ContainsFunc(b.Members, func(m ConsortiumMember) bool { return firm.Same(identity.Firm{Name: m.Name, Code: m.Code}) }) {
 			return b, true
 		}
 	}

@@ -7,10 +7,65 @@ import (
 	"gongzhi/procedure"
 )
 
+// Tender is an invitation to submit offers.
+type Tender struct {
+	Title   string
+	Need    string
+	Channel string // in Chinese: 竞争性磋商
+	Budget  int64  // in fen
+	// Ceiling is the highest valid price (最高限价) in fen; 0: the budget is.
+	Ceiling int64
+	// Consortia may bid (联合体).
+	Consortia bool
+	// Reserved: only small and medium firms may take part (专门面向中小企业).
+	Reserved bool
+	// Final: an offer's price is not negotiated.
+	Final bool
+	// Call holds the terms where organisations propose their own projects (公益创投); nil for a purchase.
+	Call *Call
+	// Rounds are those of the purchase, each with offers of its own; none: suppliers were not invited yet.
+	Rounds []TenderRound
+}
+
+// Call is who may propose a project, and what it may ask for.
+type Call struct {
+	Most   int64 // fen for one project
+	Social bool  // only social organisations may propose one
+	Needs  []CallNeed
+}
+
+// CallNeed is what a community wants.
+type CallNeed struct {
+	Unit  string // its code
+	Field string // 方向
+	Text  string
+}
+
+// TenderRound is one round of inviting suppliers.
+type TenderRound struct {
+	From  time.Time // suppliers were invited
+	Until time.Time // offers are opened; one that comes at this moment is late
+	// Taking: offers may come until then. A purchase that ended before takes none.
+	Taking bool
+	// Opened: the buyer has been asked to open the offers.
+	Opened bool
+	Papers []string // attachments: the documents of the purchase, and what was changed in them
+	// Finals are the calls for final prices after the opening.
+	Finals []FinalRound
+}
+
+// Last returns the current round, or nil if there is none.
+func (t Tender) Last() *TenderRound {
+	if len(t.Rounds) == 0 {
+		return nil
+	}
+	return &t.Rounds[len(t.Rounds)-1]
+}
+
 // Tenderer is an Intake whose cases take offers of suppliers (采购).
 type Tenderer interface {
 	// Tender returns what suppliers are told about a case, from the current application and the event log.
-	Tender(form []byte, events []procedure.Event) (procedure.Tender, error)
+	Tender(form []byte, events []procedure.Event) (Tender, error)
 }
 
 // TenderSteps names the stages from whose events the rounds of a tender are derived.
@@ -23,8 +78,8 @@ type TenderSteps struct {
 
 // Rounds derives the rounds from a case's events. until is when the last one ends according to the current application;
 // zero if not known yet.
-func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []procedure.TenderRound, err error) {
-	var r *procedure.TenderRound
+func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []TenderRound, err error) {
+	var r *TenderRound
 	for _, e := range events {
 		switch e.Type {
 		case procedure.TaskAnswered:
@@ -33,7 +88,7 @@ func (s TenderSteps) Rounds(events []procedure.Event, until time.Time) (all []pr
 				return nil, err
 			}
 			if p.Stage == s.Invites && p.Answer == procedure.Publish {
-				all = append(all, procedure.TenderRound{From: e.At, Taking: true})
+				all = append(all, TenderRound{From: e.At, Taking: true})
 				r = &all[len(all)-1]
 			}
 			if r != nil && (p.Stage == s.Invites || p.Stage == s.Changes) {
@@ -81,5 +136,5 @@ const (
 // Correspondent is a Tenderer that has the letters of suppliers answered in cases of their own.
 type Correspondent interface {
 	// Registration returns the application that registers a letter as a case.
-	Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error)
+	Registration(l Letter) (procedure.Kind, json.RawMessage, error)
 }

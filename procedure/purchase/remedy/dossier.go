@@ -30,7 +30,7 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	}
 	f := r.Form
 	d.Figures = r.History.Pinned.Figures
-	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: procedure.LetterAbout(f.About).Title(), Points: f.Points}
+	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: purchasing.LetterAbout(f.About).Title(), Points: f.Points}
 	bought, err := i.Filed(ctx, f.Purchase)
 	if err != nil || bought == nil {
 		return d, err

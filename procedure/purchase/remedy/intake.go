@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // reads is the read access needed to validate a remedy.
@@ -32,13 +33,13 @@ var (
 )
 
 // InquiryIntake returns the validator of 询问.
-func InquiryIntake(r procedure.Reads) procedure.Intake { return intake{r, Inquiries} }
+func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries} }
 
 // ChallengeIntake returns the validator of 质疑.
-func ChallengeIntake(r procedure.Reads) procedure.Intake { return intake{r, Challenges} }
+func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges} }
 
 // ComplaintIntake returns the validator of 投诉.
-func ComplaintIntake(r procedure.Reads) procedure.Intake { return intake{r, Complaints} }
+func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -178,7 +179,7 @@ func (i intake) inTime(ctx context.Context, k *checker, bought *procedure.Filed)
 	if _, opened := h.Days[purchase.Open]; opened && f.About != Documents && f.By != "" && !of.TookPart(f.supplier()) {
 		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
-	end, err := of.ChallengeDeadline(procedure.LetterAbout(f.About), h, cal, pack, k.today)
+	end, err := of.ChallengeDeadline(purchasing.LetterAbout(f.About), h, cal, pack, k.today)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ func day(t testing.TB, s string) calendar.Date {
 
 // world is what the judge reads: one purchase, whose result was announced on 2026-10-23, and a 质疑 that came on 2026-11-02.
 type world struct {
-	procedure.Reads
+	purchasing.Reads
 	t          testing.TB
 	ended      bool
 	silent     bool              // the 质疑 has no answer yet
@@ -121,7 +121,7 @@ func TestLetters(t *testing.T) {
 		return f
 	}
 	for name, c := range map[string]struct {
-		judge func(procedure.Reads) procedure.Intake
+		judge func(purchasing.Reads) procedure.Intake
 		world world
 		unit  string
 		form  Form
@@ -229,16 +229,16 @@ func TestTheOnlyPurchase(t *testing.T) {
 func TestRegistration(t *testing.T) {
 	t.Parallel()
 	in := purchase.Intake(nil).(purchasing.Correspondent)
-	for about, want := range map[procedure.LetterAbout]struct {
+	for about, want := range map[purchasing.LetterAbout]struct {
 		kind procedure.Kind
 		form Form
 	}{
-		procedure.AboutQuestion:  {purchase.Inquiry, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04")}},
-		procedure.AboutDocuments: {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Documents, Holds: true}},
-		procedure.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Steps, Holds: true}},
-		procedure.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Outcome, Holds: true}},
+		purchasing.AboutQuestion:  {purchase.Inquiry, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04")}},
+		purchasing.AboutDocuments: {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Documents, Holds: true}},
+		purchasing.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Steps, Holds: true}},
+		purchasing.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: Outcome, Holds: true}},
 	} {
-		kind, raw, err := in.Registration(procedure.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？"})
+		kind, raw, err := in.Registration(purchasing.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？"})
 		require.NoError(t, err)
 		require.Equal(t, want.kind, kind)
 		form, err := Parse(raw)

@@ -14,7 +14,7 @@ import (
 	"gongzhi/rules"
 )
 
-type intake struct{ procedure.Reads }
+type intake struct{ purchasing.Reads }
 
 var (
 	_ procedure.Announcer     = intake{}
@@ -30,7 +30,7 @@ var (
 )
 
 // Intake returns the validator of small purchases.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
 
 // context reads what a form is validated against.
 func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {

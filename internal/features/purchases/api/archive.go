@@ -58,7 +58,7 @@ func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Arc
 		}
 		var key []string // what the labels stand for
 		for i, o := range offers.Body.Offers {
-			bidder := procedure.BidderName(o.Supplier, o.Members)
+			bidder := purchasing.BidderName(o.Supplier, o.Members)
 			label := fmt.Sprintf("第 %d 次%s第 %d 份", round, words.round, i+1)
 			key = append(key, label+"："+bidder+" "+o.Code)
 			list.Add(part, cases.ArchiveFile{Name: bidder + "的" + words.price + "和说明", What: "核对码 " + o.Print, At: o.At, Link: page,

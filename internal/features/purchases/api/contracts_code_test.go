@@ -10,7 +10,7 @@ import (
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/features/purchases/purchasestest"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/servertest"
 )
 
@@ -19,7 +19,7 @@ func TestContractTakesFullWidthCodes(t *testing.T) {
 	w := purchasestest.New(t)
 	w.Stock()
 	register := func(code string) *httptest.ResponseRecorder {
-		p := contracts.Provider{Name: "示例-暖阳", Code: code, Members: []procedure.ConsortiumMember{{Name: "示例-暖阳", Code: code}, {Name: "示例-春晖", Code: "５２５１０１００ＭＪ0000018w"}}}
+		p := contracts.Provider{Name: "示例-暖阳", Code: code, Members: []purchasing.ConsortiumMember{{Name: "示例-暖阳", Code: code}, {Name: "示例-春晖", Code: "５２５１０１００ＭＪ0000018w"}}}
 		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"provider": p}))
 	}
 	servertest.RefusedWith(t, register("９１３５０１００m000100y44"), 422, contracts.CodeTerms)

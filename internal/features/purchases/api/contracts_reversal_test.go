@@ -47,7 +47,7 @@ func TestWhoReversesAndReviews(t *testing.T) {
 // published is a case that has published the acceptance of its contract.
 type published struct{ buying }
 
-func (published) TakenOver(context.Context, string, procedure.BookedMilestone) (purchasing.Taken, error) {
+func (published) TakenOver(context.Context, string, purchasing.BookedMilestone) (purchasing.Taken, error) {
 	return purchasing.Taken{Assessed: true}, nil
 }
 

@@ -47,7 +47,7 @@ type CommitteeEntry struct {
 type meeting struct {
 	committee.Meeting
 	kase      record.Case
-	tender    procedure.Tender
+	tender    purchasing.Tender
 	evaluator purchasing.Evaluator
 }
 

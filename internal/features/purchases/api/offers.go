@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -40,18 +41,18 @@ type FormerOffer struct {
 
 // OpenedOffer is an offer that was opened. The price is in fen.
 type OpenedOffer struct {
-	Print     string                       `json:"print" doc:"that of the supplier's receipt"`
-	Supplier  string                       `json:"supplier"`
-	Code      string                       `json:"code" doc:"统一社会信用代码"`
-	Contact   string                       `json:"contact"`
-	Phone     string                       `json:"phone"`
-	Fen       int64                        `json:"fen"`
-	Project   string                       `json:"project,omitempty" doc:"that is proposed in answer to a call"`
-	Lines     []BudgetLine                 `json:"lines,omitempty" doc:"of its budget"`
-	Members   []procedure.ConsortiumMember `json:"members,omitempty" doc:"of a consortium, the supplier first"`
-	Statement string                       `json:"statement"`
-	Files     []OpenedFile                 `json:"files"`
-	At        time.Time                    `json:"at"`
+	Print     string                        `json:"print" doc:"that of the supplier's receipt"`
+	Supplier  string                        `json:"supplier"`
+	Code      string                        `json:"code" doc:"统一社会信用代码"`
+	Contact   string                        `json:"contact"`
+	Phone     string                        `json:"phone"`
+	Fen       int64                         `json:"fen"`
+	Project   string                        `json:"project,omitempty" doc:"that is proposed in answer to a call"`
+	Lines     []BudgetLine                  `json:"lines,omitempty" doc:"of its budget"`
+	Members   []purchasing.ConsortiumMember `json:"members,omitempty" doc:"of a consortium, the supplier first"`
+	Statement string                        `json:"statement"`
+	Files     []OpenedFile                  `json:"files"`
+	At        time.Time                     `json:"at"`
 
 	Trust      bidding.Trust `json:"trust" enum:"unproven,waiting,confirmed,refused" doc:"whether the supplier is known to act for his organisation"`
 	AfterReset bool          `json:"after_reset,omitempty" doc:"it was submitted after a reset of the password"`
@@ -84,7 +85,7 @@ type openedRounds struct {
 	last   bidding.Round
 	opened []bidding.Round
 	unit   string // of the buyer
-	tender procedure.Tender
+	tender purchasing.Tender
 	count  int    // of all rounds
 	state  string // as in CaseOffers
 }

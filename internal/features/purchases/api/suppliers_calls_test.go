@@ -11,11 +11,12 @@ import (
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // calls makes a call for projects of the purchase: 60,000 yuan at most, for social organisations alone.
 func calls(m purchasestest.Market) purchasestest.Market {
-	m.Tender.Call = &procedure.Call{Most: 60_000_00, Social: true, Needs: []procedure.CallNeed{{Unit: "0101", Field: "为老", Text: "独居老人没人说话<b>"}}}
+	m.Tender.Call = &purchasing.Call{Most: 60_000_00, Social: true, Needs: []purchasing.CallNeed{{Unit: "0101", Field: "为老", Text: "独居老人没人说话<b>"}}}
 	return m
 }
 
@@ -64,7 +65,7 @@ func TestProposalFromPage(t *testing.T) {
 	require.Equal(t, "陪聊", open[0].Project)
 	require.Equal(t, []purchaseapi.BudgetLine{{Name: "志愿者补贴", Fen: 12_000_00}, {Name: "物资", Fen: 8_000_50}}, open[0].Lines)
 
-	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{Until: m.Tender.Rounds[0].Until.AddDate(0, 0, 9), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{Until: m.Tender.Rounds[0].Until.AddDate(0, 0, 9), Taking: true})
 	m.Touch(purchasestest.Bought)
 	require.Equal(t, http.StatusSeeOther, proposes(b, "助行", "1", "补贴 1").Code)
 	extended := caseOffers(m, "street")

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 const tenderURL = "/gys/cg/" + purchasestest.Bought
@@ -92,7 +93,7 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 func TestProposalIsShownBack(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
-	m.Tender.Call = &procedure.Call{Most: 50_000_00}
+	m.Tender.Call = &purchasing.Call{Most: 50_000_00}
 	b := m.Registers(near)
 	form := map[string]string{"project": "楼道花园", "price": "3万", "lines": "花苗 2万\n工具 10,000", "statement": "种花"}
 	page := b.Sends(tenderURL+"/offer/check", form).Body.String()
@@ -123,7 +124,7 @@ func TestReceiptAfterAResetByOfficials(t *testing.T) {
 }
 
 // finalMarket has opened the offers of two suppliers, and calls for final prices within an hour.
-func finalMarket(t *testing.T, others ...procedure.FinalBidder) (m purchasestest.Market, a, b *purchasestest.Browser) {
+func finalMarket(t *testing.T, others ...purchasing.FinalBidder) (m purchasestest.Market, a, b *purchasestest.Browser) {
 	t.Helper()
 	m = newMarket(t)
 	a, b = m.Registers(purchasestest.Sunny), m.Registers(near)
@@ -132,8 +133,8 @@ func finalMarket(t *testing.T, others ...procedure.FinalBidder) (m purchasestest
 	m.Opens()
 	refuses(t, finalPrice(a, "5"), 409, "还没有征集")
 	round := &m.Tender.Rounds[0]
-	round.Finals = []procedure.FinalRound{{From: round.Until, Until: round.Until.Add(time.Hour), Note: "含两次回访",
-		Bidders: append(others, procedure.FinalBidder{Name: "示例-供应商91"}, procedure.FinalBidder{Name: "示例-供应商52", Code: near})}}
+	round.Finals = []purchasing.FinalRound{{From: round.Until, Until: round.Until.Add(time.Hour), Note: "含两次回访",
+		Bidders: append(others, purchasing.FinalBidder{Name: "示例-供应商91"}, purchasing.FinalBidder{Name: "示例-供应商52", Code: near})}}
 	m.Touch(purchasestest.Bought)
 	return m, a, b
 }
@@ -187,7 +188,7 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 
 func TestFinalPricesWaitForAPaperBidderUntilTheTime(t *testing.T) {
 	t.Parallel()
-	m, a, b := finalMarket(t, procedure.FinalBidder{Name: "示例-邻里家政"})
+	m, a, b := finalMarket(t, purchasing.FinalBidder{Name: "示例-邻里家政"})
 	require.Equal(t, http.StatusSeeOther, finalPrice(a, "880000").Code)
 	require.Equal(t, http.StatusSeeOther, finalPrice(b, "870000").Code)
 	require.Equal(t, "sealed", caseOffers(m, "street").Finals[0].State)

@@ -63,14 +63,14 @@ func (p supplierPage) Excluded() string {
 
 // readMembers reads the members of a consortium from the offer form; none: the supplier bids alone. It refuses firms that the notice excludes.
 // It does not look at other offers: a refusal would disclose them.
-func readMembers(t procedure.Tender, lead bidding.Supplier, form rest.Form) (members []procedure.ConsortiumMember, err error) {
+func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (members []purchasing.ConsortiumMember, err error) {
 	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.blank() }) {
 		if !t.Consortia {
 			return nil, procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "这次不接受联合体，请单独递交。")
 		}
 		rows[0].Name, rows[0].Code = lead.Name, lead.Code
 		for _, r := range slices.DeleteFunc(rows, memberRow.blank) {
-			m := procedure.ConsortiumMember{Name: r.Name, Small: r.Small}
+			m := purchasing.ConsortiumMember{Name: r.Name, Small: r.Small}
 			m.Code, _ = identity.CreditCode(r.Code)
 			m.Share, _ = strconv.ParseInt(strings.TrimRight(norm.NFKC.String(r.Share), "% "), 10, 64) // CheckMembers refuses what is no share
 			members = append(members, m)

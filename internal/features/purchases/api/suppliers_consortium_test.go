@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/features/purchases/purchasestest"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 const (
@@ -73,7 +73,7 @@ func TestConsortiumOffer(t *testing.T) {
 	for _, o := range caseOffers(m, "street").Offers {
 		if o.Code == purchasestest.Sunny {
 			joint++
-			require.Equal(t, []procedure.ConsortiumMember{{Name: o.Supplier, Code: o.Code, Share: 60}, {Name: "示例-同心家政", Code: partner, Share: 40, Small: true}}, o.Members)
+			require.Equal(t, []purchasing.ConsortiumMember{{Name: o.Supplier, Code: o.Code, Share: 60}, {Name: "示例-同心家政", Code: partner, Share: 40, Small: true}}, o.Members)
 			require.True(t, o.Files[0].Agreement)
 		}
 	}

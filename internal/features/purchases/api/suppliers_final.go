@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -21,7 +22,7 @@ type finalView struct {
 }
 
 // finalRounds returns the rounds of final prices that followed a round of offers.
-func (s *Service) finalRounds(ctx context.Context, number string, t procedure.Tender, no int) ([]bidding.Final, error) {
+func (s *Service) finalRounds(ctx context.Context, number string, t purchasing.Tender, no int) ([]bidding.Final, error) {
 	return s.Bidding.Finals(ctx, roundOf(number, t, no), t.Rounds[no-1].Finals)
 }
 
@@ -150,7 +151,7 @@ type FinalPriceEntry struct {
 }
 
 // buyerFinals returns the rounds of final prices that followed a round of offers.
-func (s *Service) buyerFinals(ctx context.Context, t procedure.Tender, r bidding.Round) (list []FinalPriceRound, err error) {
+func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r bidding.Round) (list []FinalPriceRound, err error) {
 	finals, err := s.finalRounds(ctx, r.Case, t, r.No)
 	for _, f := range finals {
 		v := FinalPriceRound{Round: f.Round.Final, From: f.Call.From, Until: f.Call.Until, State: "sealed", Prices: []FinalPriceEntry{}}

@@ -59,7 +59,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		if v.Files, err = s.enclosed(ctx, l); err != nil {
 			return nil, err
 		}
-		if l.About == procedure.AboutCall {
+		if l.About == purchasing.AboutCall {
 			v.State = "街道已经收到。对拟资助名单的异议，处理结果写在资助名单公告里。"
 		}
 		as, err := s.registeredAs(ctx, l)
@@ -111,14 +111,14 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	for i, f := range files {
 		enclosed[i] = f.File
 	}
-	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: procedure.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
+	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: purchasing.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
 	if err != nil {
 		return page, err
 	}
-	if (l.About == procedure.AboutCall) != (page.Tender.Call != nil) {
+	if (l.About == purchasing.AboutCall) != (page.Tender.Call != nil) {
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择是询问，还是质疑什么。")
 	}
-	if page.Divided() && (l.About == procedure.AboutSteps || l.About == procedure.AboutOutcome) {
+	if page.Divided() && (l.About == purchasing.AboutSteps || l.About == purchasing.AboutOutcome) {
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
 	}
 	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
@@ -189,8 +189,8 @@ func (s *Service) caseLetters(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		return nil, err
 	}
 	for _, l := range all {
-		v := SupplierLetter{ID: l.ID, Title: l.About.Title(), Question: l.About == procedure.AboutQuestion, Supplier: l.Supplier.Name,
-			Contact: l.Supplier.Contact, Phone: l.Supplier.Phone, Points: l.Points, At: l.At, May: may, Here: l.About == procedure.AboutCall, Round: roundAt(t, l.At)}
+		v := SupplierLetter{ID: l.ID, Title: l.About.Title(), Question: l.About == purchasing.AboutQuestion, Supplier: l.Supplier.Name,
+			Contact: l.Supplier.Contact, Phone: l.Supplier.Phone, Points: l.Points, At: l.At, May: may, Here: l.About == purchasing.AboutCall, Round: roundAt(t, l.At)}
 		if v.Case, err = s.registeredAs(ctx, l); err != nil {
 			return nil, err
 		}

@@ -85,7 +85,7 @@ func (s *Service) startLetter(ctx context.Context, number, id string, files []en
 
 // letterNotes are the findings on a 质疑 that is not answered yet. registered is its case; empty: it has none.
 func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
-	if l.About == procedure.AboutQuestion || !about.State.Open() {
+	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil
 	}
 	if registered != "" {

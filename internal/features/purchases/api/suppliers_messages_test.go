@@ -49,7 +49,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	require.Equal(t, both[1:], told(procedure.ChildEnded, procedure.Child{Case: letters(m, "street")[0].Case}, 0))
 	m.Opens()
 	round := &m.Tender.Rounds[0]
-	round.Finals = []procedure.FinalRound{{Until: round.Until.Add(time.Hour), Bidders: []procedure.FinalBidder{{Name: "示例-供应商91"}}}}
+	round.Finals = []purchasing.FinalRound{{Until: round.Until.Add(time.Hour), Bidders: []purchasing.FinalBidder{{Name: "示例-供应商91"}}}}
 	require.Equal(t, both[:1], told(procedure.TaskAnswered, procedure.Answered{Task: m.TaskID, Stage: purchasing.FinalCallStage, Answer: procedure.Submit}, 0))
 	require.Contains(t, (*sent)[0].Text, "01:00 截止")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "result-1"}, 0))

@@ -9,13 +9,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
-
-	purchaseapi "gongzhi/internal/features/purchases/api"
 )
 
 func TestRepeatedOfferIsStoredOnce(t *testing.T) {
@@ -117,7 +117,7 @@ func TestLetterQuotaOfAPurchase(t *testing.T) {
 		if i%bidding.MaxLetters == 0 {
 			require.NoError(t, store.AddSupplier(t.Context(), who, "hash"))
 		}
-		letter := bidding.Letter{ID: fmt.Sprint(i), Case: purchasestest.Bought, Supplier: who, About: procedure.AboutQuestion}
+		letter := bidding.Letter{ID: fmt.Sprint(i), Case: purchasestest.Bought, Supplier: who, About: purchasing.AboutQuestion}
 		require.NoError(t, store.AddLetter(t.Context(), letter, func(time.Time) time.Time { return m.Now }))
 	}
 	for i := range bidding.ReservedLetters {

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -26,7 +27,7 @@ type offerView struct {
 	Price   priceView
 	Left    bool // the supplier has left instead of naming a final price
 	Bidder  string
-	Members []procedure.ConsortiumMember
+	Members []purchasing.ConsortiumMember
 	Project string
 	Lines   []lineView
 	Files   []fileView

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/servertest"
 )
 
@@ -20,7 +21,7 @@ const newPassword = "Neu-2026-xingwu"
 
 // reopens starts another round of the purchase.
 func reopens(m purchasestest.Market, from time.Time) {
-	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{From: from, Until: from.AddDate(0, 0, 20), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{From: from, Until: from.AddDate(0, 0, 20), Taking: true})
 	m.Touch(purchasestest.Bought)
 }
 

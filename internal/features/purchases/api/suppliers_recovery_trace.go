@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // describeReset says who reset a password.
@@ -136,7 +136,7 @@ type OpenedReset struct {
 
 // roundResets returns the resets that bear on an opened round: all those of its participants, and those that the buyer
 // requested during the round, which may have kept a supplier out. prints are the offers submitted or withdrawn after one.
-func (s *Service) roundResets(ctx context.Context, unit string, t procedure.Tender, round bidding.Round) (list []OpenedReset, prints []string, err error) {
+func (s *Service) roundResets(ctx context.Context, unit string, t purchasing.Tender, round bidding.Round) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {
 		return nil, nil, err

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
@@ -45,7 +44,7 @@ func viewFormer(f bidding.Former, now time.Time) formerView {
 }
 
 // roundAt is in which round of a purchase something was written, from 1.
-func roundAt(t procedure.Tender, at time.Time) int {
+func roundAt(t purchasing.Tender, at time.Time) int {
 	for i, r := range slices.Backward(t.Rounds) {
 		if !at.Before(r.From) {
 			return i + 1
@@ -54,7 +53,7 @@ func roundAt(t procedure.Tender, at time.Time) int {
 	return 1
 }
 
-func roundState(r procedure.TenderRound) string {
+func roundState(r purchasing.TenderRound) string {
 	switch {
 	case r.Opened:
 		return "已经开启"

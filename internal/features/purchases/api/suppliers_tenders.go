@@ -21,7 +21,7 @@ import (
 
 // tenderView is a purchase as suppliers see it.
 type tenderView struct {
-	procedure.Tender
+	purchasing.Tender
 	Number  string
 	Buyer   string
 	unit    string // its code
@@ -38,7 +38,7 @@ type tenderView struct {
 	FinalDue string
 	kind     procedure.Kind
 	changed  time.Time // its last event
-	last     procedure.TenderRound
+	last     purchasing.TenderRound
 }
 
 // Cancelled reports whether the case has ended before its offers were opened.
@@ -66,11 +66,11 @@ type keptTenders struct {
 
 type keptTender struct {
 	seq int64
-	of  procedure.Tender
+	of  purchasing.Tender
 }
 
 // tenderOf is what a case has invited suppliers to; ok is false for a case that never did.
-func (s *Service) tenderOf(ctx context.Context, c record.Case) (t procedure.Tender, ok bool, err error) {
+func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
 	tenderer, is := s.Cases.Intakes[c.Kind].(purchasing.Tenderer)
 	if !is {
 		return t, false, nil
@@ -113,13 +113,13 @@ func (s *Service) everyEvent(ctx context.Context, number string) (all []procedur
 }
 
 // roundOf names a round of a purchase for the safe.
-func roundOf(number string, t procedure.Tender, no int) bidding.Round {
+func roundOf(number string, t purchasing.Tender, no int) bidding.Round {
 	return bidding.Round{Case: number, No: no, Until: t.Rounds[no-1].Until}
 }
 
 func tenderPath(number string) string { return suppliersPath + "/cg/" + url.PathEscape(number) }
 
-func (s *Service) viewTender(c record.Case, t procedure.Tender) tenderView {
+func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 	v := tenderView{Tender: t, Number: c.Number, Buyer: c.UnitName, unit: c.Unit, kind: c.Kind, changed: c.ChangedAt, Path: tenderPath(c.Number), Budget: rules.Yuan(t.Budget), last: *t.Last()}
 	v.Running, v.Project = c.State.Open(), c.Parent
 	v.Taking = v.last.Taking && v.Running && s.Clock.Now().Before(v.last.Until)
@@ -252,7 +252,7 @@ func (s *Service) invited(ctx context.Context, number string) (v tenderView, err
 }
 
 // placed names the communities of a call.
-func (s *Service) placed(ctx context.Context, c procedure.Call) (*procedure.Call, error) {
+func (s *Service) placed(ctx context.Context, c purchasing.Call) (*purchasing.Call, error) {
 	units, err := s.Access.Units(ctx)
 	c.Needs = slices.Clone(c.Needs)
 	for i, n := range c.Needs {

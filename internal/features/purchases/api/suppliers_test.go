@@ -19,7 +19,6 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/personal"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
@@ -259,9 +258,9 @@ func TestLetterFromPage(t *testing.T) {
 	again := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{}`))
 	require.NotEmpty(t, first.Number)
 	require.Equal(t, first.Number, again.Number, "it is one case")
-	var form procedure.Letter
+	var form purchasing.Letter
 	require.NoError(t, json.Unmarshal(m.FormOf(first.Number), &form))
-	require.Equal(t, procedure.Letter{Case: purchasestest.Bought, By: all[0].Supplier, Code: purchasestest.Sunny, Received: calendar.DateOf(m.Now), About: procedure.AboutDocuments, Points: "资格条件过高。<b>"}, form)
+	require.Equal(t, purchasing.Letter{Case: purchasestest.Bought, By: all[0].Supplier, Code: purchasestest.Sunny, Received: calendar.DateOf(m.Now), About: purchasing.AboutDocuments, Points: "资格条件过高。<b>"}, form)
 	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands()["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, letters(m, "street")[0].Case)
 

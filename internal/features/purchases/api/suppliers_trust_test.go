@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/servertest"
 )
 
@@ -131,7 +131,7 @@ func TestEarlierRounds(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Writes("question", "第一次的问题").Code)
 	m.Opens()
 	next := m.Tender.Rounds[0].Until.AddDate(0, 0, 7)
-	m.Tender.Rounds = append(m.Tender.Rounds, procedure.TenderRound{From: next, Until: next.AddDate(0, 0, 20), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{From: next, Until: next.AddDate(0, 0, 20), Taking: true})
 	m.Touch(purchasestest.Bought)
 	m.At(next.Add(time.Hour))
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "第一次的问题")

@@ -7,12 +7,13 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Final is the state of a round of final prices (最后报价).
 type Final struct {
 	Round Round
-	Call  procedure.FinalRound
+	Call  purchasing.FinalRound
 	// Invited are the offers of the qualified bidders who bid online and have not left in an earlier round.
 	Invited []Offer
 	// Closed: its time is over, or every bidder has submitted. Until then Prices is empty.
@@ -30,7 +31,7 @@ func (f Final) Invitation(supplier string) (Offer, bool) {
 }
 
 // Finals returns the rounds of final prices that followed the opened round r.
-func (s Safe) Finals(ctx context.Context, r Round, calls []procedure.FinalRound) ([]Final, error) {
+func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound) ([]Final, error) {
 	if len(calls) == 0 {
 		return nil, nil
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Letter is what a supplier writes to the buyer about a purchase (来函).
@@ -17,7 +18,7 @@ type Letter struct {
 	ID       string
 	Case     string // of the purchase
 	Supplier Supplier
-	About    procedure.LetterAbout
+	About    purchasing.LetterAbout
 	Points   string
 	At       time.Time // it came, by the clock of the database
 }
@@ -26,8 +27,8 @@ type Letter struct {
 func (l Letter) Key() string { return "letter." + l.ID }
 
 // Content returns the letter in the form that a procedure reads.
-func (l Letter) Content() procedure.Letter {
-	return procedure.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
+func (l Letter) Content() purchasing.Letter {
+	return purchasing.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
 }
 
 // MaxLetters is how many letters a supplier may write about one purchase.
@@ -35,7 +36,7 @@ const MaxLetters = 20
 
 // Check validates a letter and sets its id from its content and enclosures, so that sending it twice is idempotent.
 func (l Letter) Check(enclosed ...File) (Letter, error) {
-	if !slices.Contains(procedure.LetterAbouts, l.About) {
+	if !slices.Contains(purchasing.LetterAbouts, l.About) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")
 	}
 	if n := utf8.RuneCountInString(l.Points); n == 0 || n > maxStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), control) {

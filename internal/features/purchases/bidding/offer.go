@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -27,7 +28,7 @@ type Offer struct {
 	Project  string   `json:"project,omitempty"` // its name, where organisations propose their own
 	Lines    []Line   `json:"lines,omitempty"`   // of its budget
 	// Members are the firms of a consortium, the supplier first; none: it bids alone.
-	Members []procedure.ConsortiumMember `json:"members,omitempty"`
+	Members []purchasing.ConsortiumMember `json:"members,omitempty"`
 
 	Statement string    `json:"statement"`
 	Files     []File    `json:"files"`
@@ -70,7 +71,7 @@ func CheckPrice(fen int64) error {
 }
 
 // Bidder names who makes the offer: a consortium with all its members.
-func (o Offer) Bidder() string { return procedure.BidderName(o.Supplier.Name, o.Members) }
+func (o Offer) Bidder() string { return purchasing.BidderName(o.Supplier.Name, o.Members) }
 
 // Check validates the price and the statement.
 func (o Offer) Check() error {

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Label names the provider: 甲, or 联合体（甲、乙）.
-func (p Provider) Label() string { return procedure.BidderName(p.Name, p.Members) }
+func (p Provider) Label() string { return purchasing.BidderName(p.Name, p.Members) }
 
 // Normalized returns the provider with its credit codes in half-width capitals.
 func (p Provider) Normalized() Provider {
@@ -35,7 +35,7 @@ func (p Provider) checkMembers() error {
 		switch {
 		case blank(m.Name) || len([]rune(m.Name)) > 120 || !valid || code != m.Code:
 			return invalid(CodeTerms, "请对照登记证书，填写联合体第 %d 个成员的名称和统一社会信用代码。", i+1)
-		case slices.ContainsFunc(p.Members[:i], func(o procedure.ConsortiumMember) bool { return o.Code == m.Code }):
+		case slices.ContainsFunc(p.Members[:i], func(o purchasing.ConsortiumMember) bool { return o.Code == m.Code }):
 			return invalid(CodeTerms, "联合体成员的统一社会信用代码 %s 写了两次。", m.Code)
 		case m.Share < 0 || m.Share > 100:
 			return invalid(CodeTerms, "%s所占的份额须在 0 至 100%% 之间。", m.Name)

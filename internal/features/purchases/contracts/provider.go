@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // ProviderDoubts warns where the buyer's contracts have a firm's credit code under another name, or its name under another code, and
@@ -19,7 +20,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 		return nil, err
 	}
 	type known struct {
-		procedure.ConsortiumMember
+		purchasing.ConsortiumMember
 		contract string
 	}
 	var all []known

@@ -42,12 +42,12 @@ func firstYear(c purchasing.SignedContract) int {
 }
 
 // Booked returns the state of a milestone, by its place, as the contract's case reads it. It is zero if there is no such milestone.
-func (b *Book) Booked(place int) procedure.BookedMilestone {
+func (b *Book) Booked(place int) purchasing.BookedMilestone {
 	if place < 1 || place > len(b.Stages) {
-		return procedure.BookedMilestone{}
+		return purchasing.BookedMilestone{}
 	}
 	s := b.Stages[place-1]
-	m := procedure.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.stopped(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
+	m := purchasing.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.stopped(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
 	for _, e := range b.Standing() { // a part that is paid already keeps its deadline
 		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
 			m.PayBy = a.PayBy
@@ -59,10 +59,10 @@ func (b *Book) Booked(place int) procedure.BookedMilestone {
 		case item.Verdict == "":
 			m.Unjudged = true
 		case item.Verdict == Reduced:
-			note := procedure.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
-			m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: true, Note: note, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
+			note := purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), item.Why)
+			m.Items = append(m.Items, purchasing.AcceptedItem{Name: item.Name, Passed: true, Note: note, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
 		default:
-			m.Items = append(m.Items, procedure.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
+			m.Items = append(m.Items, purchasing.AcceptedItem{Name: item.Name, Passed: item.Verdict != Rework, Note: item.Why, Standard: item.Standard, Fen: item.Fen, Taken: item.Taken})
 		}
 	}
 	for _, e := range b.Standing() {
@@ -78,8 +78,8 @@ func (b *Book) Booked(place int) procedure.BookedMilestone {
 }
 
 // ForCase returns the state of the book as the contract's purchase case reads it.
-func (b *Book) ForCase() *procedure.ContractBook {
-	told := &procedure.ContractBook{Number: b.Number, Signed: b.Signed}
+func (b *Book) ForCase() *purchasing.ContractBook {
+	told := &purchasing.ContractBook{Number: b.Number, Signed: b.Signed}
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			told.Milestones = append(told.Milestones, b.Booked(i+1))
@@ -104,7 +104,7 @@ func (b *Book) ForCase() *procedure.ContractBook {
 			told.Changes = append(told.Changes, purchasing.Revoked+b.Line(subject, nil))
 		}
 		if e.Corrects {
-			told.Corrections = append(told.Corrections, procedure.BookCorrection{Milestone: b.Booked(subject.milestone()).Name, Acceptance: subject.Acceptance != nil,
+			told.Corrections = append(told.Corrections, purchasing.BookCorrection{Milestone: b.Booked(subject.milestone()).Name, Acceptance: subject.Acceptance != nil,
 				Text: fmt.Sprintf("合同 %s 第 %d 笔：%s", b.Number, e.Seq, procedure.FullStop(b.Line(e, nil)))})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
@@ -123,7 +123,7 @@ func (b *Book) ForCase() *procedure.ContractBook {
 }
 
 // MilestoneOf returns the milestone that an entry, or the entry that it reverses, is about.
-func (b *Book) MilestoneOf(e Entry) procedure.BookedMilestone {
+func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 	return b.Booked(b.Subject(e).milestone())
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -25,9 +24,9 @@ func TestForCase(t *testing.T) {
 	p.does(paid(t, 1, 1, "P2"))
 	p.does(Entry{Undo: &Undo{Seq: 6, Why: "写错"}})
 	told := p.book.ForCase()
-	require.Equal(t, procedure.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Owed: 300_000_00, Judged: time.Unix(1, 0), Asked: 40, Satisfied: 37,
+	require.Equal(t, purchasing.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Owed: 300_000_00, Judged: time.Unix(1, 0), Asked: 40, Satisfied: 37,
 		Day: day(t, "2027-06-03"), Opinion: "助浴预约太难", PayBy: day(t, "2027-07-05"),
-		Items:    []procedure.AcceptedItem{{Name: "上门照护", Passed: true, Standard: "每月 400 人次", Fen: 400_000_00, Taken: 400_000_00}, {Name: "助浴", Note: "只完成六成", Fen: 56_000_00}},
+		Items:    []purchasing.AcceptedItem{{Name: "上门照护", Passed: true, Standard: "每月 400 人次", Fen: 400_000_00, Taken: 400_000_00}, {Name: "助浴", Note: "只完成六成", Fen: 56_000_00}},
 		Payments: []string{"2027年6月20日（周日）支付 100,000.00 元（“上半年”），凭证 P1。"}}, told.Milestones[0])
 	require.Equal(t, []string{"支付“上半年” 300,000.00 元", "“上半年”完成并验收", "“下半年”完成并验收", "退还投标保证金 10,000.00 元", "退还履约保证金 45,600.00 元"}, told.Left)
 }

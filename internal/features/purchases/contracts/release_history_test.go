@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/features/purchases/contracts/ocdstest"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -35,7 +34,7 @@ func stored(id string, b *Book, from int) StoredBook {
 func twoLots(t *testing.T) []Source {
 	invite := purchasing.Notice{ID: "P-5", At: hour(2), Step: purchasing.Invited, Process: "P", Title: "养老服务", Channel: rules.Talks, Budget: 1_200_000_00,
 		Term: care(t).Term, Closes: hour(3), Lots: []purchasing.InvitedLot{{Title: "照护", Budget: 960_000_00}, {Title: "助餐", Budget: 240_000_00}}}
-	firms := []procedure.ConsortiumMember{{Name: "示例-春晖", Code: "52510100MJ0000018W"}, {Name: "示例-邻里", Code: "91350100M000100Y43"}}
+	firms := []purchasing.ConsortiumMember{{Name: "示例-春晖", Code: "52510100MJ0000018W"}, {Name: "示例-邻里", Code: "91350100M000100Y43"}}
 	mistaken, p := started(t), started(t)
 	mistaken.does(supplement(t))
 	mistaken.does(Entry{Void: &Void{Why: "登记错了"}})
@@ -54,7 +53,7 @@ func twoLots(t *testing.T) []Source {
 			{ID: "L1-15", At: hour(9), Step: purchasing.Contracted, Process: "P", Lot: 1, Award: "L1-9"}},
 			Books: []StoredBook{stored("b1", mistaken.book, 8), stored("b2", p.book, 12)}},
 		{Notices: []purchasing.Notice{{ID: "L2-9", At: hour(4), Step: purchasing.Failed, Process: "P", Lot: 2}, again,
-			{ID: "L2-30", At: hour(7), Step: purchasing.Awarded, Process: "L2-r2", Awards: []purchasing.PublicAward{{ID: "L2-30", Firms: []procedure.ConsortiumMember{{Name: "示例-暖阳"}}, Fen: 1}}}}},
+			{ID: "L2-30", At: hour(7), Step: purchasing.Awarded, Process: "L2-r2", Awards: []purchasing.PublicAward{{ID: "L2-30", Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}, Fen: 1}}}}},
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -68,7 +67,7 @@ func (p *process) newAward(public purchasing.PublicAward) award {
 }
 
 // ref identifies a firm by its credit code. One without a code keeps the id that it got when it was first named.
-func (p *process) ref(firm procedure.ConsortiumMember, id string) ocdsRef {
+func (p *process) ref(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	if firm.Code != "" {
 		return ocdsRef{firm.Code, firm.Name}
 	}
@@ -290,9 +289,9 @@ func (r *ocdsRelease) party(ref ocdsRef, code, role string) {
 }
 
 // firms returns the provider, or the members of its consortium.
-func (p Provider) firms() []procedure.ConsortiumMember {
+func (p Provider) firms() []purchasing.ConsortiumMember {
 	if len(p.Members) > 0 {
 		return p.Members
 	}
-	return []procedure.ConsortiumMember{{Name: p.Name, Code: p.Code}}
+	return []purchasing.ConsortiumMember{{Name: p.Name, Code: p.Code}}
 }

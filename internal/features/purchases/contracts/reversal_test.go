@@ -133,14 +133,14 @@ func TestAddedBudget(t *testing.T) {
 func TestMembersAndGroupAreChecked(t *testing.T) {
 	t.Parallel()
 	terms, p := care(t), &play{t, &Book{}, day(t, "2027-12-01")}
-	lead := procedure.ConsortiumMember{Name: terms.Provider.Name, Code: terms.Provider.Code, Share: 60}
-	other := procedure.ConsortiumMember{Name: "示例-邻里家政", Code: "91350100M000100Y43", Share: 40}
-	for _, members := range [][]procedure.ConsortiumMember{{lead}, {other, lead}, {lead, {Name: "乙", Code: lead.Code}}, {lead, {Name: "乙", Code: "1"}},
+	lead := purchasing.ConsortiumMember{Name: terms.Provider.Name, Code: terms.Provider.Code, Share: 60}
+	other := purchasing.ConsortiumMember{Name: "示例-邻里家政", Code: "91350100M000100Y43", Share: 40}
+	for _, members := range [][]purchasing.ConsortiumMember{{lead}, {other, lead}, {lead, {Name: "乙", Code: lead.Code}}, {lead, {Name: "乙", Code: "1"}},
 		{lead, {Name: "乙", Code: other.Code, Share: 41}}, {lead, {Name: "乙", Code: other.Code, Share: -1}}} {
 		terms.Provider.Members = members
 		p.refused(CodeTerms, Entry{Agreed: &terms})
 	}
-	terms.Provider.Members = []procedure.ConsortiumMember{lead, other}
+	terms.Provider.Members = []purchasing.ConsortiumMember{lead, other}
 	p.does(Entry{Agreed: &terms})
 	require.Contains(t, p.book.Summary("c").Provider, other.Name)
 

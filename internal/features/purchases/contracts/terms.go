@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -62,9 +63,9 @@ type Terms struct {
 
 // Provider is the organisation that performs the contract.
 type Provider struct {
-	Name    string                       `json:"name" minLength:"1" maxLength:"120"`
-	Code    string                       `json:"code" minLength:"18" maxLength:"18" doc:"统一社会信用代码"`
-	Members []procedure.ConsortiumMember `json:"members,omitempty" maxItems:"20" doc:"of a consortium, the lead first; name and code are the lead's"`
+	Name    string                        `json:"name" minLength:"1" maxLength:"120"`
+	Code    string                        `json:"code" minLength:"18" maxLength:"18" doc:"统一社会信用代码"`
+	Members []purchasing.ConsortiumMember `json:"members,omitempty" maxItems:"20" doc:"of a consortium, the lead first; name and code are the lead's"`
 }
 
 // Fund is money of one year's budget. What is left of it can be paid in the next year too.

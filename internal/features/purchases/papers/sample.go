@@ -7,7 +7,6 @@ import (
 	"gongzhi/internal/document"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -33,9 +32,9 @@ func samples() (purchase, grant file) {
 		m := purchasing.Marks{ByFactor: []string{plan, "25"}, Total: total}
 		return []purchasing.Marks{m, m, m}
 	}
-	members := []procedure.ConsortiumMember{{Name: "示例-安康养老服务公司", Code: "91350100M000100Y43", Share: 60}, {Name: "示例-春晖社工中心", Code: "52510100MJ0000018W", Share: 40}}
+	members := []purchasing.ConsortiumMember{{Name: "示例-安康养老服务公司", Code: "91350100M000100Y43", Share: 60}, {Name: "示例-春晖社工中心", Code: "52510100MJ0000018W", Share: 40}}
 	bids := []purchasing.Bid{
-		{Name: procedure.BidderName(members[0].Name, members), Code: members[0].Code, Members: members, Qualified: &yes, First: 930_000_00, Final: 900_000_00, Evaluated: "900,000.00",
+		{Name: purchasing.BidderName(members[0].Name, members), Code: members[0].Code, Members: members, Qualified: &yes, First: 930_000_00, Final: 900_000_00, Evaluated: "900,000.00",
 			Marks: marks("45", "70"), PriceScore: "18.00", OtherScore: "70.00", Total: "88.00", Rank: 1},
 		{Name: "示例-暖阳家政公司", Qualified: &yes, Small: true, First: 920_000_00, Final: 900_000_00, Evaluated: "810,000.00",
 			Marks: marks("40", "65"), PriceScore: "20.00", OtherScore: "65.00", Total: "85.00", Rank: 2},

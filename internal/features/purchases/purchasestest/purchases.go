@@ -21,6 +21,7 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -71,13 +72,13 @@ const Sunny = "91350100M000100Y43"
 // inviting is the intake of a procedure for which suppliers hand in offers.
 type inviting struct {
 	servertest.Intake
-	tender *procedure.Tender
+	tender *purchasing.Tender
 }
 
-func (i inviting) Tender([]byte, []procedure.Event) (procedure.Tender, error) { return *i.tender, nil }
+func (i inviting) Tender([]byte, []procedure.Event) (purchasing.Tender, error) { return *i.tender, nil }
 
 // Registration implements purchasing.Correspondent: every letter becomes a case of the world's kind.
-func (inviting) Registration(l procedure.Letter) (procedure.Kind, json.RawMessage, error) {
+func (inviting) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	raw, err := json.Marshal(l)
 	return "admission", raw, err
 }
@@ -85,7 +86,7 @@ func (inviting) Registration(l procedure.Letter) (procedure.Kind, json.RawMessag
 // Market is a world with a purchase that takes offers until the next midnight.
 type Market struct {
 	*servertest.World
-	Tender *procedure.Tender
+	Tender *purchasing.Tender
 }
 
 // Invites turns the sample case into a purchase that accepts offers. The world needs servertest.FiledBy("street").
@@ -93,8 +94,8 @@ func Invites(w *servertest.World) Market {
 	kase, err := w.Case(w.T.Context(), access.Everything, Bought)
 	require.NoError(w.T, err)
 	require.Equal(w.T, "XW-01", kase.Unit, "the street must have filed the case")
-	tender := &procedure.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
-		Rounds: []procedure.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
+	tender := &purchasing.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
+		Rounds: []purchasing.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
 	w.App.Cases.Intakes["admission"] = inviting{tender: tender}
 	w.Kind.Also = []procedure.Role{procedure.StreetOffice}
 	m := Market{w, tender}
@@ -182,7 +183,7 @@ func Proven(w *servertest.World) {
 	require.NoError(w.T, Store(w).AddMandate(w.T.Context(), m))
 	w.Blobs["mandate"] = []byte("委托")
 	Invites(w).Tender.Rounds[0].From = w.Now.Add(time.Second)
-	letter := bidding.Letter{ID: "QUESTION", Case: Bought, Supplier: who, About: procedure.AboutQuestion, Points: "几点开标？"}
+	letter := bidding.Letter{ID: "QUESTION", Case: Bought, Supplier: who, About: purchasing.AboutQuestion, Points: "几点开标？"}
 	require.NoError(w.T, Store(w).AddLetter(w.T.Context(), letter, func(time.Time) time.Time { return w.Now }))
 	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
 	reset := bidding.Recovery{ID: "RESET", Code: who.Code, Secret: "hash", At: w.Now, Until: w.Now.Add(time.Hour), By: by, UnitName: "梧桐里街道办事处"}

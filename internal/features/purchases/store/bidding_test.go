@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store/storetest"
 )
 
@@ -182,7 +182,7 @@ func testLetters(t *testing.T, b bundle) {
 	ctx, number, who := t.Context(), "XW-CG-2026-042", ASupplier(0)
 	require.NoError(t, b.AddSupplier(ctx, who, "hash"))
 	write := func(points string, moment time.Time) error {
-		l, err := bidding.Letter{Case: number, Supplier: who, About: procedure.AboutSteps, Points: points}.Check()
+		l, err := bidding.Letter{Case: number, Supplier: who, About: purchasing.AboutSteps, Points: points}.Check()
 		require.NoError(t, err)
 		return b.AddLetter(ctx, l, at(moment))
 	}

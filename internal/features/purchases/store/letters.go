@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/features/purchases/bidding"
-	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store/db"
 )
 
@@ -33,7 +33,7 @@ func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, 
 	}
 	return db.Convert(rows, func(l letterRow) (bidding.Letter, error) {
 		who, _, err := r.SupplierByID(ctx, l.Supplier)
-		return bidding.Letter{ID: l.ID, Case: l.CaseNumber, Supplier: who, About: procedure.LetterAbout(l.About), Points: l.Points, At: db.Moment(l.At)}, err
+		return bidding.Letter{ID: l.ID, Case: l.CaseNumber, Supplier: who, About: purchasing.LetterAbout(l.About), Points: l.Points, At: db.Moment(l.At)}, err
 	})
 }
 

@@ -18,8 +18,8 @@ import (
 
 // booked are the milestones in the book that belong to an instalment, by the stage in which it is paid: what is paid at once, what was to be done
 // by half time, and the rest.
-func (f Form) booked(b *procedure.ContractBook, stage string) []procedure.BookedMilestone {
-	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m procedure.BookedMilestone) bool {
+func (f Form) booked(b *purchasing.ContractBook, stage string) []purchasing.BookedMilestone {
+	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m purchasing.BookedMilestone) bool {
 		if stage == First.Name || stage == Second.Name {
 			return f.paidIn(m) != stage
 		}
@@ -28,7 +28,7 @@ func (f Form) booked(b *procedure.ContractBook, stage string) []procedure.Booked
 }
 
 // paidIn is the stage in which a milestone is paid.
-func (f Form) paidIn(m procedure.BookedMilestone) string {
+func (f Form) paidIn(m purchasing.BookedMilestone) string {
 	switch {
 	case m.Advance:
 		return First.Name
@@ -75,7 +75,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil {
 		return nil, err
 	}
-	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m procedure.BookedMilestone) bool {
+	if slices.Contains([]string{First.Name, Second.Name, Acceptance.Name}, stage) && slices.ContainsFunc(f.booked(book, stage), func(m purchasing.BookedMilestone) bool {
 		return m.Stopped || m.Advance && book.Spent != nil && len(m.Payments) == 0
 	}) {
 		return lacks("project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
@@ -98,7 +98,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			return nil, err
 		}
 		for _, m := range f.booked(book, stage) {
-			bad := slices.ContainsFunc(m.Items, func(item procedure.AcceptedItem) bool { return !item.Passed })
+			bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 			if m.Unjudged || bad && !m.Judged.After(before) {
 				return lacks("project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 			}
@@ -138,7 +138,7 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 }
 
 // paidFor says what was paid for an instalment, or why it is not paid yet.
-func paidFor(milestones []procedure.BookedMilestone) (*purchasing.Settlement, error) {
+func paidFor(milestones []purchasing.BookedMilestone) (*purchasing.Settlement, error) {
 	s := &purchasing.Settlement{}
 	for _, m := range milestones {
 		switch {

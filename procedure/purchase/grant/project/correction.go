@@ -15,7 +15,7 @@ var Correction = purchase.CorrectionOf("实施", []string{"checked", "heard", "s
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
 // TakenOver implements purchasing.Corrector. The case takes over no acceptance but the last instalment's.
-func (i intake) TakenOver(ctx context.Context, number string, m procedure.BookedMilestone) (t purchasing.Taken, err error) {
+func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {
 		return t, err
@@ -43,9 +43,9 @@ func (i intake) checkCorrection(ctx context.Context, number string, c Context) (
 
 // settlesCorrection holds the amendment back until a reversed acceptance is made again, unless the settlement has ended that. Nothing of it
 // is public yet.
-func (i intake) settlesCorrection(ctx context.Context, number string, f Form, book *procedure.ContractBook) (*purchasing.Settlement, error) {
+func (i intake) settlesCorrection(ctx context.Context, number string, f Form, book *purchasing.ContractBook) (*purchasing.Settlement, error) {
 	for _, m := range f.booked(book, Acceptance.Name) {
-		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c procedure.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
+		if m.Unjudged && slices.ContainsFunc(book.Corrections, func(c purchasing.BookCorrection) bool { return c.Acceptance && c.Milestone == m.Name }) {
 			return lacks("project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
 		}
 	}

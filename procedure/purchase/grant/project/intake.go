@@ -15,8 +15,8 @@ import (
 type reads interface {
 	procedure.Units
 	procedure.Cases
-	procedure.Books
-	procedure.Offers
+	purchasing.Books
+	purchasing.Offers
 }
 
 type intake struct{ reads }
@@ -33,7 +33,7 @@ var (
 )
 
 // Intake returns the validator of projects.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
 
 // call is the call that has granted the money; nil: there is none.
 func (i intake) call(ctx context.Context, number string) (*grant.Form, error) {

@@ -124,13 +124,13 @@ func TestParts(t *testing.T) {
 
 // shelf has one project and the contract ledger.
 type shelf struct {
-	procedure.Reads
+	purchasing.Reads
 	form   Form
-	book   *procedure.ContractBook
+	book   *purchasing.ContractBook
 	events []procedure.Event
 }
 
-func (s shelf) ContractBook(context.Context, string) (*procedure.ContractBook, error) {
+func (s shelf) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return s.book, nil
 }
 
@@ -147,38 +147,38 @@ func (s shelf) Filed(context.Context, string) (*procedure.Filed, error) {
 func TestSettles(t *testing.T) {
 	t.Parallel()
 	f := helping(t)
-	judged := func(at int64, passed bool) func(*procedure.ContractBook) {
-		return func(b *procedure.ContractBook) {
+	judged := func(at int64, passed bool) func(*purchasing.ContractBook) {
+		return func(b *purchasing.ContractBook) {
 			b.Milestones[2].Unjudged, b.Milestones[2].Judged = false, time.Unix(at, 0)
-			b.Milestones[2].Items = []procedure.AcceptedItem{{Name: "互助活动", Passed: passed}}
+			b.Milestones[2].Items = []purchasing.AcceptedItem{{Name: "互助活动", Passed: passed}}
 		}
 	}
 	for name, c := range map[string]struct {
 		stage  string
-		change func(*procedure.ContractBook)
+		change func(*purchasing.ContractBook)
 		lacks  string // its code; empty: the step can be taken
 		says   string
 	}{
-		"the first instalment is owed":    {First.Name, func(b *procedure.ContractBook) { b.Milestones[0].Owed = 25_000_00 }, "project.unpaid", ""},
-		"and paid":                        {First.Name, func(*procedure.ContractBook) {}, "", "首期已付。"},
-		"the second waits for its check":  {Second.Name, func(*procedure.ContractBook) {}, "project.unjudged", ""},
-		"nobody has judged the project":   {Acceptance.Name, func(*procedure.ContractBook) {}, "project.unjudged", ""},
+		"the first instalment is owed":    {First.Name, func(b *purchasing.ContractBook) { b.Milestones[0].Owed = 25_000_00 }, "project.unpaid", ""},
+		"and paid":                        {First.Name, func(*purchasing.ContractBook) {}, "", "首期已付。"},
+		"the second waits for its check":  {Second.Name, func(*purchasing.ContractBook) {}, "project.unjudged", ""},
+		"nobody has judged the project":   {Acceptance.Name, func(*purchasing.ContractBook) {}, "project.unjudged", ""},
 		"an item is refused once more":    {Acceptance.Name, judged(1, false), "project.unjudged", ""},
 		"which was judged again":          {Acceptance.Name, judged(3, false), "", ""},
 		"what is good stays good":         {Acceptance.Name, judged(1, true), "", ""},
-		"it was settled before its end":   {Acceptance.Name, func(b *procedure.ContractBook) { b.Milestones[2].Stopped = true }, "project.settled", ""},
-		"nobody has settled it":           {Settlement.Name, func(*procedure.ContractBook) {}, "project.unsettled", ""},
-		"money has to come back":          {Refund.Name, func(b *procedure.ContractBook) { b.Back = 1 }, "project.unreturned", ""},
-		"it has":                          {Refund.Name, func(b *procedure.ContractBook) { b.Returns = []string{"已退回。"} }, "", "已退回。"},
-		"something is left":               {Closing.Name, func(b *procedure.ContractBook) { b.Left = []string{"支付尾款"} }, "project.left", ""},
-		"nothing is":                      {Closing.Name, func(*procedure.ContractBook) {}, "", ""},
+		"it was settled before its end":   {Acceptance.Name, func(b *purchasing.ContractBook) { b.Milestones[2].Stopped = true }, "project.settled", ""},
+		"nobody has settled it":           {Settlement.Name, func(*purchasing.ContractBook) {}, "project.unsettled", ""},
+		"money has to come back":          {Refund.Name, func(b *purchasing.ContractBook) { b.Back = 1 }, "project.unreturned", ""},
+		"it has":                          {Refund.Name, func(b *purchasing.ContractBook) { b.Returns = []string{"已退回。"} }, "", "已退回。"},
+		"something is left":               {Closing.Name, func(b *purchasing.ContractBook) { b.Left = []string{"支付尾款"} }, "project.left", ""},
+		"nothing is":                      {Closing.Name, func(*purchasing.ContractBook) {}, "", ""},
 		"a check at half time is no work": {Midterm.Name, nil, "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := shelf{form: f, events: []procedure.Event{procedure.NewEvent(procedure.StageLeft, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Left{Stage: Acceptance.Name, Answer: procedure.Submit})}}
 			if c.change != nil {
-				s.book = &procedure.ContractBook{Milestones: []procedure.BookedMilestone{
+				s.book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{
 					{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
 				c.change(s.book)
 			}

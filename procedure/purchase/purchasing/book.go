@@ -1,7 +1,6 @@
-package procedure
+package purchasing
 
 import (
-	"context"
 	"time"
 
 	"gongzhi/calendar"
@@ -65,10 +64,4 @@ type AcceptedItem struct {
 	// Standard is what the contract requires of it, Fen its agreed price, and Taken what is owed for it.
 	Standard   string
 	Fen, Taken int64
-}
-
-// SubjectNamer is an Intake that supplies the name of whom a task is about, since the workflow has no names.
-type SubjectNamer interface {
-	// NameSubject returns what an open task's own subject leaves out; empty: nothing.
-	NameSubject(ctx context.Context, number, stage, subject string) (string, error)
 }

@@ -1,0 +1,45 @@
+package purchasing
+
+import "gongzhi/calendar"
+
+// LetterAbout is what a supplier asks about, or challenges.
+type LetterAbout string
+
+// What letters are about: a question (询问), or one of the things that can be challenged (质疑).
+const (
+	AboutQuestion  LetterAbout = "question"
+	AboutDocuments LetterAbout = "documents"
+	AboutSteps     LetterAbout = "steps"
+	AboutOutcome   LetterAbout = "outcome"
+	AboutCall      LetterAbout = "call" // a question or an objection about a call for projects: the call itself answers it
+)
+
+// LetterAbouts are all of them.
+var LetterAbouts = []LetterAbout{AboutQuestion, AboutDocuments, AboutSteps, AboutOutcome, AboutCall}
+
+// Title returns the Chinese name of the kind of letter.
+func (a LetterAbout) Title() string {
+	switch a {
+	case AboutQuestion:
+		return "询问"
+	case AboutDocuments:
+		return "质疑采购文件"
+	case AboutSteps:
+		return "质疑采购过程"
+	case AboutOutcome:
+		return "质疑采购结果"
+	case AboutCall:
+		return "询问、异议"
+	}
+	return ""
+}
+
+// Letter is what a supplier has written about a case, as its buyer registers it.
+type Letter struct {
+	Case     string
+	By       string // the supplier
+	Code     string // its 统一社会信用代码
+	Received calendar.Date
+	About    LetterAbout
+	Points   string
+}

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/telemetry"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
 	"gongzhi/server"
@@ -89,7 +90,7 @@ type blobStore interface {
 func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{
-		cfg: cfg, demo: demo, log: rest.Logger(a.log), clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
+		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
 		store: s, reader: reads{s.Reader(), k}, writer: people{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, tell: eng.Tell,
 		kinds: a.kinds, judges: judging(cfg, s.Reader()), forecaster: a.forecaster(s, k), machine: m, starter: starter(sweeps),
 	}

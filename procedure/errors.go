@@ -42,6 +42,17 @@ func Errorf(kind Refusal, code, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Kind: kind}
 }
 
+// Invalidf returns a refusal of invalid input.
+func Invalidf(code, format string, args ...any) *Error { return Errorf(Invalid, code, format, args...) }
+
+// Conflictf returns a refusal that is caused by the current state.
+func Conflictf(code, format string, args ...any) *Error {
+	return Errorf(Conflict, code, format, args...)
+}
+
+// ErrNotFound refuses a request for something that does not exist or that the caller may not see.
+var ErrNotFound = Errorf(NotFound, "not_found", "未找到所请求的内容，或您无权查看。")
+
 // AsError returns the Error in err's chain, or nil for an internal error. A calendar error becomes an Invalid one.
 func AsError(err error) *Error {
 	var refusal *Error

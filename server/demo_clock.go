@@ -44,7 +44,7 @@ const longestJump = 400 * 24 * time.Hour
 
 func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	now := s.Clock.Now()
 	var to time.Time
@@ -60,15 +60,15 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 	} else {
 		at, err := time.Parse(time.RFC3339, in.Body.To)
 		if err != nil {
-			return nil, rest.Invalid("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
+			return nil, procedure.Invalidf("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
 		}
 		to = at
 	}
 	switch {
 	case !to.After(now):
-		return nil, rest.Invalid("clock.past", "只能向前快进：现在已是 %s。", cases.ClockTime(now, now))
+		return nil, procedure.Invalidf("clock.past", "只能向前快进：现在已是 %s。", cases.ClockTime(now, now))
 	case to.Sub(now) > longestJump:
-		return nil, rest.Invalid("clock.far", "一次最多快进 400 天。")
+		return nil, procedure.Invalidf("clock.far", "一次最多快进 400 天。")
 	}
 	k, err := s.DemoClock.Jump(ctx, to)
 	if err != nil {

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -23,14 +24,14 @@ type Fault struct {
 
 func (s *Server) listFaults(context.Context, *rest.None) (*rest.Reply[[]Fault], error) {
 	if s.DemoFaults == nil {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	return rest.Answer(append([]Fault{}, s.DemoFaults.Faults()...)), nil
 }
 
 func (s *Server) setFault(ctx context.Context, in *faultInput) (*rest.Reply[[]Fault], error) {
 	if s.DemoFaults == nil {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	if err := s.DemoFaults.SetFault(ctx, Fault{Fault: in.Fault, Case: in.Body.Case}, in.Body.On); err != nil {
 		return nil, err

@@ -12,7 +12,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/module"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
@@ -71,7 +73,7 @@ func schemaName(prefixes map[string]string, t reflect.Type, hint string) string 
 // operation is the OpenAPI operation of a route, with its policy in front of the handler.
 func (s *Server) operation(r rest.Route) huma.Operation {
 	op := huma.Operation{
-		OperationID: r.ID, Method: r.Method, Path: rest.Prefix + r.Path, Summary: r.Summary, Description: r.Description, DefaultStatus: r.Status,
+		OperationID: r.ID, Method: r.Method, Path: urlpath.API + r.Path, Summary: r.Summary, Description: r.Description, DefaultStatus: r.Status,
 		Tags: []string{strings.SplitN(strings.TrimPrefix(r.Path, "/"), "/", 2)[0]},
 		// Both are guarded before huma reads. Its own limit of time would end the connection of a request that waits for the
 		// engine as long, and with it the next request on it.
@@ -80,13 +82,13 @@ func (s *Server) operation(r rest.Route) huma.Operation {
 		Responses:   map[string]*huma.Response{"default": rest.ProblemResponse(s.api.OpenAPI())},
 		Extensions:  map[string]any{"x-policy": r.Policy.Who},
 	}
-	if r.Policy.Object != rest.NoObject {
+	if r.Policy.Object != policy.NoObject {
 		op.Extensions["x-object"] = r.Policy.Object
 	}
 	if len(r.Policy.Roles) > 0 {
 		op.Extensions["x-roles"] = r.Policy.Roles
 	}
-	if r.Policy.Who != rest.Public {
+	if r.Policy.Who != policy.Public {
 		op.Security = []map[string][]string{{"session": {}}}
 	}
 	for _, scope := range r.Policy.Scopes {
@@ -102,7 +104,7 @@ func (s *Server) operation(r rest.Route) huma.Operation {
 func finishDocument(doc *huma.OpenAPI, routes []rest.Route) {
 	for _, r := range routes {
 		if r.Pending {
-			op := doc.Paths[rest.Prefix+r.Path].Post
+			op := doc.Paths[urlpath.API+r.Path].Post
 			later := *op.Responses[strconv.Itoa(op.DefaultStatus)]
 			later.Description = "已收到，结果尚未确认：见 where"
 			op.Responses["202"] = &later

@@ -12,6 +12,8 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -50,9 +52,9 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 
 // caller returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
 // a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
-func (s *Server) caller(r *http.Request, p rest.Policy) (*access.Principal, error) {
+func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, error) {
 	token, sent := access.Bearer(r)
-	if sent = sent && p.Who != rest.Public; !sent || !strings.HasPrefix(token, access.TokenPrefix) {
+	if sent = sent && p.Who != policy.Public; !sent || !strings.HasPrefix(token, access.TokenPrefix) {
 		if who, err := s.Auth.Principal(r.Context()); who != nil || err != nil || !sent || len(p.Scopes) == 0 {
 			return who, err
 		}
@@ -63,7 +65,7 @@ func (s *Server) caller(r *http.Request, p rest.Policy) (*access.Principal, erro
 	return s.Access.ByToken(r.Context(), token, s.Proxies.Client(r))
 }
 
-func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c rest.Call, err error) {
+func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
 	if who, err = s.caller(g.Request, r.Policy); err != nil {
 		return who, c, err
 	}
@@ -94,7 +96,7 @@ func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *a
 	if r.SecretBody {
 		canonical = nil
 	}
-	c.Digest = rest.Digest(g.Request.Method, g.Request.URL.EscapedPath(), post, canonical)
+	c.Digest = idempotency.Digest(g.Request.Method, g.Request.URL.EscapedPath(), post, canonical)
 	return who, c, nil
 }
 

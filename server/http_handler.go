@@ -11,6 +11,8 @@ import (
 
 	"github.com/gin-gonic/gin"
 
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/telemetry"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -41,7 +43,7 @@ func (s *Server) chain() http.Handler {
 			s.readyz(w, r)
 		case page != nil:
 			page.ServeHTTP(w, r)
-		case isAPI && s.Proxies.MayCompress(r) && r.URL.Path != rest.Prefix+streamRoute:
+		case isAPI && s.Proxies.MayCompress(r) && r.URL.Path != urlpath.API+streamRoute:
 			smaller.ServeHTTP(w, r)
 		case isAPI:
 			api.ServeHTTP(w, r)
@@ -70,12 +72,12 @@ func (s *Server) page(r *http.Request) (handler http.Handler) {
 // activity. Exports and uploads get a longer one, because they last as long as the client's connection needs.
 func withLimit(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == rest.Prefix+streamRoute {
+		if r.URL.Path == urlpath.API+streamRoute {
 			next.ServeHTTP(w, r.WithContext(auth.WithoutActivity(r.Context())))
 			return
 		}
 		within := rest.RequestTimeout
-		if strings.HasPrefix(r.URL.Path, rest.Prefix+"/public/") && strings.HasSuffix(r.URL.Path, "/export") {
+		if strings.HasPrefix(r.URL.Path, urlpath.API+"/public/") && strings.HasSuffix(r.URL.Path, "/export") {
 			within = rest.ExportTimeout
 		}
 		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") { // the work begins when the files have arrived
@@ -99,7 +101,7 @@ func (s *Server) outer(next http.Handler) http.Handler {
 			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
 		}
 		ctx, known, span := s.observe(r)
-		w.Header().Set("X-Request-Id", rest.Reference(ctx))
+		w.Header().Set("X-Request-Id", telemetry.ObservationOf(ctx).Reference)
 		c := &counting{ResponseWriter: w}
 		defer func() { s.observed(ctx, c, r, known, span, s.Clock.Engine().Sub(start)) }()
 		defer func() {

@@ -14,12 +14,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -189,7 +189,7 @@ func TestOnlyRoutesAreServed(t *testing.T) {
 		served = append(served, r.Method+" "+r.Path)
 	}
 	for _, r := range s.Routes() {
-		declared = append(declared, r.Method+" "+strings.NewReplacer("{", ":", "}", "").Replace(rest.Prefix+r.Path))
+		declared = append(declared, r.Method+" "+strings.NewReplacer("{", ":", "}", "").Replace(urlpath.API+r.Path))
 	}
 	require.NotEmpty(t, declared)
 	require.ElementsMatch(t, declared, served)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/module"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -40,13 +41,13 @@ func TestTheTimeOfAnUploadIsNotThatOfTheWork(t *testing.T) {
 // TestUndeclaredPolicy is the control: a route without a policy, or with an empty set of roles, cannot be registered.
 func TestUndeclaredPolicy(t *testing.T) {
 	t.Parallel()
-	register := func(p rest.Policy) error {
+	register := func(p policy.Policy) error {
 		done := func(context.Context, *rest.None) (*rest.Done, error) { return &rest.Done{}, nil }
 		_, err := Document([]module.Module{{Routes: []rest.Route{rest.Get("/secret", "secret", p, "秘密", rest.Bind(done))}}})
 		return err
 	}
 	require.NoError(t, register(access.SignedIn))
-	for _, p := range []rest.Policy{{}, {Who: rest.InRole}, {Who: "anyone"}, {Who: rest.SignedIn, Roles: []procedure.Role{procedure.Admin}}} {
+	for _, p := range []policy.Policy{{}, {Who: policy.InRole}, {Who: "anyone"}, {Who: policy.SignedIn, Roles: []procedure.Role{procedure.Admin}}} {
 		require.ErrorContains(t, register(p), "has no policy")
 	}
 }

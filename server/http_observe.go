@@ -13,6 +13,8 @@ import (
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/trace"
 
+	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/telemetry"
 	"gongzhi/server/rest"
 )
 
@@ -41,9 +43,9 @@ func (s *Server) broad(path string) string {
 
 // observe starts the request's observation and, if tracing is on, its span. An incoming trace context is not trusted:
 // anybody may call.
-func (s *Server) observe(r *http.Request) (context.Context, *rest.Observation, trace.Span) {
-	ctx, k := rest.Observe(r.Context(), s.broad(r.URL.Path))
-	if s.tracer == nil || r.URL.Path == rest.Prefix+streamRoute { // a stream would be a trace of hours
+func (s *Server) observe(r *http.Request) (context.Context, *telemetry.Observation, trace.Span) {
+	ctx, k := telemetry.Observe(r.Context(), s.broad(r.URL.Path))
+	if s.tracer == nil || r.URL.Path == urlpath.API+streamRoute { // a stream would be a trace of hours
 		return ctx, k, trace.SpanFromContext(context.Background())
 	}
 	ctx, span := s.tracer.Start(ctx, r.Method, trace.WithNewRoot(), trace.WithSpanKind(trace.SpanKindServer))
@@ -54,7 +56,7 @@ func (s *Server) observe(r *http.Request) (context.Context, *rest.Observation, t
 }
 
 // observed writes the access log line, records the metrics and ends the span.
-func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *rest.Observation, span trace.Span, took time.Duration) {
+func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *telemetry.Observation, span trace.Span, took time.Duration) {
 	log := s.Logger
 	if k.Case != "" {
 		log = log.With("case", k.Case)
@@ -65,7 +67,7 @@ func (s *Server) observed(ctx context.Context, c *counting, r *http.Request, k *
 	}
 	span.SetName(r.Method + " " + k.Route)
 	span.SetAttributes(attribute.String("http.request.method", r.Method), attribute.String("http.route", k.Route),
-		attribute.Int("http.response.status_code", c.status), attribute.String("gongzhi.request", rest.Reference(ctx)))
+		attribute.Int("http.response.status_code", c.status), attribute.String("gongzhi.request", telemetry.ObservationOf(ctx).Reference))
 	if c.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, "")
 	}
@@ -78,11 +80,11 @@ var caseNumber = regexp.MustCompile(`^([A-Z0-9]{1,12}-[A-Z0-9]{1,12}-[0-9]{4}-[0
 // routed records a request's route and the case in its path. A value that does not look like a case number is
 // arbitrary user input, and is not logged.
 func routed(g *gin.Context, r rest.Route) {
-	k := rest.ObservationOf(g.Request.Context())
+	k := telemetry.ObservationOf(g.Request.Context())
 	k.Route = r.Path
 	for _, name := range []string{"number", "id"} {
 		if m := caseNumber.FindStringSubmatch(g.Param(name)); m != nil {
-			rest.NoteCase(g.Request.Context(), m[1])
+			telemetry.NoteCase(g.Request.Context(), m[1])
 		}
 	}
 }

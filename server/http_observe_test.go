@@ -9,13 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 
-	"gongzhi/server/rest"
+	"gongzhi/internal/platform/urlpath"
 )
 
 func TestStreamsHaveNoTrace(t *testing.T) {
 	t.Parallel()
 	s := &Server{tracer: sdktrace.NewTracerProvider().Tracer("x")}
-	for path, traced := range map[string]bool{rest.Prefix + streamRoute: false, rest.Prefix + "/cases": true} {
+	for path, traced := range map[string]bool{urlpath.API + streamRoute: false, urlpath.API + "/cases": true} {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
 		require.NoError(t, err)
 		_, _, span := s.observe(r)
@@ -23,7 +23,7 @@ func TestStreamsHaveNoTrace(t *testing.T) {
 	}
 	var got []Answered
 	s = &Server{Options: Options{Logger: slog.New(slog.DiscardHandler), Measure: func(a Answered) { got = append(got, a) }}}
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, rest.Prefix+streamRoute, nil)
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.API+streamRoute, nil)
 	require.NoError(t, err)
 	ctx, k, span := s.observe(r)
 	k.Route = streamRoute

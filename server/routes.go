@@ -2,11 +2,12 @@ package server
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
 var (
-	demoOperate = rest.Policy{Who: rest.InRole, Roles: access.Operators, Object: rest.DemoOnly}
+	demoOperate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.DemoOnly}
 )
 
 func (s *Server) routes() []rest.Route {
@@ -16,7 +17,7 @@ func (s *Server) routes() []rest.Route {
 			Described("各种故障见 docs/handbook/demo.md。重新启动后都没有了。"),
 
 		rest.Get("/clock", "clock", access.SignedIn, "平台时间", rest.Bind(s.clock)),
-		rest.Post("/clock/jump", "jump", rest.Policy{Who: rest.SignedIn, Object: rest.DemoOnly}, "快进（演示）", rest.Once(s.jump)),
+		rest.Post("/clock/jump", "jump", policy.Policy{Who: policy.SignedIn, Object: policy.DemoOnly}, "快进（演示）", rest.Once(s.jump)),
 		rest.Get("/stream", "stream", access.Sees, "实时更新", rest.Bind(s.stream)).
 			Described("见 docs/api.md。"),
 		rest.Get("/openapi.json", "openapi", access.Public, "接口文档", rest.Bind(s.openapi)),

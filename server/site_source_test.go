@@ -15,7 +15,7 @@ import (
 func TestResponsesKeepTheBasePath(t *testing.T) {
 	t.Parallel()
 	mistake := regexp.MustCompile(`\.Redirect\(|\.Data\(.*text/html|Cookie\{.*Path: +"/|(Where|Location)\b[^(\n]*[=:,] +rest\.Prefix`)
-	for _, line := range []string{`g.Redirect(303, "/gys")`, `g.Data(200, "text/html", page)`, `http.Cookie{Name: n, Path: "/"}`, `Where: rest.Prefix + id`} {
+	for _, line := range []string{`g.Redirect(303, "/gys")`, `g.Data(200, "text/html", page)`, `http.Cookie{Name: n, Path: "/"}`, `Where: urlpath.API + id`} {
 		require.Regexp(t, mistake, line)
 	}
 	project := os.DirFS("..")

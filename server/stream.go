@@ -84,7 +84,7 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 	if in.LastEventID != "" {
 		n, err := strconv.ParseInt(in.LastEventID, 10, 64)
 		if err != nil || n < 0 {
-			return nil, rest.Invalid("stream.last", "Last-Event-ID 应为先前收到的编号。")
+			return nil, procedure.Invalidf("stream.last", "Last-Event-ID 应为先前收到的编号。")
 		}
 		from = n
 	}

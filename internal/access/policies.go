@@ -3,14 +3,15 @@ package access
 import (
 	"net/http"
 
+	"gongzhi/internal/access/policy"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
 // Admit returns an error unless the route's policy allows the principal. who is
 // nil without a session.
-func Admit(p rest.Policy, who *Principal) error {
-	if p.Who == rest.Public {
+func Admit(p policy.Policy, who *Principal) error {
+	if p.Who == policy.Public {
 		return nil
 	}
 	if who == nil {
@@ -22,7 +23,7 @@ func Admit(p rest.Policy, who *Principal) error {
 	if who.First != "" && !p.BeforeSetup {
 		return errSetupFirst(who.First)
 	}
-	if p.Who == rest.InRole && !who.Has(p.Roles...) {
+	if p.Who == policy.InRole && !who.Has(p.Roles...) {
 		return procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
 	}
 	return nil
@@ -44,19 +45,19 @@ func errSetupFirst(first string) error {
 
 // The policies that several modules use.
 var (
-	Public          = rest.Policy{Who: rest.Public}
-	SignedIn        = rest.Policy{Who: rest.SignedIn}
-	Sees            = rest.Policy{Who: rest.SignedIn, Object: rest.Visible}
-	Owns            = rest.Policy{Who: rest.SignedIn, Object: rest.Own}
-	OwnsBeforeSetup = rest.Policy{Who: rest.SignedIn, Object: rest.Own, BeforeSetup: true}
-	Starts          = rest.Policy{Who: rest.SignedIn, Object: rest.MayStart}
-	Acts            = rest.Policy{Who: rest.SignedIn, Object: rest.PerAction}
-	Audits          = rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.Auditor}, Object: rest.Visible}
-	Administers     = rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.Admin}, Object: rest.Visible}
-	Organises       = rest.Policy{Who: rest.SignedIn, Object: rest.Organises}
-	Enters          = rest.Policy{Who: rest.SignedIn, Object: rest.Enters}
-	SeesVoters      = rest.Policy{Who: rest.SignedIn, Object: rest.PollPeople}
-	HasCode         = rest.Policy{Who: rest.Public, Object: rest.PersonalCode}
-	Designs         = rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}
-	KeepsLists      = rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.AdmissionOffice}}
+	Public          = policy.Policy{Who: policy.Public}
+	SignedIn        = policy.Policy{Who: policy.SignedIn}
+	Sees            = policy.Policy{Who: policy.SignedIn, Object: policy.Visible}
+	Owns            = policy.Policy{Who: policy.SignedIn, Object: policy.Own}
+	OwnsBeforeSetup = policy.Policy{Who: policy.SignedIn, Object: policy.Own, BeforeSetup: true}
+	Starts          = policy.Policy{Who: policy.SignedIn, Object: policy.MayStart}
+	Acts            = policy.Policy{Who: policy.SignedIn, Object: policy.PerAction}
+	Audits          = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Auditor}, Object: policy.Visible}
+	Administers     = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin}, Object: policy.Visible}
+	Organises       = policy.Policy{Who: policy.SignedIn, Object: policy.Organises}
+	Enters          = policy.Policy{Who: policy.SignedIn, Object: policy.Enters}
+	SeesVoters      = policy.Policy{Who: policy.SignedIn, Object: policy.PollPeople}
+	HasCode         = policy.Policy{Who: policy.Public, Object: policy.PersonalCode}
+	Designs         = policy.Policy{Who: policy.InRole, Roles: procedure.Separated(), Object: policy.Visible}
+	KeepsLists      = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.AdmissionOffice}}
 )

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/access/policy"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // ForRoute chooses the posts in which an admitted principal calls a route. number and district are the parameters of its path, or empty.
-func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p rest.Policy, number, district string) (*Principal, error) {
-	if p.Who == rest.Public || len(who.usable) < 2 {
+func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Policy, number, district string) (*Principal, error) {
+	if p.Who == policy.Public || len(who.usable) < 2 {
 		return who, nil
 	}
-	if p.Who == rest.InRole {
+	if p.Who == policy.InRole {
 		who = who.only(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
 	}
 	if i := slices.IndexFunc(who.usable, func(a assignment) bool { return district != "" && a.district == district }); i >= 0 {
@@ -27,7 +27,7 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p rest.Polic
 		}
 	} else {
 		area := who.Area
-		if p.Who == rest.InRole { // such a route works on one area
+		if p.Who == policy.InRole { // such a route works on one area
 			who = who.only(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
 		}
 	}
@@ -41,11 +41,11 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p rest.Polic
 
 // rolesFor returns the roles that pass an object rule, those with more rights first. The handler makes the check; the guard only
 // chooses the post that the audit log names.
-func (dir *Directory) rolesFor(rule rest.Object, kind procedure.Kind) [][]procedure.Role {
+func (dir *Directory) rolesFor(rule policy.Object, kind procedure.Kind) [][]procedure.Role {
 	switch rule {
-	case rest.Buys, rest.OpensOffers:
+	case policy.Buys, policy.OpensOffers:
 		return [][]procedure.Role{Buyers, {procedure.Auditor, procedure.Supervision}}
-	case rest.Organises, rest.Enters, rest.PollPeople:
+	case policy.Organises, policy.Enters, policy.PollPeople:
 		for _, p := range dir.Catalog() {
 			if p.Kind == kind {
 				return [][]procedure.Role{p.Organisers, {procedure.StreetOffice}, p.Witnesses, {procedure.Auditor}}

@@ -4,9 +4,9 @@ import (
 	"context"
 	"strings"
 
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // ServicePrincipal returns the principal of a service account, or nil if it is disabled. It sees the cases that name it, and with
@@ -54,7 +54,7 @@ func (dir *Directory) servicePrincipal(ctx context.Context, code, issuer string)
 }
 
 // admitService is Admit for a service account: a route is closed to it unless its policy names one of its scopes.
-func admitService(p rest.Policy, a record.ServiceAccount) error {
+func admitService(p policy.Policy, a record.ServiceAccount) error {
 	if len(p.Scopes) == 0 {
 		return procedure.Errorf(procedure.Forbidden, "service.closed", "这项功能只能由工作人员登录后使用，不对对接系统开放。")
 	}

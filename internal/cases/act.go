@@ -176,7 +176,7 @@ func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
 	}
 	unknown := func(f string) bool { return schema.Properties[f] == nil }
 	if !o.Needs.Disputed || slices.ContainsFunc(fields, unknown) {
-		return nil, rest.Invalid("disputed.unexpected", "只有要求补正时才能指出栏目，而且须是申请表里有的栏目。")
+		return nil, procedure.Invalidf("disputed.unexpected", "只有要求补正时才能指出栏目，而且须是申请表里有的栏目。")
 	}
 	return json.Marshal(map[string][]string{"disputed": fields})
 }
@@ -206,7 +206,7 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	case b.Action == procedure.ActAmend:
 		a.action, err = m.amendment(b.Stage)
 	case b.Stage != "":
-		err = rest.Invalid("stage.unexpected", "只有提出变更才需要选择变更事项。")
+		err = procedure.Invalidf("stage.unexpected", "只有提出变更才需要选择变更事项。")
 	default:
 		a.action, err = FindAction(m.CaseActions(), b.Action, "")
 	}
@@ -228,7 +228,7 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 	}
 	ctx = m.actingAs(ctx, c.Actor)
 	if b.Ground != "" && len(a.action.Needs.Ground) == 0 {
-		return a, rest.Invalid("ground.unexpected", "只有暂停计时才需要选择事由。")
+		return a, procedure.Invalidf("ground.unexpected", "只有暂停计时才需要选择事由。")
 	}
 	if c.Notice, c.Days, err = m.republishing(a.action, b.Notice, b.Days); err != nil {
 		return a, err
@@ -250,7 +250,7 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 	}
 	i := strings.LastIndexByte(id, '.')
 	if i < 0 {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	copies, err := s.Reader.CaseCopies(ctx, id[:i])
 	if err != nil {
@@ -258,7 +258,7 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 	}
 	n := slices.IndexFunc(copies, func(c record.Copy) bool { return c.ID == id })
 	if n < 0 {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	// Whoever was sent a copy may see that case, whatever its district.
 	kase, err := s.Reader.Case(ctx, access.Everything, id[:i])
@@ -271,10 +271,10 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 	}
 	actor, ok := who.ReaderFor(copies[n].To, kase.Kind)
 	if !ok {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	if copies[n].ReadAt != nil {
-		return s.refuseOrReplay(ctx, Prepared{}, rest.Conflict("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
+		return s.refuseOrReplay(ctx, Prepared{}, procedure.Conflictf("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
 	}
 	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
 	if !kase.State.Open() {
@@ -299,13 +299,13 @@ func (s *Service) readClosed(ctx context.Context, c procedure.Command) (*rest.St
 func Unexpected(o Action, b TaskAction) error {
 	switch {
 	case len(o.Needs.ReturnTo) == 0 && (b.ReturnTo != "" || b.Mode != ""):
-		return rest.Invalid("return.unexpected", "只有退回才需要选择环节和方式。")
+		return procedure.Invalidf("return.unexpected", "只有退回才需要选择环节和方式。")
 	case o.Action != procedure.ActRemoveSigner && b.Removed != "":
-		return rest.Invalid("signer.unexpected", "只有减签才需要选择加签人。")
+		return procedure.Invalidf("signer.unexpected", "只有减签才需要选择加签人。")
 	case o.Action != procedure.ActUrge && b.All:
-		return rest.Invalid("all.unexpected", "只有催办可以一次发给整个环节。")
+		return procedure.Invalidf("all.unexpected", "只有催办可以一次发给整个环节。")
 	case o.Action != procedure.ActExtend && b.Days != 0:
-		return rest.Invalid("extend.unexpected", "只有延期才需要填写天数。")
+		return procedure.Invalidf("extend.unexpected", "只有延期才需要填写天数。")
 	}
 	return nil
 }
@@ -314,13 +314,13 @@ func Unexpected(o Action, b TaskAction) error {
 func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(o.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
-			return nil, 0, rest.Invalid("notice.unexpected", "只有补公示才需要选择公告和天数。")
+			return nil, 0, procedure.Invalidf("notice.unexpected", "只有补公示才需要选择公告和天数。")
 		}
 		return nil, 0, nil
 	}
 	i := slices.IndexFunc(m.Notices, func(n record.Notice) bool { return n.ID == id && n.Until != "" })
 	if i < 0 {
-		return nil, 0, rest.Invalid("notice.choice", "请选择要补公示的公告。")
+		return nil, 0, procedure.Invalidf("notice.choice", "请选择要补公示的公告。")
 	}
 	n := m.Notices[i]
 	return &procedure.Posted{Title: n.Title, Text: n.Text, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
@@ -330,7 +330,7 @@ func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, 
 func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.Holder, error) {
 	if !o.Needs.Target {
 		if t != nil {
-			return nil, rest.Invalid("target.unexpected", "这项操作不需要选择对象。")
+			return nil, procedure.Invalidf("target.unexpected", "这项操作不需要选择对象。")
 		}
 		return nil, nil
 	}
@@ -338,7 +338,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 		t = &Target{Unit: t.Unit, Role: to.Role} // the answer knows the post
 	}
 	if t == nil || (t.Role == "") == (t.User == "") {
-		return nil, rest.Invalid("target.choice", "请选择一个岗位，或一位人员。")
+		return nil, procedure.Invalidf("target.choice", "请选择一个岗位，或一位人员。")
 	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -346,7 +346,7 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 	}
 	unit, ok := units[t.Unit]
 	if !ok {
-		return nil, rest.Invalid("target.unit", "没有代码为 %s 的单位。", t.Unit)
+		return nil, procedure.Invalidf("target.unit", "没有代码为 %s 的单位。", t.Unit)
 	}
 	if err := access.RequireInUse(unit); err != nil && unit.Code != access.From(ctx).Active.Unit { // colleagues finish what runs
 		return nil, err
@@ -368,10 +368,10 @@ func (s *Service) Target(ctx context.Context, o Action, t *Target) (*procedure.H
 		return nil, err
 	}
 	if user.Disabled || !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code }) {
-		return nil, rest.Invalid("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
+		return nil, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Name, unit.Name)
 	}
 	if o.Action != procedure.ActCopy && !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && !p.Role.ReadOnly() }) {
-		return nil, rest.Invalid("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
+		return nil, procedure.Invalidf("target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Name)
 	}
 	h.User, h.UserName = user.ID, user.TitleInUnit()
 	if to := o.Needs.To; to != nil && slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == unit.Code && p.Role == to.Role }) {
@@ -392,7 +392,7 @@ func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) err
 		return h.Competent(procedure.Actor{User: who.User.ID, Unit: p.Unit, Role: p.Role})
 	}
 	if o.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role) && slices.ContainsFunc(who.Posts, mine) {
-		return rest.Invalid("target.self", "改派须交给别人，不能交给自己任职的岗位。")
+		return procedure.Invalidf("target.self", "改派须交给别人，不能交给自己任职的岗位。")
 	}
 	return nil
 }
@@ -417,7 +417,7 @@ func (s *Service) validateInput(ctx context.Context, o Action, w input, number s
 	}
 	for _, f := range files {
 		if f.Case != "" && f.Case != number {
-			return rest.Invalid("attachment.used", "文件「%s」已用于另一个办件，请重新上传。", f.Name)
+			return procedure.Invalidf("attachment.used", "文件「%s」已用于另一个办件，请重新上传。", f.Name)
 		}
 	}
 	return nil

@@ -8,11 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/caseapi"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -95,7 +96,7 @@ func TestPasswordsLeaveNoDigest(t *testing.T) {
 	key := servertest.NewKey()
 	c := w.As("admin")
 	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
-	answer, fresh, err := w.ReserveKey(t.Context(), "admin", key, rest.Digest(http.MethodPost, rest.Prefix+"/users", "p-admin", []byte(nil)))
+	answer, fresh, err := w.ReserveKey(t.Context(), "admin", key, idempotency.Digest(http.MethodPost, urlpath.API+"/users", "p-admin", []byte(nil)))
 	require.NoError(t, err, "the digest is of nothing")
 	require.False(t, fresh)
 	require.NotContains(t, string(answer), "Lingqi")

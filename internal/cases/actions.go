@@ -8,7 +8,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Action is an ActionView with the error behind its WhyNot.
@@ -234,7 +233,7 @@ func FindAction(actions []Action, action procedure.Action, answer procedure.Answ
 		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)
 	})
 	if i < 0 {
-		return Action{}, rest.Invalid("answer.unknown", "这件待办没有这个选项。")
+		return Action{}, procedure.Invalidf("answer.unknown", "这件待办没有这个选项。")
 	}
 	return actions[i], nil
 }

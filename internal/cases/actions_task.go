@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // operate returns an operator's action on a task. Each needs a reason.
@@ -21,7 +20,7 @@ func (m Loaded) escalate(t record.Task) Action {
 	if h, read := m.superiors[t.ID]; read && h.Unit == "" {
 		stage, _ := m.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
-		return o.refuse(rest.Conflict("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
+		return o.refuse(procedure.Conflictf("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}
 	return o
 }

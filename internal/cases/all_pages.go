@@ -3,7 +3,6 @@ package cases
 import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // MaxExported is how many rows the export of a list may have. A workbook is built in memory.
@@ -25,7 +24,7 @@ func AllPages[T any](read func(after string, limit int) (record.Page[T], error),
 			}
 		}
 		if len(all) > MaxExported {
-			return nil, rest.Invalid("export.many", "一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
+			return nil, procedure.Invalidf("export.many", "一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
 		}
 		if after = page.Next; after == "" {
 			return all, nil

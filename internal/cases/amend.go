@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -39,7 +40,7 @@ func (s *Service) amend(ctx context.Context, a Amendment) error {
 	}
 	as := func(step string) context.Context {
 		key := a.Key + "." + step
-		return access.NewContext(rest.WithCall(ctx, rest.Call{User: who.User.ID, Key: key, Digest: key}), who)
+		return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: key, Digest: key}), who)
 	}
 	task, err := s.amendmentTask(ctx, a.Case, a.Stage)
 	if err == nil && task == "" {

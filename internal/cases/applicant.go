@@ -8,7 +8,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // What the routes for a resident applicant need of a case.
@@ -45,7 +44,7 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 // it himself has a code that no official can replace.
 func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
 	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
-		return rest.Conflict("slip.none", "替居民登记的办件才有查询单。")
+		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
 	}
 	_, may := m.initiator()
 	if !may {

@@ -60,7 +60,7 @@ func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedur
 
 // ErrRetired returns the error for filing under a retired procedure.
 func ErrRetired(p procedure.Procedure) *procedure.Error {
-	return rest.Conflict("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
+	return procedure.Conflictf("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
 }
 
 // MayStartKind returns why a principal may not start a procedure in its active post, or nil. posts reports which roles may.

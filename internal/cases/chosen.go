@@ -6,16 +6,15 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // alsoChosen resolves the people whom an answer names beside its target. Each must meet what the target must.
 func (s *Service) alsoChosen(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
-		return nil, rest.Invalid("target.many", "这项操作不能选几位。")
+		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
 	}
 	if to := o.Needs.To; to != nil && len(more)+1 < to.Least {
-		return nil, rest.Invalid("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。", to.Least)
+		return nil, procedure.Invalidf("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。", to.Least)
 	}
 	var people []procedure.Holder
 	var err error
@@ -43,7 +42,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 		return role.Title(), nil
 	}
 	if !role.Own() {
-		return "", rest.Invalid("target.role", "没有「%s」这种岗位。", role)
+		return "", procedure.Invalidf("target.role", "没有「%s」这种岗位。", role)
 	}
 	held, err := s.Reader.Officers(ctx, s.Clock.Today(), role)
 	if err != nil {
@@ -52,7 +51,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	if i := slices.IndexFunc(held, func(p record.Post) bool { return p.Unit == unit.Code }); i >= 0 {
 		return held[i].Title(), nil
 	}
-	return "", rest.Invalid("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
+	return "", procedure.Invalidf("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
 }
 
 // concerned returns the communities that a case concerns: those that its form names, or else the unit that has filed it.

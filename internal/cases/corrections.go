@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // CheckCorrection validates an application while its applicant corrects it (补正). It never writes.
@@ -40,7 +39,7 @@ func (s *Service) CheckCorrection(ctx context.Context, task string, form json.Ra
 	return &c.check, err
 }
 
-var errNoCorrection = rest.Invalid("form.unexpected", "只有申请单位在补正时才能更改申请表。")
+var errNoCorrection = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
 // corrects reports whether the holder of a task answers it with the application itself.
 func (m Loaded) corrects(t record.Task) bool {
@@ -208,7 +207,7 @@ func (m Loaded) reached(t record.Task) time.Time {
 func (s *Service) amending(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (correction, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		if stage, _ := m.proc.Stage(t.Stage); o.Needs.Form && (len(stage.Asks) > 0 && !stage.FormOptional || stage.Amends != nil && len(stage.Writes) > 0) {
-			return correction{}, rest.Invalid("form.required", "「%s」须先填写表格。", o.Label)
+			return correction{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
 		doubts, err := s.checkUnchanged(ctx, m, t, o)
 		return correction{warnings: doubts}, err

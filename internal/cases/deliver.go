@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -73,7 +74,7 @@ func (s *Service) storedCommand(ctx context.Context) (*record.Command, error) {
 }
 
 // ErrKeyReused is returned when an idempotency key is reused for a different request.
-var ErrKeyReused = rest.Conflict("idempotency.conflict", "这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
+var ErrKeyReused = procedure.Conflictf("idempotency.conflict", "这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
 
 // submit stores a command, sends it, and answers with the state of the case after it.
 func (s *Service) submit(ctx context.Context, kase record.Case, t *record.Task, c procedure.Command, w input) (*rest.StatusReply[ActionResult], error) {
@@ -107,7 +108,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	case err != nil:
 		s.Logger.WarnContext(ctx, "command is not confirmed yet", "command", c.ID, "case", c.Case, "error", err)
 		return &rest.StatusReply[ActionResult]{Status: http.StatusAccepted, Body: ActionResult{
-			Command: c.ID, State: record.CommandPending, Where: rest.Path(ctx, rest.Prefix+"/commands/"+c.ID),
+			Command: c.ID, State: record.CommandPending, Where: rest.Path(ctx, urlpath.API+"/commands/"+c.ID),
 		}}, nil
 	}
 	if c.Amended != nil {

@@ -120,7 +120,7 @@ func (c crossed) Check(ctx context.Context, form []byte, who procedure.Filer, no
 	if by := *c.by; by != nil {
 		*c.by = nil
 		by()
-		return procedure.Check{}, rest.Conflict("case.running", "已有相同的申请。")
+		return procedure.Check{}, procedure.Conflictf("case.running", "已有相同的申请。")
 	}
 	return c.Intake.Check(ctx, form, who, now)
 }
@@ -153,7 +153,7 @@ func TestRefusedLater(t *testing.T) {
 	for _, k := range []string{key, other} {
 		require.Equal(t, 202, c.Keyed(k, http.MethodPost, path, body).Code)
 	}
-	refusal := rest.Conflict("task.blocked", "须等加签人先办理。")
+	refusal := procedure.Conflictf("task.blocked", "须等加签人先办理。")
 	w.OnSend = func(record.Command) error { return refusal }
 	first := servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, path, body), 409, "task.blocked")
 	require.NotEmpty(t, first.Kept)

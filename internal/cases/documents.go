@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"gongzhi/internal/document"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // DocumentView is a document (文书) of a case, or one that the case still waits for.
@@ -153,10 +153,10 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		for _, d := range found {
 			switch {
 			case d.Used && !d.Exists():
-				missing = rest.Conflict("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。", d.Title)
+				missing = procedure.Conflictf("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。", d.Title)
 			case len(choice.IDs) > 0 && !slices.Contains(choice.IDs, d.ID):
 			case !d.Exists():
-				missing = rest.Conflict("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
+				missing = procedure.Conflictf("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
 			default:
 				all = append(all, chosen{m, d})
 			}
@@ -206,7 +206,7 @@ func (s *Service) documentFiles(ctx context.Context, m Loaded, list *Archive) er
 			query.Set("id", d.ID)
 		}
 		list.Add("文书", ArchiveFile{Name: d.Title + ".docx", What: "按记录生成", At: d.At, File: true,
-			Link: rest.Prefix + "/documents/" + k.Key + "/docx?" + query.Encode(),
+			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
 				p := s.printer(k, false)
 				if err := p.addDocument(m.context(ctx), m.Case, d); err != nil {

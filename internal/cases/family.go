@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -44,13 +45,13 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 	}
 	// The parent says what lies above it: its own record may not have begun yet.
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
-		return record.Command{}, rest.Conflict("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
+		return record.Command{}, procedure.Conflictf("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
 	who, err := s.opener(ctx, o.By)
 	if err != nil {
 		return record.Command{}, err
 	}
-	c, err := s.fileChild(access.NewContext(rest.WithCall(ctx, rest.Call{User: who.User.ID, Key: key, Digest: key}), who), o)
+	c, err := s.fileChild(access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: key, Digest: key}), who), o)
 	if err != nil {
 		return record.Command{}, err
 	}

@@ -3,11 +3,13 @@ package cases
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net/http"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -70,13 +72,13 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	if err != nil {
 		return err
 	}
-	ctx = access.NewContext(rest.WithCall(ctx, rest.Call{User: who.User.ID, Key: r.ID, Digest: r.ID}), who)
+	ctx = access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: r.ID, Digest: r.ID}), who)
 	task, err := s.openTask(ctx, r.Child, r.Stage)
 	if err != nil {
 		return err
 	}
 	if task == "" {
-		return rest.Conflict("case.repeat", "%s 现在不在这个环节。", r.Child)
+		return procedure.Conflictf("case.repeat", "%s 现在不在这个环节。", r.Child)
 	}
 	files, err := s.copyFiles(ctx, answer.Files)
 	if err != nil {
@@ -97,7 +99,7 @@ func (s *Service) copyFiles(ctx context.Context, ids []string) (copies []string,
 	}
 	who := access.From(ctx)
 	for _, a := range files {
-		a.ID, a.Case, a.Field, a.By, a.ByName = rest.NewID(), "", "", who.User.ID, who.User.Title()
+		a.ID, a.Case, a.Field, a.By, a.ByName = rand.Text(), "", "", who.User.ID, who.User.Title()
 		if err := s.Files.SaveAttachment(ctx, a); err != nil {
 			return nil, err
 		}

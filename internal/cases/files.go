@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -9,7 +10,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
-	"gongzhi/server/rest"
+	"gongzhi/procedure"
 )
 
 func (s *Service) attachments(ctx context.Context, ids []string) ([]record.Attachment, error) {
@@ -24,7 +25,7 @@ func (s *Service) KeepFile(ctx context.Context, name, kind string, content []byt
 	sum := sha256.Sum256(content)
 	who := access.From(ctx)
 	a := record.Attachment{
-		ID: rest.NewID(), Name: name, Type: kind, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:]),
+		ID: rand.Text(), Name: name, Type: kind, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:]),
 		By: who.User.ID, ByName: who.User.Title(), Unit: who.Active.Unit, At: s.Clock.Now(),
 	}
 	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
@@ -39,7 +40,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	unknown := rest.Invalid("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
+	unknown := procedure.Invalidf("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
 	files, err := s.Reader.Attachments(ctx, ids)
 	if err != nil {
 		return nil, err
@@ -71,7 +72,7 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
 			return may(access.NewContext(ctx, m.who), a.Case)
 		}
-		return rest.ErrNotFound
+		return procedure.ErrNotFound
 	}
 	hidden, err := m.hidden()
 	if err != nil {
@@ -79,7 +80,7 @@ func (s *Service) SeesFile(ctx context.Context, a record.Attachment) error {
 	}
 	withheld, err := s.withheldFiles(ctx, m, hidden)
 	if unreadable(a, withheld, hidden) {
-		return rest.ErrNotFound
+		return procedure.ErrNotFound
 	}
 	return err
 }

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -150,7 +152,7 @@ func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*r
 		return nil, ErrKeyReused
 	}
 	out := FilingResult{Command: c.ID, State: record.CommandDone, Number: c.Filing.Case}
-	rest.NoteCase(ctx, out.Number)
+	telemetry.NoteCase(ctx, out.Number)
 	_, err := s.Send(ctx, c)
 	var refusal *procedure.Error
 	var answered *rest.Problem
@@ -173,6 +175,6 @@ func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*r
 			return nil, readErr
 		}
 	}
-	out.State, out.Where = record.CommandPending, rest.Path(ctx, rest.Prefix+"/commands/"+c.ID)
+	out.State, out.Where = record.CommandPending, rest.Path(ctx, urlpath.API+"/commands/"+c.ID)
 	return &rest.StatusReply[FilingResult]{Status: http.StatusAccepted, Body: out}, nil
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -20,7 +21,7 @@ func (s *Service) fileDraftOnce(ctx context.Context, in CaseInput, file func() (
 		return file()
 	}
 	// The draft's random id keeps the digest from confirming a guess of private fields.
-	subject := record.DraftClaimPrefix + rest.Digest(rest.CallOf(ctx).User, in.Draft, in.Kind, canonical, in.Files)
+	subject := record.DraftClaimPrefix + idempotency.Digest(rest.CallOf(ctx).User, in.Draft, in.Kind, canonical, in.Files)
 	if err := procedure.DeclareClaim(ctx, subject); err != nil {
 		return nil, err
 	}

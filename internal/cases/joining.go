@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // DuplicateCase is an earlier case that a case can be joined to (并案).
@@ -116,9 +115,9 @@ func (s *Service) fitJoin(ctx context.Context, m Loaded, o Action, lead string) 
 	case !o.Needs.Join && lead == "":
 		return nil
 	case !o.Needs.Join:
-		return rest.Invalid("join.unexpected", "只有并案才需要选择另一件。")
+		return procedure.Invalidf("join.unexpected", "只有并案才需要选择另一件。")
 	case lead == "":
-		return rest.Invalid("join.choice", "请选择并入哪一件。")
+		return procedure.Invalidf("join.choice", "请选择并入哪一件。")
 	}
 	own, err := s.classOf(ctx, m.Case)
 	if err != nil {
@@ -139,13 +138,13 @@ func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number 
 	}
 	switch {
 	case err != nil || lead.Kind != m.Case.Kind:
-		return rest.Invalid("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", m.proc.Name)
+		return procedure.Invalidf("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", m.proc.Name)
 	case !filedBefore(lead, m.Case):
-		return rest.Invalid("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
+		return procedure.Invalidf("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
 	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
-		return rest.Conflict("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
+		return procedure.Conflictf("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
 	case lead.JoinedTo != "":
-		return rest.Conflict("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
+		return procedure.Conflictf("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
 	}
 	d, err := s.definitionOf(ctx, lead)
 	if err != nil {
@@ -156,13 +155,13 @@ func (s *Service) mayJoin(ctx context.Context, m Loaded, own flow.Class, number 
 	case err != nil:
 		return err
 	case !d.Joins():
-		return rest.Conflict("join.version", "%s 是按不能并案的旧版办理的，本件请单独办理。", number)
+		return procedure.Conflictf("join.version", "%s 是按不能并案的旧版办理的，本件请单独办理。", number)
 	case own.Discreet || theirs.Discreet:
-		return rest.Conflict("join.complaint", "投诉要一件一件办理，不能并案。")
+		return procedure.Conflictf("join.complaint", "投诉要一件一件办理，不能并案。")
 	case own.Community != theirs.Community:
-		return rest.Conflict("join.community", "%s 在另一个社区。社区选错了的，请先更正。", number)
+		return procedure.Conflictf("join.community", "%s 在另一个社区。社区选错了的，请先更正。", number)
 	case own.Urgent && !theirs.Urgent:
-		return rest.Conflict("join.urgent", "本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
+		return procedure.Conflictf("join.urgent", "本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
 	}
 	return nil
 }

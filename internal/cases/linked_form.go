@@ -11,7 +11,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // A task at which a post files a child case. Its answer is stored with the child's whole form, and the parent's workflow then files that.
@@ -78,7 +77,7 @@ func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.A
 func withGiven(typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField) (json.RawMessage, procedure.Findings, error) {
 	var own map[string]json.RawMessage
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
-		return nil, nil, rest.Invalid("form.malformed", "表格格式不对。")
+		return nil, nil, procedure.Invalidf("form.malformed", "表格格式不对。")
 	}
 	form := maps.Clone(fromParent)
 	maps.Copy(form, own)

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -45,7 +46,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 		}
 		v.PublicPage = ObjectionPage(p, n)
 		if p.Board != "" {
-			v.PublicPage = rest.PublicPage(n.Case)
+			v.PublicPage = urlpath.PublicPage(n.Case)
 		}
 		if v.MayObject {
 			v.ObjectLeft = SayLeft(s.left(calendar.Day, n.Objections, nil, false, cal), "")

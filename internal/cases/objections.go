@@ -193,7 +193,7 @@ func (s *Service) ReplyToObjections(ctx context.Context, number string, nos []in
 		case !holds:
 			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator", "异议要等公示期满，由正在办理核查的人答复。")
 		case strings.TrimSpace(text) == "":
-			return nil, rest.Invalid("objection.text", "请写明核查的情况和结论。")
+			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}
 		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: m.as(t), Answer: procedure.ObjectionDismissed,
 			Objections: slices.Compact(slices.Sorted(slices.Values(nos)))}

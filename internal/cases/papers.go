@@ -23,7 +23,7 @@ func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number s
 	}
 	ids := record.WithPapers(nil, papers)
 	if len(ids) < len(papers) {
-		return nil, rest.Invalid("paper.twice", "同一个文件出现了两次。两份材料用同一个文件的，请分别上传。")
+		return nil, procedure.Invalidf("paper.twice", "同一个文件出现了两次。两份材料用同一个文件的，请分别上传。")
 	}
 	if number != "" {
 		current, err := s.Reader.CaseForm(ctx, number)
@@ -46,12 +46,12 @@ func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number s
 			continue
 		}
 		if _, err := s.UsableFiles(ctx, []string{paper.ID}); rest.Refusal(err) != "" {
-			return nil, rest.Invalid("attachment.unknown", "「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
+			return nil, procedure.Invalidf("attachment.unknown", "「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
 		} else if err != nil {
 			return nil, err
 		}
 		if a.Case != "" {
-			return nil, rest.Invalid("attachment.used", "「%s」里的「%s」已用在别处，请删除以后重新上传。", fieldTitle(p, paper.Field), a.Name)
+			return nil, procedure.Invalidf("attachment.used", "「%s」里的「%s」已用在别处，请删除以后重新上传。", fieldTitle(p, paper.Field), a.Name)
 		}
 	}
 	return papers, nil

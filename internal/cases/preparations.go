@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits outside the case. The
@@ -41,7 +40,7 @@ type PreparationDesk struct {
 
 var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found", "没有这份代拟稿：它可能已经撤回或者退回。请回到工作台查看。")
 
-var errPreparationChanged = rest.Conflict("preparation.stale", "这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
+var errPreparationChanged = procedure.Conflictf("preparation.stale", "这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
 
 // unitPreparations returns the preparations of the units in which the session can act.
 func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
@@ -163,7 +162,7 @@ func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
 }
 
 func errSubmitted(p record.Preparation) error {
-	return rest.Conflict("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
+	return procedure.Conflictf("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
 }
 
 // ReturnPreparation sends a preparation back to its author, with the reason.
@@ -176,7 +175,7 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case !signs(who, p) || p.State != record.PreparationWaiting:
 		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。", p.Role.Title())
 	case reason == "":
-		return rest.Invalid("opinion.required", "请写明要改什么。")
+		return procedure.Invalidf("opinion.required", "请写明要改什么。")
 	}
 	p.State, p.Signer, p.Reason, p.At = record.PreparationReturned, who.User.Title(), reason, s.Clock.Now()
 	_, err = s.Drafts.SavePreparation(ctx, p)

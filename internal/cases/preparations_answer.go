@@ -6,15 +6,15 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
 
 // preparationID returns the id of a task's preparation. A task has at most one.
-func preparationID(task string) string { return rest.SubKey("preparation", task) }
+func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
 // signerOf returns the session as the holder of a task that it may prepare, or nil. A task that was given to a person by name is that
 // person's alone, and so is one that asks for a private field.
@@ -138,7 +138,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	case signer == nil:
 		return nil, errNotAssistant
 	case b.Action != procedure.ActAnswer || len(b.Fields) > 0:
-		return nil, rest.Invalid("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
+		return nil, procedure.Invalidf("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
 	}
 	p := record.Preparation{ID: preparationID(task), Unit: t.Holder.Unit, Role: t.Holder.Role, Kind: t.Kind, Case: t.Case, Task: task,
 		Title:   t.CaseTitle + "：" + t.Title,
@@ -162,7 +162,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
 		if old := all[i]; old.State == record.PreparationWaiting && old.By != m.who.User.ID {
-			return nil, rest.Conflict("preparation.taken", "%s已经代拟了这件待办，正等%s签发。", old.ByName, old.Role.Title())
+			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。", old.ByName, old.Role.Title())
 		}
 		p.Version = all[i].Version
 	}

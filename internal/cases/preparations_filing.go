@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -81,7 +82,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	if err != nil {
 		return nil, err
 	}
-	p := record.Preparation{ID: rest.NewID(), Unit: who.Actor.Unit, Role: who.Actor.Role, Kind: in.Kind, Content: record.PreparedContent{Form: in.Form, Files: in.Files}}
+	p := record.Preparation{ID: rand.Text(), Unit: who.Actor.Unit, Role: who.Actor.Role, Kind: in.Kind, Content: record.PreparedContent{Form: in.Form, Files: in.Files}}
 	if in.Replaces != nil {
 		old, err := s.readablePreparation(ctx, in.Replaces.ID)
 		switch {

@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // HandedTask is an open task of a departing user, to be handed over.
@@ -155,7 +154,7 @@ func (m Loaded) barred(c procedure.Command) *procedure.Error {
 	}
 	t := m.Tasks[i]
 	if c.Action == procedure.ActTransfer && t.Holder.Missing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
-		return rest.Conflict("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
+		return procedure.Conflictf("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.

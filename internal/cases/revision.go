@@ -6,13 +6,12 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // fitRevision refuses an answer that is there to revise the form, and changes nothing.
 func fitRevision(o Action, c correction) error {
 	if o.Needs.Revises && c.amended == nil {
-		return rest.Invalid("form.unchanged", "还没有更改任何内容。请先改正选错的栏目；不需要更正的，请选别的答复。")
+		return procedure.Invalidf("form.unchanged", "还没有更改任何内容。请先改正选错的栏目；不需要更正的，请选别的答复。")
 	}
 	return nil
 }
@@ -24,7 +23,7 @@ func (s *Service) fitStaffed(ctx context.Context, m Loaded, o Action, to *proced
 	}
 	users, err := s.holdersOn(ctx, *to, s.Clock.Today())
 	if err == nil && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled }) {
-		return rest.Invalid("target.vacant", "%s现在没有%s，派过去没有人办。请改派别的单位，或者请系统管理员先安排人员。", to.UnitName, to.Role.Title())
+		return procedure.Invalidf("target.vacant", "%s现在没有%s，派过去没有人办。请改派别的单位，或者请系统管理员先安排人员。", to.UnitName, to.Role.Title())
 	}
 	return err
 }

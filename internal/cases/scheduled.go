@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -129,7 +130,7 @@ func (s Scheduler) file(ctx context.Context, published *flow.Published, due flow
 	if err != nil {
 		return err
 	}
-	ctx = rest.WithCall(ctx, rest.Call{Key: key, Digest: key})
+	ctx = rest.WithCall(ctx, idempotency.Call{Key: key, Digest: key})
 	stored, err := s.Cases.fileAs(ctx, published.Intake(s.Cases.FormReads), CaseInput{Kind: p.Kind, Form: form}, who, nil)
 	if err == nil {
 		_, err = s.Cases.Send(ctx, *stored)

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Open tasks are reconciled with the staff: a post is filled or vacated, or its holders become parties. The server
@@ -125,7 +125,7 @@ func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
 	if err != nil {
 		return err
 	}
-	c.ID, c.At = "seat."+rest.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats))), s.Clock.Now()
+	c.ID, c.At = "seat."+idempotency.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats))), s.Clock.Now()
 	stored, _, err := s.Commands.SubmitCommand(ctx, record.Command{Command: c, Request: c.ID, State: record.CommandPending, Stored: s.Clock.Engine()})
 	if err != nil || stored.State != record.CommandPending {
 		return err

@@ -5,7 +5,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // blockDisconnected blocks the answers of a service account whose connection was disabled after its task opened.
@@ -17,7 +16,7 @@ func (s *Service) blockDisconnected(ctx context.Context, p procedure.Procedure, 
 	all, err := s.Definitions.Connections(ctx, p.District)
 	if c, _ := record.FindConnection(all, stage.System); c.Disabled {
 		for _, o := range t.Options {
-			blockers[o.Answer] = Blocker{Why: rest.Conflict("connection.disabled", "「%s」已经停用。这一步请由跟进的岗位办理。", stage.System)}
+			blockers[o.Answer] = Blocker{Why: procedure.Conflictf("connection.disabled", "「%s」已经停用。这一步请由跟进的岗位办理。", stage.System)}
 		}
 	}
 	return err

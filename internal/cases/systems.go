@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -63,13 +64,13 @@ func (m Loaded) closedToSystem(c procedure.Command) *procedure.Error {
 // that has lost its key still files only once.
 func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
 	if access.From(ctx).Service == nil {
-		return nil, rest.Invalid("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
+		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
 	}
 	if in.Reference = strings.TrimSpace(in.Reference); in.Reference == "" {
-		return nil, rest.Invalid("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
+		return nil, procedure.Invalidf("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
 	}
 	call := rest.CallOf(ctx)
-	call.Key = "s-" + rest.Digest("reference", call.User, in.Reference)[:40]
+	call.Key = "s-" + idempotency.Digest("reference", call.User, in.Reference)[:40]
 	// A sender that starts over uploads its files again, and they get other ids.
 	contents, err := s.fileContents(ctx, in.Files)
 	if err != nil {
@@ -79,16 +80,16 @@ func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.Stat
 	if err != nil {
 		return nil, err
 	}
-	call.Digest = rest.Digest(in.Kind, canonical, contents)
+	call.Digest = idempotency.Digest(in.Kind, canonical, contents)
 	// A stored reference may have the digest of the form's bytes instead of its values.
-	if first, err := s.Reader.Command(ctx, call.Key); err == nil && first.Request == rest.Digest(in.Kind, []byte(in.Form), contents) {
+	if first, err := s.Reader.Command(ctx, call.Key); err == nil && first.Request == idempotency.Digest(in.Kind, []byte(in.Form), contents) {
 		call.Digest = first.Request
 	}
 	ctx = rest.WithCall(ctx, call)
 	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
 	if errors.Is(err, ErrKeyReused) {
 		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
-			return nil, rest.Conflict("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。", in.Reference, first.Case)
+			return nil, procedure.Conflictf("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。", in.Reference, first.Case)
 		}
 	}
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // TypedForm is the form of a case as an answer to an open task would leave it, unchecked.
@@ -26,7 +25,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	at := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() && t.Added == "" })
 	if at < 0 {
 		named, _ := m.proc.Stage(stage)
-		return TypedForm{}, rest.Conflict("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。", named.Title)
+		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。", named.Title)
 	}
 	t := m.Tasks[at]
 	if no := m.requireHolder(t); no != nil {

@@ -132,7 +132,7 @@ func (s *Service) explainChecks(ctx context.Context, accounts []AccountCheck) er
 func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
 	reason := strings.TrimSpace(in.Body.Reason)
 	if reason == "" {
-		return nil, rest.Invalid("reason.required", "请写明是怎样向本人核实的。")
+		return nil, procedure.Invalidf("reason.required", "请写明是怎样向本人核实的。")
 	}
 	accounts, err := s.unverified(ctx)
 	if err != nil {
@@ -147,7 +147,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 		switch {
 		case !slices.ContainsFunc(a.controls, func(c record.Control) bool { return chosen[c.ID] }):
 		case slices.ContainsFunc(a.controls, func(c record.Control) bool { return !chosen[c.ID] }):
-			return nil, rest.Conflict("account.moved", "%s的账号又有变动。请刷新页面，重新向本人核实。", a.Name)
+			return nil, procedure.Conflictf("account.moved", "%s的账号又有变动。请刷新页面，重新向本人核实。", a.Name)
 		case a.WhyNot != "":
 			return nil, procedure.Errorf(procedure.Conflict, "account.unverifiable", "不能核实%s的账号：%s", a.Name, a.WhyNot)
 		default:
@@ -155,7 +155,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 		}
 	}
 	if len(controls) != len(chosen) {
-		return nil, rest.Conflict("account.moved", "所选的账号有的已经核实过，或者不归您管。请刷新页面。")
+		return nil, procedure.Conflictf("account.moved", "所选的账号有的已经核实过，或者不归您管。请刷新页面。")
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -11,7 +12,6 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Once an area has its three officers, an administrator only proposes the changes of this file. Another officer approves them.
@@ -101,7 +101,7 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	}
 	p.Waits = true
 	if p.ID == "" {
-		p.ID = rest.NewID()
+		p.ID = rand.Text()
 	}
 	return s.propose(ctx, *p, ops.Proposal{ID: p.ID, Label: "任职", Details: details, Sentence: u.Name + "（" + u.ID + "）任" + p.UnitName + "的" + p.RoleName},
 		record.Watched{Post: p, Duties: rows[1:]})
@@ -120,7 +120,7 @@ func describeTerm(p record.Post) (string, error) {
 // proposeAccount stores a change to the account or the post p of a user as a proposal; label describes it.
 func (s *Service) proposeAccount(ctx context.Context, label string, u record.User, p record.Post, w record.Watched) error {
 	w.User = u.ID
-	return s.propose(ctx, p, ops.Proposal{ID: rest.NewID(), Label: label, Details: "同意以前请先向本人核实",
+	return s.propose(ctx, p, ops.Proposal{ID: rand.Text(), Label: label, Details: "同意以前请先向本人核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}, w)
 }
 
@@ -160,7 +160,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 		if separated, err := s.separatedAt(ctx, p.Unit); err != nil {
 			return err
 		} else if separated {
-			return rest.Conflict("custom_post.watched", "「%s」有人在任。增加督查、区城运中心的职责，去掉督查的职责，给自己增加职责，都要第二个人复核：请到「账号与岗位」里逐个任职或者免去。", c.Title)
+			return procedure.Conflictf("custom_post.watched", "「%s」有人在任。增加督查、区城运中心的职责，去掉督查的职责，给自己增加职责，都要第二个人复核：请到「账号与岗位」里逐个任职或者免去。", c.Title)
 		}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -59,7 +60,7 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 	f.Limit = in.Limit
 	if in.After != "" {
 		if f.Before, err = strconv.ParseInt(in.After, 10, 64); err != nil || f.Before < 1 {
-			return nil, rest.Invalid("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
+			return nil, procedure.Invalidf("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
 		}
 	}
 	page, err := s.Audit.AuditEntries(ctx, f)
@@ -80,7 +81,7 @@ func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, 
 		return nil, err
 	}
 	if page.Next != "" {
-		return nil, rest.Invalid("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
+		return nil, procedure.Invalidf("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
 	}
 	lines := table.Sheet{Name: "管理记录", Texts: []float64{8, 18, 14, 26, 16, 10, 24, 18, 18, 50}, Heads: []any{
 		"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要"}}

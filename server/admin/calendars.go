@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -99,7 +100,7 @@ func checkYear(now *calendar.Calendar, in *yearInput) error {
 		return err
 	}
 	if in.Body.Year != in.Year {
-		return rest.Invalid("calendar.year", "数据是 %d 年的，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
+		return procedure.Invalidf("calendar.year", "数据是 %d 年的，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
 	}
 	return nil
 }
@@ -170,7 +171,7 @@ const (
 // case gets a command from the administrator, whose reason goes into its history.
 func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
 	if strings.TrimSpace(in.Body.Reason) == "" {
-		return nil, rest.Invalid("opinion.required", "请写明重算的理由，它会记入每件办件。")
+		return nil, procedure.Invalidf("opinion.required", "请写明重算的理由，它会记入每件办件。")
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -236,7 +237,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 
 func (s *Service) storeRedating(ctx context.Context, number, reason string) (record.Command, error) {
 	call := rest.CallOf(ctx)
-	c := procedure.Command{ID: rest.SubKey(call.Key, number), Case: number, Action: procedure.ActRedate, Actor: access.From(ctx).Actor(), At: s.Clock.Now()}
+	c := procedure.Command{ID: idempotency.SubKey(call.Key, number), Case: number, Action: procedure.ActRedate, Actor: access.From(ctx).Actor(), At: s.Clock.Now()}
 	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{
 		Command: c, Opinion: reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 	})

@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/admin"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -92,7 +91,7 @@ func TestRedate(t *testing.T) {
 		[]any{sent.Action, sent.Case, sent.Actor.User, sent.Actor.Role, sent.Opinion})
 
 	w.OnSend = func(record.Command) error {
-		return rest.Conflict("redate.same", "不必重算")
+		return procedure.Conflictf("redate.same", "不必重算")
 	}
 	require.Equal(t, admin.Redating{Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "不必重算。"}}}, order(`{"all":true,"reason":"误载"}`))
 	w.OnSend = func(record.Command) error { return errors.New("no engine") }

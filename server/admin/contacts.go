@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -52,7 +53,7 @@ func (in ContactInput) read() (c record.ContactChange, _ error) {
 		}
 		value, ok := f.read(*f.typed)
 		if !ok && strings.TrimSpace(*f.typed) != "" {
-			return c, rest.Invalid(f.code, "%s", f.refusal)
+			return c, procedure.Invalidf(f.code, "%s", f.refusal)
 		}
 		*f.into = &value
 	}
@@ -131,16 +132,16 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	}
 	if other != "" {
 		if holder, err := s.userInArea(ctx, other); err == nil {
-			return nil, rest.Conflict("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。", account, holder.Name, holder.ID)
+			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。", account, holder.Name, holder.ID)
 		}
-		return nil, rest.Conflict("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
+		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
 	}
 	post, allowed, err := s.workplaceGuard(ctx, u)
 	switch {
 	case err != nil:
 		return nil, err
 	case !allowed:
-		return nil, rest.Conflict("workplace.own", ownWorkplace+"。")
+		return nil, procedure.Conflictf("workplace.own", ownWorkplace+"。")
 	}
 	return post, s.Auth.RequireProof(ctx)
 }

@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"path"
 	"slices"
 	"strings"
@@ -128,7 +129,7 @@ func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (r
 	for _, o := range others {
 		taken = append(taken, o.Role)
 		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
-			return c, rest.Conflict("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
+			return c, procedure.Conflictf("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
 		}
 	}
 	if c.Level != "" && c.Role == "" {
@@ -139,7 +140,7 @@ func (s *Service) checkedCustomPost(ctx context.Context, c record.CustomPost) (r
 
 func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.checkedCustomPost(ctx, record.CustomPost{
-		ID: rest.NewID(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Level: in.Body.Level, Version: 1,
+		ID: rand.Text(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Level: in.Body.Level, Version: 1,
 	})
 	if err != nil {
 		return nil, err
@@ -154,7 +155,7 @@ func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInpu
 	}
 	old := c
 	if c.Level = cmp.Or(in.Body.Level, old.Level); old.Level != "" && c.Level != old.Level {
-		return nil, rest.Conflict("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
+		return nil, procedure.Conflictf("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
 	}
 	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
 	if c, err = s.checkedCustomPost(ctx, c); err != nil {
@@ -188,7 +189,7 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 		return nil, err
 	}
 	if !c.AppliesTo(unit) {
-		return nil, rest.Invalid("custom_post.elsewhere", "「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
+		return nil, procedure.Invalidf("custom_post.elsewhere", "「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
 	}
 	u, err := s.userInArea(ctx, p.User)
 	if err != nil {
@@ -197,11 +198,11 @@ func (s *Service) appointToCustomPost(ctx context.Context, id string, unit recor
 	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
 		return o.Custom == id && o.Unit == p.Unit && (o.To == "" || o.To >= max(p.From, s.Clock.Today())) && (p.To == "" || o.From <= p.To)
 	}) {
-		return nil, rest.Conflict("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Name, unit.Name, c.Title)
+		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Name, unit.Name, c.Title)
 	}
 	rows := c.Appoint(p)
 	for i := range rows {
-		rows[i].ID = rest.NewID()
+		rows[i].ID = rand.Text()
 	}
 	if waits, err := s.needsApproval(ctx, rows); err != nil || waits {
 		if err == nil {

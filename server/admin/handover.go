@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -94,11 +95,11 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.To != "" && p.To < today })
 	switch {
 	case reason == "":
-		return nil, rest.Invalid("opinion.required", "请写明交接的原因。")
+		return nil, procedure.Invalidf("opinion.required", "请写明交接的原因。")
 	case to.ID == in.ID || to.ID == access.From(ctx).User.ID:
-		return nil, rest.Invalid("target.self", "不能交给本人，也不能交给您自己。")
+		return nil, procedure.Invalidf("target.self", "不能交给本人，也不能交给您自己。")
 	case to.Disabled || len(seats) == 0:
-		return nil, rest.Invalid("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
+		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
@@ -133,7 +134,7 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 			return nil, err
 		}
 		c, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{Opinion: "工作交接：" + reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
-			Command: procedure.Command{ID: rest.SubKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
+			Command: procedure.Command{ID: idempotency.SubKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
 				Leaver: in.ID, Target: &target, At: s.Clock.Now()}})
 		if err != nil {
 			return nil, err

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -83,15 +84,15 @@ func (s *Service) bindIdentity(ctx context.Context, in *identityInput) (*rest.Re
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:
-		return rest.Conflict("sso.off", "本系统没有接入统一身份认证。")
+		return procedure.Conflictf("sso.off", "本系统没有接入统一身份认证。")
 	case u.Disabled:
-		return rest.Conflict("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Name)
+		return procedure.Conflictf("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Name)
 	case strings.ContainsFunc(login, func(r rune) bool { return !unicode.IsPrint(r) }):
-		return rest.Invalid("identity.login", "登录名里有换行或者看不见的字符，请重新输入。")
+		return procedure.Invalidf("identity.login", "登录名里有换行或者看不见的字符，请重新输入。")
 	case login == "":
 		bound, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
 		if err == nil && bound == "" && !signedIn {
-			err = rest.Conflict("identity.none", "%s的账号没有绑定统一身份认证。", u.Name)
+			err = procedure.Conflictf("identity.none", "%s的账号没有绑定统一身份认证。", u.Name)
 		}
 		return err
 	}
@@ -106,9 +107,9 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 		return err
 	case other != "":
 		if holder, err := s.userInArea(ctx, other); err == nil {
-			return rest.Conflict("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。", login, holder.Name, holder.ID)
+			return procedure.Conflictf("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。", login, holder.Name, holder.ID)
 		}
-		return rest.Conflict("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。", login)
+		return procedure.Conflictf("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。", login)
 	case login == u.ID:
 		return nil
 	}
@@ -118,7 +119,7 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	}
 	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
 	if err == nil && bound == "" {
-		err = rest.Conflict("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Name)
+		err = procedure.Conflictf("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Name)
 	}
 	return err
 }

@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"net/http"
 	"slices"
 
@@ -121,7 +122,7 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		return nil, err
 	}
 	if in.Body.Disabled != nil && *in.Body.Disabled && u.ID == access.From(ctx).User.ID {
-		return nil, rest.Invalid("user.self", "不能停用自己的账号。")
+		return nil, procedure.Invalidf("user.self", "不能停用自己的账号。")
 	}
 	if in.Body.Name != nil {
 		name, err := rest.RequireName(*in.Body.Name)
@@ -140,7 +141,7 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
-			return nil, rest.Invalid("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName, label)
+			return nil, procedure.Invalidf("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Name, post.RoleName, label)
 		default:
 			v := person(u)
 			v.Waits = true
@@ -166,7 +167,7 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 		}
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
-				return nil, rest.Invalid("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Name, post.RoleName)
+				return nil, procedure.Invalidf("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Name, post.RoleName)
 			}
 			v := person(u)
 			v.Waits = true
@@ -183,16 +184,16 @@ func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Re
 
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
 	if (in.Body.Role == "") == (in.Body.Custom == "") {
-		return nil, rest.Invalid("post.role", "请选择一个岗位：内置的，或者自设的。")
+		return nil, procedure.Invalidf("post.role", "请选择一个岗位：内置的，或者自设的。")
 	}
 	if in.Body.Custom == "" && !slices.Contains(procedure.Duties(), in.Body.Role) {
-		return nil, rest.Invalid("post.role", "没有「%s」这种岗位。", in.Body.Role)
+		return nil, procedure.Invalidf("post.role", "没有「%s」这种岗位。", in.Body.Role)
 	}
 	if in.Body.To == "9999-12-31" {
 		in.Body.To = ""
 	}
 	if in.Body.To != "" && in.Body.To < in.Body.From {
-		return nil, rest.Invalid("post.term", "任期的结束日期早于开始日期。")
+		return nil, procedure.Invalidf("post.term", "任期的结束日期早于开始日期。")
 	}
 	if _, err := s.userInArea(ctx, in.Body.User); err != nil {
 		return nil, err
@@ -209,7 +210,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	}
 	defer s.Cases.StaffChanged(ctx)
 	p := record.Post{
-		ID: rest.NewID(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
+		ID: rand.Text(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
 		From: in.Body.From, To: in.Body.To,
 	}
 	if in.Body.Custom != "" {

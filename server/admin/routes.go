@@ -2,13 +2,14 @@ package admin
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
 func (s *Service) routes() []rest.Route {
-	officers := rest.Policy{Who: rest.InRole, Roles: procedure.Separated(), Object: rest.Visible}
+	officers := policy.Policy{Who: policy.InRole, Roles: procedure.Separated(), Object: policy.Visible}
 	return []rest.Route{
 		rest.Get("/units", "units", access.SignedIn, "单位", rest.Bind(s.listUnits)).ForSystems(record.Scopes()...),
 		rest.Post("/units", "createUnit", access.Administers, "新建单位", rest.Once(s.createUnit)),

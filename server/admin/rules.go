@@ -66,7 +66,7 @@ func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*r
 // invalidPack turns a refusal of package rules into one of the request.
 func invalidPack(err error) error {
 	if no := (*rules.Error)(nil); errors.As(err, &no) {
-		return rest.Invalid(no.Code, "%s", procedure.FullStop(no.Text))
+		return procedure.Invalidf(no.Code, "%s", procedure.FullStop(no.Text))
 	}
 	return err
 }

@@ -3,6 +3,7 @@ package admin
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"maps"
 	"net/http"
@@ -216,7 +217,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	}
 	now, next := d.inForce(), in.Body.Choices.district()
 	if in.Body.Base != now.Version {
-		return nil, rest.Conflict("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
+		return nil, procedure.Conflictf("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
 	}
 	if err := refuseChoices(next); err != nil {
 		return nil, err
@@ -233,18 +234,18 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	case err != nil:
 		return nil, err
 	case pending != nil && pending.State == ops.Pending:
-		return nil, rest.Conflict("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。", pending.ByName)
+		return nil, procedure.Conflictf("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。", pending.ByName)
 	case len(changes) == 0:
-		return nil, rest.Invalid("rules.unchanged", "各项都和现行的一样，不用提交。")
+		return nil, procedure.Invalidf("rules.unchanged", "各项都和现行的一样，不用提交。")
 	case strings.TrimSpace(in.Body.Reason) == "":
-		return nil, rest.Invalid(rules.CodeOverrideReason, "请写明修改的理由。")
+		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请写明修改的理由。")
 	}
 	lines := make([]string, len(changes))
 	for i, c := range changes {
 		lines[i] = c.String()
 	}
 	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
-	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rest.NewID(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
+	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rand.Text(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
 		Sentence: strings.Join(lines, "；"), Reason: strings.TrimSpace(in.Body.Reason)}, record.Watched{Rules: &version})
 	if err != nil {
 		return nil, err
@@ -310,7 +311,7 @@ func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*re
 		return nil, err
 	}
 	if i := slices.IndexFunc(objections, func(o rules.Objection) bool { return o.Code != rules.CodeOverrideReason }); i >= 0 {
-		return nil, rest.Invalid(objections[i].Code, "文件没有导入：%s", procedure.FullStop(objections[i].Text))
+		return nil, procedure.Invalidf(objections[i].Code, "文件没有导入：%s", procedure.FullStop(objections[i].Text))
 	}
 	return rest.Answer(choicesOf(next)), nil
 }

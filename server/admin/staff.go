@@ -10,10 +10,12 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/table"
 	"gongzhi/internal/vacancy"
+	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -85,9 +87,9 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case err != nil:
 		return nil, err
 	case len(v.Bad) > 0 || table.Open(v.Questions) > 0:
-		return nil, rest.Invalid("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
+		return nil, procedure.Invalidf("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
-		return nil, rest.Conflict("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
+		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
 	if v.bindsExisting(change) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
@@ -160,7 +162,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	}
 	v = StaffReport{Units: r.Units, Same: r.Same, Summary: r.Summary,
 		Custom: r.Custom, Added: r.Added, Misplaced: r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
-		Fingerprint: rest.Digest(fmt.Sprint(r.Staffing))}
+		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing))}
 	if v.Contacts, err = s.holdBackWorkplaces(ctx, &r.Staffing, known.Users, known.Contacts); err != nil {
 		return v, change, err
 	}

@@ -11,7 +11,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/admin"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -59,7 +58,7 @@ func TestHandover(t *testing.T) {
 
 	w.OnSend = func(record.Command) error {
 		w.OnSend = nil
-		return rest.Conflict("case.suspended", "办件已挂起。")
+		return procedure.Conflictf("case.suspended", "办件已挂起。")
 	}
 	told := w.Rows("outbox")
 	done := servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))

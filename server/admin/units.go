@@ -42,7 +42,7 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	home := units[who.District]
 	toJoin := home.Alone() && u.Level == procedure.District && u.Parent == home.Parent // a street founds the district that it will join
 	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
-		return nil, rest.Invalid("unit.parent", "请选择您管辖范围内的上级单位。")
+		return nil, procedure.Invalidf("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
 	defer s.Access.Forget()
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
@@ -60,17 +60,17 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	}
 	parent, known := units[in.Parent]
 	if in.Parent != "" && !known {
-		return record.Unit{}, rest.Invalid("unit.parent", "上级单位 %s 不存在。", in.Parent)
+		return record.Unit{}, procedure.Invalidf("unit.parent", "上级单位 %s 不存在。", in.Parent)
 	}
 	if err := access.RequireInUse(parent); err != nil {
 		return record.Unit{}, err
 	}
 	if parent.District != "" && (in.Level == procedure.District || in.Level == procedure.City) {
-		return record.Unit{}, rest.Invalid("unit.parent", "%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
+		return record.Unit{}, procedure.Invalidf("unit.parent", "%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
 	}
 	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.Below(parent)
 	if u.Level == procedure.Community && u.District == "" {
-		return record.Unit{}, rest.Invalid("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")
+		return record.Unit{}, procedure.Invalidf("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")
 	}
 	return u, nil
 }

@@ -2,12 +2,14 @@ package auth
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -36,11 +38,11 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 	}
 	switch today := calendar.DateOf(s.Clock.Now()); {
 	case in.Body.To == who.User.ID:
-		return nil, rest.Invalid("delegation.self", "不能委托给自己。")
+		return nil, procedure.Invalidf("delegation.self", "不能委托给自己。")
 	case end.Before(begin), end.Before(today):
-		return nil, rest.Invalid("delegation.term", "委托的结束日期不能早于开始日期或今天。")
+		return nil, procedure.Invalidf("delegation.term", "委托的结束日期不能早于开始日期或今天。")
 	case begin.DaysUntil(end) > maxDelegationDays:
-		return nil, rest.Invalid("delegation.long", "一次委托最长一年。")
+		return nil, procedure.Invalidf("delegation.long", "一次委托最长一年。")
 	}
 	for _, kind := range in.Body.Kinds {
 		if _, ok := s.Cases.Procedure(kind); !ok {
@@ -52,11 +54,11 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 		return nil, err
 	}
 	if to.Disabled {
-		return nil, rest.Invalid("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Name)
+		return nil, procedure.Invalidf("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Name)
 	}
 	defer s.Access.Forget()
 	d := record.Delegation{
-		ID: rest.NewID(), From: who.User.ID, FromName: who.User.Name, To: to.ID, ToName: to.Name,
+		ID: rand.Text(), From: who.User.ID, FromName: who.User.Name, To: to.ID, ToName: to.Name,
 		Kinds: in.Body.Kinds, Begin: begin.String(), End: end.String(),
 	}
 	return rest.Answer(d), s.People.SaveDelegation(ctx, d)
@@ -69,7 +71,7 @@ func (s *Service) revokeDelegation(ctx context.Context, in *rest.IDPath) (*rest.
 		return nil, err
 	}
 	if !slices.ContainsFunc(given, func(d record.Delegation) bool { return d.ID == in.ID }) {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	defer s.Access.Forget()
 	return &rest.Done{}, s.People.RevokeDelegation(ctx, in.ID, s.Clock.Now())

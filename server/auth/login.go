@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -75,10 +76,10 @@ func CheckPassword(login, password string) error {
 		}
 	}
 	if len([]rune(password)) < 12 || len(kinds) < 3 {
-		return rest.Invalid("password.weak", "密码至少 12 位，并包含大写字母、小写字母、数字、符号中的三种。")
+		return procedure.Invalidf("password.weak", "密码至少 12 位，并包含大写字母、小写字母、数字、符号中的三种。")
 	}
 	if login != "" && strings.Contains(strings.ToLower(password), strings.ToLower(login)) {
-		return rest.Invalid("password.login", "密码中不能包含登录名。")
+		return procedure.Invalidf("password.login", "密码中不能包含登录名。")
 	}
 	return nil
 }
@@ -93,7 +94,7 @@ type hasher struct {
 
 func newHasher(params *argon2id.Params) hasher {
 	decoy := sync.OnceValue(func() string {
-		hash, err := argon2id.CreateHash(rest.NewID(), params)
+		hash, err := argon2id.CreateHash(rand.Text(), params)
 		if err != nil {
 			return ""
 		}
@@ -274,17 +275,17 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 		return nil, err
 	}
 	if !ok {
-		return nil, rest.Invalid("password.wrong", "原密码不正确，密码未修改。")
+		return nil, procedure.Invalidf("password.wrong", "原密码不正确，密码未修改。")
 	}
 	if err := CheckPassword(who.User.ID, in.Body.New); err != nil {
 		return nil, err
 	}
 	if in.Body.New == in.Body.Old {
-		return nil, rest.Invalid("password.same", "新密码不能与原密码相同。")
+		return nil, procedure.Invalidf("password.same", "新密码不能与原密码相同。")
 	}
 	if n, was, err := s.isFormerPassword(ctx, who.User.ID, in.Body.New); err != nil || was {
 		if err == nil {
-			err = rest.Invalid("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
+			err = procedure.Invalidf("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
 		}
 		return nil, err
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/alexedwards/argon2id"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/auth"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
@@ -84,7 +84,7 @@ func TestAttemptThatNobodyLookedAt(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	for range auth.MaxAttempts + 1 {
-		r := httptest.NewRequestWithContext(ctx, http.MethodPost, rest.Prefix+"/session", strings.NewReader(`{"login":"clerk","password":"wrong"}`))
+		r := httptest.NewRequestWithContext(ctx, http.MethodPost, urlpath.API+"/session", strings.NewReader(`{"login":"clerk","password":"wrong"}`))
 		r.Header.Set("Content-Type", "application/json")
 		r.RemoteAddr = w.Client().Addr
 		rec := httptest.NewRecorder()

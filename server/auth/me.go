@@ -100,7 +100,7 @@ func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != 
 
 func (s *Service) demoAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[[]DemoAccount], error) {
 	if !s.hasPublicPassword() {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	users, err := s.Reader.Users(ctx, record.UserFilter{InUse: true})
 	if err != nil {

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
@@ -22,7 +23,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/session/proof", "prove", access.OwnsBeforeSetup, "再次确认身份", rest.Bind(s.prove)).WithoutKey(),
 		rest.Get("/session/rules", "signInRules", access.Administers, "登录规则", rest.Bind(s.getSignInRules)),
 		rest.Put("/session/rules", "saveSignInRules", access.Administers, "修改登录规则", rest.Once(s.saveSignInRules)),
-		rest.Get("/demo/accounts", "demoAccounts", rest.Policy{Who: rest.Public, Object: rest.DemoOnly}, "演示账号", rest.Bind(s.demoAccounts)),
+		rest.Get("/demo/accounts", "demoAccounts", policy.Policy{Who: policy.Public, Object: policy.DemoOnly}, "演示账号", rest.Bind(s.demoAccounts)),
 
 		rest.Get("/me/sessions", "sessions", access.Owns, "我登录的设备", rest.Bind(s.listSessions)),
 		rest.Delete("/me/sessions", "endOtherSessions", access.Owns, "退出我登录的其他设备", rest.Once(s.endOtherSessions)),

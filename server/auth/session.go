@@ -2,6 +2,7 @@ package auth
 
 import (
 	"context"
+	"crypto/rand"
 	"net/http"
 	"slices"
 	"strings"
@@ -151,7 +152,7 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 		return nil, err
 	}
 	if m.Status(ctx) == scs.Modified && m.GetString(ctx, keyID) == "" { // an earlier release started it; it is being saved anyway
-		m.Put(ctx, keyID, rest.NewID())
+		m.Put(ctx, keyID, rand.Text())
 	}
 	who.First = m.GetString(ctx, keyFirst)
 	return who, nil
@@ -169,7 +170,7 @@ func (s *Service) startOfficialSession(ctx context.Context, who *access.Principa
 	m.Put(ctx, keyPost, who.Active.ID)
 	m.Put(ctx, keyFirst, who.First)
 	r := rest.RequestOf(ctx)
-	m.Put(ctx, keyID, rest.NewID())
+	m.Put(ctx, keyID, rand.Text())
 	m.Put(ctx, keyFrom, s.Proxies.Client(r))
 	agent := r.UserAgent()
 	m.Put(ctx, keyAgent, agent[:min(len(agent), maxUserAgent)])

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -136,7 +136,7 @@ func TestCookie(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t, c.change)
-			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, rest.Prefix+"/session", strings.NewReader(`{"login":"clerk","password":"`+servertest.Password+`"}`))
+			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, urlpath.API+"/session", strings.NewReader(`{"login":"clerk","password":"`+servertest.Password+`"}`))
 			r.Header.Set("Content-Type", "application/json")
 			r.RemoteAddr = "127.0.0.1:1"
 			c.request(r)

@@ -11,6 +11,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"gongzhi/internal/access"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -114,7 +115,7 @@ func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, 
 		return match
 	})
 	if err == nil && !found {
-		err = rest.ErrNotFound
+		err = procedure.ErrNotFound
 	}
 	return &rest.Done{}, err
 }

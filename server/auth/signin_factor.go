@@ -102,7 +102,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 		return nil, err
 	}
 	if !ok {
-		return nil, rest.Invalid("factor.code", "动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
+		return nil, procedure.Invalidf("factor.code", "动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
 	}
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
@@ -129,7 +129,7 @@ func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, err
 		return nil, err
 	}
 	if needed {
-		return nil, rest.Conflict("factor.needed", "您的岗位必须使用动态口令，不能停用。换了手机请重新设置。")
+		return nil, procedure.Conflictf("factor.needed", "您的岗位必须使用动态口令，不能停用。换了手机请重新设置。")
 	}
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err

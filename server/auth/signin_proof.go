@@ -72,7 +72,7 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 			return nil, err
 		}
 		if !ok {
-			return nil, rest.Invalid("password.wrong", "密码不正确。")
+			return nil, procedure.Invalidf("password.wrong", "密码不正确。")
 		}
 	}
 	manager(ctx).Put(ctx, keyProved, s.Clock.Engine().Unix())
@@ -82,7 +82,7 @@ func (s *Service) prove(ctx context.Context, in *rest.Body[ProofInput]) (*rest.D
 // asInvalidCode turns a wrong code into a 422, because a 401 would sign the user out of the console.
 func asInvalidCode(err error) error {
 	if errors.Is(err, errCodeWrong) {
-		return rest.Invalid("factor.code", "%s", errCodeWrong.Detail)
+		return procedure.Invalidf("factor.code", "%s", errCodeWrong.Detail)
 	}
 	return err
 }

@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"net/http"
 	"regexp"
@@ -73,7 +74,7 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 // rules require that, the provider must prompt the user too.
 func (s *Service) ssoAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
-		return sso.Attempt{}, rest.ErrNotFound
+		return sso.Attempt{}, procedure.ErrNotFound
 	}
 	rules, err := s.SignInRules(ctx)
 	return sso.Attempt{Secret: secret, Back: s.Proxies.Origin(ctx, "") + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
@@ -89,7 +90,7 @@ func (s *Service) ssoRefusal(ctx context.Context, err error) error {
 }
 
 func (s *Service) beginSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
-	a, err := s.ssoAttempt(ctx, rest.NewID())
+	a, err := s.ssoAttempt(ctx, rand.Text())
 	if err != nil {
 		return nil, err
 	}

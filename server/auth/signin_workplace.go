@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -51,13 +52,13 @@ func workplaceState(secret string) string {
 // workplaceEntry refuses where there is no app, or where no session may start.
 func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
 	if s.Workplace == nil {
-		return workplace.Entry{}, rest.Conflict("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
+		return workplace.Entry{}, procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
 	}
 	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)), s.MayHaveSession(rest.RequestOf(ctx))
 }
 
 func (s *Service) beginWorkplace(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceWay], error) {
-	secret := rest.NewID()
+	secret := rand.Text()
 	e, err := s.workplaceEntry(ctx, secret)
 	return rest.Answer(WorkplaceWay{Secret: secret, URL: e.URL, CorpID: e.CorpID, ClientID: e.ClientID}), err
 }
@@ -118,7 +119,7 @@ func (s *Service) workplaceUser(ctx context.Context, code string) (u record.User
 		if failure := (*workplace.Error)(nil); errors.As(err, &failure) {
 			reason = failure.Reason
 		}
-		return u, rest.Conflict("workplace.down", "现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
+		return u, procedure.Conflictf("workplace.down", "现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
 	}
 	login, err := s.WorkplaceAccounts.WorkplaceUser(ctx, account)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases/caseforms"
 	"gongzhi/internal/document"
 	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -43,7 +44,7 @@ func (s *Service) documentKinds() []document.Kind {
 	link := func(ctx context.Context, c document.Case, n record.Notice) string {
 		page := cases.ObjectionPage(c.Procedure, n)
 		if c.Procedure.Board != "" {
-			page = rest.PublicPage(c.Number)
+			page = urlpath.PublicPage(c.Number)
 		}
 		if page == "" {
 			return ""

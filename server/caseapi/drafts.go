@@ -2,6 +2,7 @@ package caseapi
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -93,7 +94,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 		return nil, err
 	}
 	d, err := s.Cases.Drafts.SaveDraft(ctx, record.Draft{
-		ID: rest.NewID(), User: who.User.ID, Unit: who.Active.Unit, Kind: in.Body.Kind, Title: in.Body.Title,
+		ID: rand.Text(), User: who.User.ID, Unit: who.Active.Unit, Kind: in.Body.Kind, Title: in.Body.Title,
 		Form: in.Body.Form, Files: in.Body.Files, Saved: s.Clock.Now(),
 	})
 	if err != nil {

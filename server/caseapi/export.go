@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/archive"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -68,7 +69,7 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (_ *rest.Stre
 	}()
 	a, err := s.signedArchive(ctx, export, attachments)
 	if errors.Is(err, archive.ErrTooLarge) {
-		err = rest.Invalid("archive.size", "%v。请逐份下载材料。", err)
+		err = procedure.Invalidf("archive.size", "%v。请逐份下载材料。", err)
 	}
 	if err != nil {
 		return nil, err
@@ -76,7 +77,7 @@ func (s *Service) exportCase(ctx context.Context, in *exportInput) (_ *rest.Stre
 	what := "档案"
 	if in.Body.BlackOut || len(in.Body.Words) > 0 {
 		if what, err = "档案（已涂黑）", a.BlackOut(in.Body.Words, nil); err != nil {
-			return nil, rest.Invalid("archive.word", "%v。", err)
+			return nil, procedure.Invalidf("archive.word", "%v。", err)
 		}
 	}
 	file := rest.Written(s.Logger, in.Number+" "+what+".zip", "application/zip", func(w io.Writer) error {
@@ -93,7 +94,7 @@ func (s *Service) signedArchive(ctx context.Context, export cases.Export, attach
 		return nil, err
 	}
 	if !checked.Whole() {
-		return nil, rest.Conflict("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
+		return nil, procedure.Conflictf("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
 	}
 	files, err := s.recordFiles(ctx, export, checked)
 	if err != nil {

@@ -72,16 +72,16 @@ func (s *Service) formForecast(ctx context.Context, in *formForecastInput) (*res
 
 func (s *Service) forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
 	if s.Forecaster == nil {
-		return nil, rest.ErrNotFound
+		return nil, procedure.ErrNotFound
 	}
 	if slices.ContainsFunc(a.Assumed, func(one procedure.Assumption) bool { return one.Day.String() < s.Clock.Today() }) {
-		return nil, rest.Invalid("forecast.past", "假设的日期不能早于今天。")
+		return nil, procedure.Invalidf("forecast.past", "假设的日期不能早于今天。")
 	}
 	ctx, cancel := context.WithTimeout(ctx, forecastTimeout)
 	defer cancel()
 	f, err := s.Forecaster.Forecast(ctx, filing, form, a.Assumed)
 	if err != nil && ctx.Err() != nil {
-		err = rest.Conflict("forecast.long", "这件事的步骤太多，或者系统正忙，没有算完。请稍后再试。")
+		err = procedure.Conflictf("forecast.long", "这件事的步骤太多，或者系统正忙，没有算完。请稍后再试。")
 	}
 	return rest.Answer(f), err
 }

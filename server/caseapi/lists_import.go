@@ -119,7 +119,7 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Reply[record.ListVersion], error) {
 	form := in.RawBody.Data()
 	if !form.Accept {
-		return nil, rest.Invalid("list.accept", "请先核对与现行清单的差别，确认后再导入。")
+		return nil, procedure.Invalidf("list.accept", "请先核对与现行清单的差别，确认后再导入。")
 	}
 	why := strings.TrimSpace(form.Why)
 	if err := rest.OneLine("why", why); err != nil {
@@ -130,9 +130,9 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case err != nil:
 		return nil, err
 	case table.Open(r.Questions) > 0:
-		return nil, rest.Invalid("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
+		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.Open(r.Questions))
 	case len(r.Bad) > 0:
-		return nil, rest.Invalid("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
+		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
 		return nil, errListMoved(current)
 	}
@@ -143,7 +143,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
 	next := lists.Next(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {
-		return nil, rest.Invalid("list.same", "与现行清单没有差别，不用公布新版。")
+		return nil, procedure.Invalidf("list.same", "与现行清单没有差别，不用公布新版。")
 	}
 	v, err := s.Lists.BringList(ctx, record.ListVersion{District: current.District, Base: current.Version, Why: lists.Why(why, current.Version),
 		By: access.From(ctx).Actor().Title(), Published: s.Clock.Now(), Items: next})

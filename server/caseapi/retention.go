@@ -57,7 +57,7 @@ func (s *Service) holdRoll(ctx context.Context, in *holdInput) (*rest.Reply[Rete
 	}
 	why := strings.TrimSpace(in.Body.Why)
 	if why == "" {
-		return nil, rest.Invalid("hold.why", "请写明原因。")
+		return nil, procedure.Invalidf("hold.why", "请写明原因。")
 	}
 	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()}); err != nil {
 		return nil, err

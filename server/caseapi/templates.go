@@ -239,7 +239,7 @@ func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Re
 		return nil, err
 	}
 	if t.versions.InForce(t.kind.Key, time.Time{}).Builtin() {
-		return nil, rest.Conflict("template.builtin", "现在用的就是内置模板。")
+		return nil, procedure.Conflictf("template.builtin", "现在用的就是内置模板。")
 	}
 	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
 }

@@ -2,6 +2,7 @@ package connections
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
 )
@@ -111,25 +113,25 @@ func (s *Service) find(ctx context.Context, id string) (record.Connection, error
 	}
 	i := slices.IndexFunc(all, func(c record.Connection) bool { return c.ID == id })
 	if i < 0 {
-		return record.Connection{}, rest.ErrNotFound
+		return record.Connection{}, procedure.ErrNotFound
 	}
 	return all[i], nil
 }
 
 func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*rest.Reply[SavedConnection], error) {
-	c := record.Connection{ID: rest.NewID(), District: access.From(ctx).District, Name: strings.Join(strings.Fields(in.Body.Name), " ")}
+	c := record.Connection{ID: rand.Text(), District: access.From(ctx).District, Name: strings.Join(strings.Fields(in.Body.Name), " ")}
 	all, err := s.Store.Connections(ctx, c.District)
 	switch {
 	case err != nil:
 		return nil, err
 	case c.District == "":
-		return nil, rest.Conflict("connection.district", "外部系统由各区自己登记，请用区里的系统管理岗位。")
+		return nil, procedure.Conflictf("connection.district", "外部系统由各区自己登记，请用区里的系统管理岗位。")
 	case c.Name == "" || utf8.RuneCountInString(c.Name) > maxName || strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) }):
-		return nil, rest.Invalid("connection.name", "请填写名称，最多 %d 字。", maxName)
+		return nil, procedure.Invalidf("connection.name", "请填写名称，最多 %d 字。", maxName)
 	case slices.ContainsFunc(all, func(o record.Connection) bool { return strings.EqualFold(o.Name, c.Name) }):
-		return nil, rest.Conflict("connection.twice", "已经登记过「%s」，请换一个名称，或者修改原来的。", c.Name)
+		return nil, procedure.Conflictf("connection.twice", "已经登记过「%s」，请换一个名称，或者修改原来的。", c.Name)
 	case len(all) >= maxConnections:
-		return nil, rest.Conflict("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。", maxConnections)
+		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。", maxConnections)
 	}
 	return s.store(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
@@ -167,7 +169,7 @@ func (s *Service) remove(ctx context.Context, in *rest.IDPath) (*rest.Done, erro
 		return nil, err
 	}
 	if names := users(inUse, c.Name); len(names) > 0 {
-		return nil, rest.Conflict("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
+		return nil, procedure.Conflictf("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
 	}
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))
 }
@@ -177,7 +179,7 @@ func (s *Service) try(ctx context.Context, in *rest.IDPath) (*rest.Reply[Connect
 	if err != nil {
 		return nil, err
 	}
-	err = s.Caller.Try(ctx, c, rest.NewID())
+	err = s.Caller.Try(ctx, c, rand.Text())
 	if f, failed := errors.AsType[*record.CallFailure](err); failed {
 		return rest.Answer(ConnectionTrial{Reason: f.Reason}), nil
 	}

@@ -2,6 +2,7 @@ package definitions
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 
 	"gongzhi/internal/identity"
@@ -9,7 +10,6 @@ import (
 	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // bind fits the copy of a template to a district: its placeholders become departments, and its own posts the district's. A post that the
@@ -40,7 +40,7 @@ func (s *Service) bind(ctx context.Context, district string, text *flow.Definiti
 		case namesake >= 0 && posts[namesake].Level == role.Level():
 			text.ReplacePost(role, posts[namesake].Role)
 		case namesake < 0 && !renamed:
-			missing = append(missing, record.CustomPost{ID: rest.NewID(), Owner: district, Title: role.Title(), Level: role.Level(), Role: role})
+			missing = append(missing, record.CustomPost{ID: rand.Text(), Owner: district, Title: role.Title(), Level: role.Level(), Role: role})
 		}
 	}
 	if len(missing) == 0 {

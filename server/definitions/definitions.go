@@ -263,7 +263,7 @@ const maxDefinitions = 200
 func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
 	if district == "" {
-		return nil, rest.Conflict("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
+		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
 	}
 	text := flow.Template(in.Body.Template)
 	if in.Body.File != "" || in.Body.Bytes != nil {
@@ -273,7 +273,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		}
 	}
 	if text == nil {
-		return nil, rest.Invalid("definition.template", "请选择一个模板，或者一个文件。")
+		return nil, procedure.Invalidf("definition.template", "请选择一个模板，或者一个文件。")
 	}
 	if flow.Template(text.Template) == nil {
 		text.Template = ""
@@ -283,7 +283,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 		return nil, err
 	}
 	if len(all) >= maxDefinitions {
-		return nil, rest.Conflict("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
+		return nil, procedure.Conflictf("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
 	}
 	if in.Body.File == "" && in.Body.Bytes == nil { // a file creates no posts
 		if err := s.bind(ctx, district, text); err != nil {
@@ -302,7 +302,7 @@ func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinit
 // written is what comes from the editor, as a text of a definition. Which template it comes from is not the editor's to change.
 func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
-		return nil, rest.Invalid("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
+		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
 	}
 	text.NameLines()
 	text.Template = d.text.Template

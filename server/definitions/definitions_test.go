@@ -12,7 +12,6 @@ import (
 	"gongzhi/procedure/flow"
 	"gongzhi/server/caseapi"
 	"gongzhi/server/definitions"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -118,7 +117,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 func TestWhatCannotBeRehearsedIsNotPublished(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, func(o *servertest.Config) {
-		o.Rehearser = &servertest.Rehearsing{Refuses: rest.Conflict("rehearsal.vacant", "不能预演。")}
+		o.Rehearser = &servertest.Rehearsing{Refuses: procedure.Conflictf("rehearsal.vacant", "不能预演。")}
 	})
 	w.Defines("xw-simple", flow.Template("simple"), false)
 	servertest.RefusedWith(t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}), 409, "rehearsal.vacant")

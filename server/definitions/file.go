@@ -4,8 +4,8 @@ import (
 	"bytes"
 
 	"gongzhi/internal/table"
+	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // readFile reads a definition from the text of a file, or from its bytes in whichever encoding an editor has saved them.
@@ -14,10 +14,10 @@ func readFile(text string, saved []byte) (*flow.Definition, error) {
 		return flow.Read([]byte(text))
 	}
 	if text != "" {
-		return nil, rest.Invalid("definition.unreadable", "file 和 bytes 只能给一个。")
+		return nil, procedure.Invalidf("definition.unreadable", "file 和 bytes 只能给一个。")
 	}
 	if bytes.HasPrefix(saved, []byte("PK\x03\x04")) || bytes.HasPrefix(saved, []byte("\xd0\xcf\x11\xe0")) {
-		return nil, rest.Invalid("definition.unreadable", "这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
+		return nil, procedure.Invalidf("definition.unreadable", "这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
 	}
 	text, _ = table.Decode(saved) // Read names the line of what could not be decoded
 	return flow.Read([]byte(text))

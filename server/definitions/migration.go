@@ -3,6 +3,7 @@ package definitions
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -77,7 +79,7 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 	return migrationView(ctx, m), err
 }
 
-var errNewerVersion = rest.Conflict("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
+var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
 
 // orderMigration stores an order. Like publishing, it waits for a second person where the three officers have been appointed.
 func (s *Service) orderMigration(ctx context.Context, in *migrationInput) (*rest.Reply[MigrationView], error) {
@@ -86,15 +88,15 @@ func (s *Service) orderMigration(ctx context.Context, in *migrationInput) (*rest
 		return nil, err
 	}
 	who := access.From(ctx)
-	m := record.Migration{ID: rest.NewID(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
+	m := record.Migration{ID: rand.Text(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
 		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now()}
 	switch {
 	case m.Reason == "":
-		return nil, rest.Invalid("reason.required", "请写明为什么要改按新版办理。")
+		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
 	case in.Body.Version != d.Version:
 		return nil, errNewerVersion
 	case last.State == record.MigrationProposed || last.State == record.MigrationRunning:
-		return nil, rest.Conflict("migrate.busy", "上一批还在等复核或者还没有改完，请先处理那一批。")
+		return nil, procedure.Conflictf("migrate.busy", "上一批还在等复核或者还没有改完，请先处理那一批。")
 	}
 	running, err := s.Definitions.RunningCases(ctx, d.Kind)
 	if err != nil {
@@ -104,7 +106,7 @@ func (s *Service) orderMigration(ctx context.Context, in *migrationInput) (*rest
 	for _, number := range numbers {
 		c := record.MigrationCase{Case: number}
 		if len(number) > 60 || strings.ContainsRune(number, 0) {
-			return nil, rest.Invalid("migrate.case", "办件编号不对。")
+			return nil, procedure.Invalidf("migrate.case", "办件编号不对。")
 		}
 		if !slices.ContainsFunc(running, func(o record.Case) bool { return o.Number == number }) {
 			c.Refusal = "不是这个事项在办的办件，可能已经结束"
@@ -132,10 +134,10 @@ func (s *Service) reviewMigration(ctx context.Context, in *migrationReviewInput)
 	who := access.From(ctx)
 	switch {
 	case m.ID != in.Body.ID || m.State != record.MigrationProposed:
-		return nil, rest.Conflict("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
+		return nil, procedure.Conflictf("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
 	case !in.Body.Agree:
 		if m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason); m.Declined == "" {
-			return nil, rest.Invalid("reason.required", "请写明为什么不同意。")
+			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 		}
 		entry := d.entry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
@@ -177,7 +179,7 @@ func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*re
 
 // migrateCase sets the result of a case, unless it returns an error.
 func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) error {
-	id := rest.SubKey(m.ID, c.Case)
+	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)
 	if no := procedure.AsError(err); no != nil && no.Kind == procedure.NotFound {
 		var t trial

@@ -180,14 +180,14 @@ func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster,
 // rehearseDraft refuses a draft that has a flaw, or a path that cannot be simulated. It waits for the rehearsal until a deadline.
 func (s *Service) rehearseDraft(ctx context.Context, d defined, within time.Duration) (RehearsalProgress, error) {
 	if d.Draft == nil {
-		return RehearsalProgress{}, rest.Conflict("definition.unchanged", "没有要发布的修改。")
+		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
 	}
 	found, err := s.findingsOf(ctx, d)
 	if err != nil {
 		return RehearsalProgress{}, err
 	}
 	if flaws := found.flaws; len(flaws) > 0 {
-		return RehearsalProgress{}, rest.Invalid("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
+		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
 	}
 	if deadline, ok := ctx.Deadline(); ok {
 		within = min(within, time.Until(deadline)-replyTime) //gongzhi:wallclock the deadline of a request is in real time
@@ -219,7 +219,7 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *revisionInput) (*r
 func (s *Service) provenDraft(ctx context.Context, d defined) error {
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {
-		return rest.Conflict("definition.rehearsing", "还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
+		return procedure.Conflictf("definition.rehearsing", "还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
 	}
 	return err
 }
@@ -261,7 +261,7 @@ func (s *Service) putInForce(ctx context.Context, d defined, confirmed string) (
 func (d defined) mayConfirm(who *access.Principal) error {
 	switch {
 	case d.Proposer == "":
-		return rest.Conflict("definition.unproposed", "没有等待复核的修改。")
+		return procedure.Conflictf("definition.unproposed", "没有等待复核的修改。")
 	case d.Proposer == who.User.ID || !who.Has(access.Reviewers...):
 		return procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
 	}
@@ -283,7 +283,7 @@ func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
 	}
 	if d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason); d.Declined == "" {
-		return nil, rest.Invalid("reason.required", "请写明为什么不同意。")
+		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}
 	entry := d.entry("不同意发布事项")
 	entry.Changes = []record.AuditChange{{Name: "理由", After: d.Declined}}
@@ -297,7 +297,7 @@ func (s *Service) retireDefinition(ctx context.Context, in *retirementInput) (*r
 		return nil, err
 	}
 	if d.Version == 0 {
-		return nil, rest.Conflict("definition.unpublished", "这个事项还没有发布。")
+		return nil, procedure.Conflictf("definition.unpublished", "这个事项还没有发布。")
 	}
 	what := "恢复事项"
 	if d.Retired = in.Body.Retired; d.Retired {

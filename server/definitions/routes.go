@@ -2,11 +2,12 @@ package definitions
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
 var (
-	review = rest.Policy{Who: rest.InRole, Roles: access.Reviewers, Object: rest.Visible}
+	review = policy.Policy{Who: policy.InRole, Roles: access.Reviewers, Object: policy.Visible}
 )
 
 func (s *Service) routes() []rest.Route {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
@@ -48,7 +49,7 @@ func New(d Deps) *Service { return &Service{Deps: d} }
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	answers := rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: rest.Visible}
+	answers := policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor}, Object: policy.Visible}
 	return module.Module{Name: "feedback", Run: s.run, Routes: []rest.Route{
 		rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
 		rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),

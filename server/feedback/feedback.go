@@ -2,6 +2,7 @@ package feedback
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -75,7 +77,7 @@ type listReply = rest.Reply[record.Page[FeedbackView]]
 // cleanText trims a text, and refuses one without a letter or digit.
 func cleanText(text string) (string, error) {
 	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
-		return "", rest.Invalid("feedback.blank", "请写明内容，不能只有空格或者标点。")
+		return "", procedure.Invalidf("feedback.blank", "请写明内容，不能只有空格或者标点。")
 	}
 	return strings.TrimSpace(text), nil
 }
@@ -113,7 +115,7 @@ func (s *Service) find(ctx context.Context, f record.FeedbackFilter, id string) 
 	case err != nil:
 		return record.Feedback{}, err
 	case len(page.Items) == 0:
-		return record.Feedback{}, rest.ErrNotFound
+		return record.Feedback{}, procedure.ErrNotFound
 	}
 	return page.Items[0], nil
 }
@@ -183,7 +185,7 @@ func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*res
 		return nil, err
 	}
 	who, now := access.From(ctx), s.Clock.Now()
-	f := record.Feedback{ID: now.In(calendar.Zone).Format("20060102-") + rest.NewID()[:8], Kind: in.Body.Kind, Desk: in.Body.Desk, State: record.FeedbackWaiting,
+	f := record.Feedback{ID: now.In(calendar.Zone).Format("20060102-") + rand.Text()[:8], Kind: in.Body.Kind, Desk: in.Body.Desk, State: record.FeedbackWaiting,
 		Unit: who.Active.Unit, User: who.User.ID, UserName: who.User.Title(), About: in.Body.About, Text: text, At: now}
 	if f.About != "" {
 		people, err := s.readersOf(ctx, r)
@@ -192,13 +194,13 @@ func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*res
 		}
 		i := slices.IndexFunc(people, func(p FeedbackReader) bool { return p.User == f.About })
 		if i < 0 {
-			return nil, rest.Invalid("feedback.about", "要求回避的人不是答复人，请刷新页面重新选择。")
+			return nil, procedure.Invalidf("feedback.about", "要求回避的人不是答复人，请刷新页面重新选择。")
 		}
 		f.AboutName = people[i].Name
 	}
 	readers := r.readers(f)
 	if len(readers) == 0 {
-		return nil, rest.Conflict("feedback.nobody", "除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
+		return nil, procedure.Conflictf("feedback.nobody", "除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
 	}
 	tell := addressed(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearest(readers))
 	view := s.view(r, f)

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -57,7 +58,7 @@ func (s *Service) savePlan(ctx context.Context, in *rest.Body[ChannelPlanInput])
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
 		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Kinds(), r.Kind) {
-			return nil, rest.Invalid("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
+			return nil, procedure.Invalidf("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
 		}
 		routes[r.Kind] = r.Route
 	}

@@ -2,11 +2,12 @@ package notifyapi
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
 var (
-	operate = rest.Policy{Who: rest.InRole, Roles: access.Operators, Object: rest.Visible}
+	operate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.Visible}
 )
 
 func (s *Service) routes() []rest.Route {
@@ -37,7 +38,7 @@ func (s *Service) routes() []rest.Route {
 				"改成与 default 相同就是恢复。"),
 		rest.Post("/notify/templates/{kind}/preview", "previewNotifyTemplate", access.Administers, "预览通知模板", rest.Bind(s.previewTemplate)).WithoutKey().
 			Described("三份示例：内容齐全、内容最少、名称里有标记。"),
-		rest.Get("/notify/health", "notifyHealth", rest.Policy{Who: rest.InRole, Roles: access.Watchers}, "通知发送情况", rest.Bind(s.notifyHealth)).
+		rest.Get("/notify/health", "notifyHealth", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "通知发送情况", rest.Bind(s.notifyHealth)).
 			Described("ran 超过一分钟没动，或者 outbox 一直增长：worker 没在运行，或引擎不通。nobody 是发给没有人担任的岗位的。"),
 	}
 }

@@ -2,6 +2,7 @@ package notifyapi
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net/http"
@@ -118,7 +119,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 		return nil, procedure.Errorf(procedure.Conflict, "notify.no_robot", "还没有设置机器人，请先填写并保存。")
 	}
 	err = s.Notifying.Robot(ctx, notify.Parcel{
-		ID: rest.NewID(), Kind: notify.Trial, At: s.Clock.Now(), Person: notify.Person{User: who.User.ID, Name: who.User.Name}, Choice: c,
+		ID: rand.Text(), Kind: notify.Trial, At: s.Clock.Now(), Person: notify.Person{User: who.User.ID, Name: who.User.Name}, Choice: c,
 		Letter: notify.Letter{Subject: "测试消息", Text: "这是共治发出的测试消息。收到它，说明机器人已经设置好：" + who.User.Name + "的待办、催办和到期提醒会发到这里。"},
 	})
 	if err != nil {
@@ -156,7 +157,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 
 func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
 	if !in.Kind.Known() {
-		return nil, rest.Invalid(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
+		return nil, procedure.Invalidf(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
 	}
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -35,7 +36,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
 	}
 	who := access.From(ctx)
-	b := ops.Batch{ID: rest.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
+	b := ops.Batch{ID: idempotency.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.words,
 		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.Second(), By: who.User.ID, ByName: who.User.Title(),
 		At: s.Clock.Now(), Area: area, Order: raw}
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
@@ -57,18 +58,18 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	action, _ := order.Remedy.Action()
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
-		return "", rest.Invalid("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
+		return "", procedure.Invalidf("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
 	case in.Incidents != nil && !slices.Contains(batchable(in.Incidents.Kind), order.Remedy):
-		return "", rest.Invalid("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
+		return "", procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchable(""), order.Remedy):
-		return "", rest.Invalid("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
+		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
 	}
 	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: remediesNeed[order.Remedy]}}
 	if err := cases.Unexpected(o, cases.TaskAction{Days: order.Days}); err != nil {
 		return "", err
 	}
 	if action == procedure.ActExtend && order.Days < 1 {
-		return "", rest.Invalid("extend.days", "请填写延长的天数。")
+		return "", procedure.Invalidf("extend.days", "请填写延长的天数。")
 	}
 	target, err := s.Cases.Target(ctx, o, order.Target)
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // maxBatched is how many cases a batch may have, and maxFiltered how many a filter may find before their stages are looked at.
@@ -36,7 +35,7 @@ func (f *frozen) add(a ops.Affected) error {
 		return nil
 	}
 	if len(f.cases) == maxBatched {
-		return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxBatched)
+		return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxBatched)
 	}
 	f.seen[key] = true
 	f.cases = append(f.cases, a)
@@ -53,7 +52,7 @@ func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 		err = s.freezeIncidents(ctx, *in.Incidents, f)
 	}
 	if err == nil && len(f.cases) == 0 {
-		err = rest.Conflict("batch.empty", "没有符合条件的办件。")
+		err = procedure.Conflictf("batch.empty", "没有符合条件的办件。")
 	}
 	return f, err
 }
@@ -73,7 +72,7 @@ func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) err
 		}
 		n += len(page.Items)
 		if n > maxFiltered {
-			return rest.Invalid("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
+			return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
 		}
 		for _, kase := range page.Items {
 			if err := s.freezeCase(ctx, kase, in.Stage, f); err != nil {
@@ -121,7 +120,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 	if in.ID != "" {
 		i, err := s.Incidents.Incident(ctx, area, in.ID)
 		if err == nil && i.Kind != in.Kind {
-			err = rest.Invalid("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
+			err = procedure.Invalidf("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
 		}
 		if err != nil {
 			return err
@@ -151,7 +150,7 @@ func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *fro
 // freezeIncident adds the cases of an incident. One whose row is lost is named by the incident itself.
 func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen) error {
 	if i.State == ops.Resolved {
-		return rest.Conflict(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
+		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
 	}
 	n := 0
 	for after := ""; ; {

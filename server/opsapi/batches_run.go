@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -58,9 +59,9 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 	case err != nil:
 		return err
 	case remedy == ops.Rewind && (!known || in.Attempt == 0):
-		return rest.Conflict("machine.sound", "这件办件的程序没有出错，不需要重做。")
+		return procedure.Conflictf("machine.sound", "这件办件的程序没有出错，不需要重做。")
 	case remedy != ops.Rewind && (!known || len(in.Pending) == 0):
-		return rest.Conflict("machine.idle", "引擎里没有这件办件正在重试的动作，可能已经恢复。")
+		return procedure.Conflictf("machine.idle", "引擎里没有这件办件正在重试的动作，可能已经恢复。")
 	}
 	return nil
 }
@@ -198,12 +199,12 @@ func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.Batch
 	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
 		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
 	}
-	return access.NewContext(rest.WithCall(ctx, rest.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who.InActivePost()), "", nil
+	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: b.Runner, Key: itemKey(b.ID, item)}), who.InActivePost()), "", nil
 }
 
 // itemKey returns the idempotency key of a batch item.
 func itemKey(batch string, item ops.BatchItem) string {
-	return rest.SubKey(batch, item.Number+"\n"+item.Task)
+	return idempotency.SubKey(batch, item.Number+"\n"+item.Task)
 }
 
 // runItem applies a batch's remedy to one case and returns the outcome. An error is a database fault, and the item is
@@ -261,7 +262,7 @@ func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action pro
 		return record.Command{}, err
 	}
 	if item.Task == "" && a.Place != item.Place {
-		return record.Command{}, rest.Conflict("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
+		return record.Command{}, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
 	c := a.Command
 	c.ID, c.At, c.Head = key, s.Clock.Now(), a.Case.Seq

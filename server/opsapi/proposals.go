@@ -214,7 +214,7 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	if err != nil || slices.ContainsFunc(items, func(i ops.BatchItem) bool { return i.State == ops.ItemPlanned }) {
 		return err
 	}
-	return rest.Conflict("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
+	return procedure.Conflictf("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
 // proposer returns the principal who made a proposal, in the post held then. If that post is gone, the proposal stays
@@ -222,7 +222,7 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
 	if who == nil && err == nil {
-		return nil, rest.Conflict("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
+		return nil, procedure.Conflictf("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
 	}
 	return who.InActivePost(), err
 }

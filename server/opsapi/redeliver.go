@@ -4,10 +4,11 @@ import (
 	"context"
 
 	"gongzhi/internal/notify"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
-var errDelivered = rest.Conflict("remedy.delivered", "这件办件没有需要重发的通知，可能已有人重发。")
+var errDelivered = procedure.Conflictf("remedy.delivered", "这件办件没有需要重发的通知，可能已有人重发。")
 
 // undelivered are the messages about a case that did not arrive; a refusal when there are none.
 func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Delivery, error) {

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -110,7 +111,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 	}
 	order := in.Body
 	if !slices.Contains(i.Kind.Remedies(), order.Remedy) {
-		return nil, rest.Invalid("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
+		return nil, procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
 	}
 	cases, err := s.chosen(ctx, i, order.Cases)
 	if err != nil {
@@ -145,7 +146,7 @@ func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[Reme
 	if err != nil {
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
-	p := ops.Proposal{ID: rest.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details(order, offers), Sentence: i.Sentence.Text,
+	p := ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID, Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details(order, offers), Sentence: i.Sentence.Text,
 		Cases: cases, Reason: order.Reason, Order: raw, By: who.User.ID, ByName: who.User.Title(), Post: who.Active.ID, At: act.At, State: ops.Pending}
 	if err := s.Proposals.Propose(ctx, p); err != nil {
 		return nil, err
@@ -195,9 +196,9 @@ func (s *Service) chosen(ctx context.Context, i ops.Incident, numbers []string) 
 	}
 	switch {
 	case len(cases) == 0:
-		return nil, rest.Conflict("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
+		return nil, procedure.Conflictf("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
 	case len(numbers) == 0 && page.Next != "":
-		return nil, rest.Invalid("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRemedied)
+		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRemedied)
 	}
 	return cases, nil
 }

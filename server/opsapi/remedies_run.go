@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -55,7 +56,7 @@ func (s *Service) applyRemedy(ctx context.Context, area string, i ops.Incident, 
 func (s *Service) judge(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
-	err := s.Sweeper.Sweep(waiting, rest.SubKey(rest.CallOf(ctx).Key, "sweep"))
+	err := s.Sweeper.Sweep(waiting, idempotency.SubKey(rest.CallOf(ctx).Key, "sweep"))
 	l.Swept = err == nil
 	if err != nil {
 		s.Logger.WarnContext(ctx, "no sweep after a remedy", "incident", l.Before.ID, "error", err)
@@ -135,7 +136,7 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 // remedyCase does what an order says to one case: as an action of the operator, checked and recorded like any other, or in the machine.
 func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
 	c := rest.CallOf(ctx)
-	c.Key = rest.SubKey(c.Key, a.Number+a.Task)
+	c.Key = idempotency.SubKey(c.Key, a.Number+a.Task)
 	ctx = rest.WithCall(ctx, c)
 	action, onCase := order.Remedy.Action()
 	if !onCase {
@@ -160,7 +161,7 @@ func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cas
 		return nil, &cases.CaseAction{
 			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days}, nil
 	case a.Task == "":
-		return nil, nil, rest.Conflict("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
+		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
 	}
 	return &cases.TaskAction{
 		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode}, nil, nil

@@ -2,15 +2,16 @@ package opsapi
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
 var (
-	watch   = rest.Policy{Who: rest.InRole, Roles: access.Watchers, Object: rest.Visible}
-	operate = rest.Policy{Who: rest.InRole, Roles: access.Operators, Object: rest.Visible}
-	other   = rest.Policy{Who: rest.InRole, Roles: access.Deciders, Object: rest.Visible}
-	second  = rest.Policy{Who: rest.InRole, Roles: access.Confirmers, Object: rest.Visible}
-	ownView = rest.Policy{Who: rest.InRole, Roles: access.Watchers, Object: rest.Own}
+	watch   = policy.Policy{Who: policy.InRole, Roles: access.Watchers, Object: policy.Visible}
+	operate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.Visible}
+	other   = policy.Policy{Who: policy.InRole, Roles: access.Deciders, Object: policy.Visible}
+	second  = policy.Policy{Who: policy.InRole, Roles: access.Confirmers, Object: policy.Visible}
+	ownView = policy.Policy{Who: policy.InRole, Roles: access.Watchers, Object: policy.Own}
 )
 
 func (s *Service) routes() []rest.Route {
@@ -22,10 +23,10 @@ func (s *Service) routes() []rest.Route {
 			Described("各种类、各状态、各单位的件数（空代码是机器），近 14 日每天新增和解决的件数。"),
 		rest.Get("/incidents/runs", "incidentRuns", watch, "检测的最近一次运行", rest.Bind(s.incidentRuns)).
 			Described("每个检测的上一次运行。lag 是清单可能落后的秒数，-1 是有一个从没成功过；超过 120 时清单是旧的，多半是数据库或引擎不通。"),
-		rest.Get("/ops/health", "opsHealth", rest.Policy{Who: rest.InRole, Roles: access.Watchers}, "程序、队列、数据库和引擎的情况", rest.Bind(s.opsHealth)).
+		rest.Get("/ops/health", "opsHealth", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "程序、队列、数据库和引擎的情况", rest.Bind(s.opsHealth)).
 			Described("各部分各问各的，2 秒内没有答案的在自己的 error 里说明；答案保留 3 秒。lag、outbox_lag 是机器时间的秒数。" +
 				"state：taken 有程序在取，slow 没有及时取走，deserted 没有程序在取。"),
-		rest.Post("/incidents/sweep", "sweepIncidents", rest.Policy{Who: rest.InRole, Roles: access.Operators}, "立即检测", rest.Bind(s.sweepNow)).
+		rest.Post("/incidents/sweep", "sweepIncidents", policy.Policy{Who: policy.InRole, Roles: access.Operators}, "立即检测", rest.Bind(s.sweepNow)).
 			Described("至多等 10 秒；done 为 false 是还在进行。"),
 		rest.Get("/incidents/{id}", "incident", watch, "一件卡住的事", rest.Bind(s.getIncident)),
 		rest.Post("/incidents/{id}/acknowledge", "acknowledgeIncident", operate, "登记知悉", rest.Once(s.acknowledgeIncident)),

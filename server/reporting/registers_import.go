@@ -207,7 +207,7 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 	}
 	form := in.RawBody.Data()
 	if !form.Accept {
-		return nil, rest.Invalid("register.accept", "请先核对导入报告，确认后再导入。")
+		return nil, procedure.Invalidf("register.accept", "请先核对导入报告，确认后再导入。")
 	}
 	earlier, err := s.Registers.RegisterImports(ctx, t.Register, []string{t.Unit}) // before the rows are compared
 	if err != nil {
@@ -218,11 +218,11 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 	case err != nil:
 		return nil, err
 	case open > 0:
-		return nil, rest.Invalid("register.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
+		return nil, procedure.Invalidf("register.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
 	case report.BadRows > 0 && !form.SkipBad:
-		return nil, rest.Invalid("register.bad_rows", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", report.BadRows)
+		return nil, procedure.Invalidf("register.bad_rows", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", report.BadRows)
 	case len(report.Rows) == 0:
-		return nil, rest.Invalid("register.empty", "文件里没有要新增或者更新的行，没有导入。")
+		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
 	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: importer(ctx), At: s.Clock.Now()}

@@ -205,7 +205,7 @@ func reportPeriod(from, to string, today calendar.Date) (a, b calendar.Date, err
 		b, err = calendar.ParseDate(to)
 	}
 	if err != nil {
-		return a, b, rest.Invalid("report.period", "期间的起止日期应写作 2026-01-31，并且都要写。")
+		return a, b, procedure.Invalidf("report.period", "期间的起止日期应写作 2026-01-31，并且都要写。")
 	}
 	return a, b, nil
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -163,7 +164,7 @@ func (s *Service) correctAsResident(ctx context.Context, in *correctionInput) (*
 		return nil, err
 	}
 	b := ResidentAnswer{Task: sent.Task, Answer: procedure.Answer(sent.Answer), Opinion: strings.TrimSpace(sent.Opinion)}
-	ctx = asResident(ctx, filed.Actor.Unit, rest.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
+	ctx = asResident(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeCorrection(ctx, filed, b, form, sent.Papers) })
 }
 
@@ -214,7 +215,7 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 		return nil, asked.censored(err)
 	}
 	if c.Amended == nil && b.Opinion == "" {
-		return nil, rest.Invalid("correction.unchanged", "还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
+		return nil, procedure.Invalidf("correction.unchanged", "还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
 	}
 	if c.Papers, err = s.Cases.NewPapers(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
@@ -253,7 +254,7 @@ func (c *ResidentCorrection) censored(err error) error {
 		return !c.has(field)
 	})
 	if all > 0 && len(p.Errors) == 0 {
-		return rest.Invalid("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。", c.Unit)
+		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。", c.Unit)
 	}
 	return p
 }

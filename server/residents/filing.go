@@ -15,8 +15,10 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/picture"
 	"gongzhi/internal/record"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
@@ -174,7 +176,7 @@ const maxReports = 60
 func asResident(ctx context.Context, unit, digest string) context.Context {
 	by := procedure.ResidentOf(unit)
 	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
-	return access.NewContext(rest.WithCall(ctx, rest.Call{User: by.User, Key: "r-" + rest.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
+	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: by.User, Key: "r-" + idempotency.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
 }
 
 // CodeOf derives a case's lookup code (查询码) from the Idempotency-Key of its filing.
@@ -209,14 +211,14 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 		return nil, err
 	}
 	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
-	ctx = asResident(ctx, version.FiledIn(form), rest.Digest(sent.Kind, form, len(pictures)))
+	ctx = asResident(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) {
 		return s.storeReport(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
 	})
 	if err != nil {
 		return nil, err
 	}
-	rest.NoteCase(ctx, stored.Case)
+	telemetry.NoteCase(ctx, stored.Case)
 	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
 		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
 	}
@@ -253,7 +255,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 		audience = personal.Complainer
 	}
 	told := personal.Told(audience, notice)
-	if err := s.Residents.KeepResidentCode(ctx, rest.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+	if err := s.Residents.KeepResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 		return nil, err
 	}
 	return s.Cases.StoreFiling(ctx, intake, in, who, nil)

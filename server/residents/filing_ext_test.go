@@ -19,7 +19,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -158,7 +157,7 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	require.Equal(t, []any{procedure.ResidentOf("0101"), "又灭了"}, []any{last.Actor, last.Opinion})
 
 	w.OnSend = func(record.Command) error {
-		return rest.Conflict("task.closed", "示例-叶运已先一步办理。")
+		return procedure.Conflictf("task.closed", "示例-叶运已先一步办理。")
 	}
 	require.NotContains(t, servertest.RefusedWith(t, answer("t3", "satisfied", ""), 409, "resident.not_asked").Detail, "叶运")
 }

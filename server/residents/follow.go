@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/width"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -90,7 +91,7 @@ func plainCode(typed string) string {
 
 // filingByCode finds the latest filing of a lookup code. Codes cannot be guessed; the rate limit only deters attempts.
 func (s *Service) filingByCode(ctx context.Context, typed string) (record.Command, error) {
-	id, err := s.Residents.ResidentCommand(ctx, rest.Digest(plainCode(typed)))
+	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(typed)))
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -255,7 +256,7 @@ func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func
 	return s.followed(ctx, filed)
 }
 
-var errNotAsked = rest.Conflict("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
+var errNotAsked = procedure.Conflictf("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
 
 // asked refuses an answer or an objection that the resident cannot give now.
 func (s *Service) asked(ctx context.Context, filed record.Command, b ResidentAnswer) error {
@@ -279,7 +280,7 @@ func among(asks []FollowedAsk, b ResidentAnswer) error {
 	case i < 0:
 		return errNotAsked
 	case asks[i].Opinion && strings.TrimSpace(b.Opinion) == "":
-		return rest.Invalid("opinion.required", "请写一句：现在是什么情况。")
+		return procedure.Invalidf("opinion.required", "请写一句：现在是什么情况。")
 	}
 	return nil
 }

@@ -10,7 +10,9 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -147,7 +149,7 @@ func (s *Service) takeObjection(ctx context.Context, in *counterObjectionInput) 
 	}
 	call := rest.CallOf(ctx)
 	code := CodeOf(call.Key)
-	call.Key = "r-" + rest.Digest("command", call.Key)[:40] // the record shows command ids, and the key gives the code
+	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40] // the record shows command ids, and the key gives the code
 	return s.raise(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
 }
 
@@ -159,14 +161,14 @@ func (s *Service) raise(ctx context.Context, code string, k record.Case, n recor
 		case !s.Cases.TakesObjections(k, n):
 			return nil, procedure.ObjectionsClosed()
 		case strings.TrimSpace(o.Text) == "":
-			return nil, rest.Invalid("objection.text", "请写明对公示的哪一点有异议。")
+			return nil, procedure.Invalidf("objection.text", "请写明对公示的哪一点有异议。")
 		case by.Role == procedure.Resident:
 			if err := s.rateLimit(ctx, "objection", maxObjections); err != nil {
 				return nil, err
 			}
 		}
 		told := personal.Told(personal.Objector, o.Privacy)
-		if err := s.Residents.KeepResidentCode(ctx, rest.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+		if err := s.Residents.KeepResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 			return nil, err
 		}
 		c := procedure.Command{Case: k.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
@@ -175,7 +177,7 @@ func (s *Service) raise(ctx context.Context, code string, k record.Case, n recor
 	if err != nil {
 		return nil, err
 	}
-	rest.NoteCase(ctx, k.Number)
+	telemetry.NoteCase(ctx, k.Number)
 	if err := s.Cases.SendObjection(ctx, *stored); err != nil {
 		return nil, err
 	}
@@ -199,7 +201,7 @@ var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector",
 
 // followObjection shows an objector his objection and its reply, and nothing else of the case.
 func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply[Followed], error) {
-	id, err := s.Residents.ResidentCommand(ctx, rest.Digest(plainCode(code)))
+	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(plainCode(code)))
 	if err != nil {
 		return nil, err
 	}

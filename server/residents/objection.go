@@ -11,7 +11,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
@@ -61,7 +63,7 @@ func (s *Service) moment(d calendar.Deadline) string {
 
 // reopeningKey is the command id of the filing that reopens a case. Only the holder of the lookup code can compute it.
 func reopeningKey(code, number string) string {
-	return "r-" + rest.Digest("reopen", plainCode(code), number)[:40]
+	return "r-" + idempotency.Digest("reopen", plainCode(code), number)[:40]
 }
 
 // latest follows the reopenings of a filing to the last one.
@@ -90,7 +92,7 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	if err != nil {
 		return nil, err
 	}
-	rest.NoteCase(ctx, stored.Case)
+	telemetry.NoteCase(ctx, stored.Case)
 	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
 		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
 	}
@@ -127,7 +129,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 		return nil, err
 	}
 	if i := slices.IndexFunc(check.Findings, cases.IsBlocking); i >= 0 { // its community may have been merged since
-		return nil, rest.Conflict("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。", check.Findings[i].Message)
+		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。", check.Findings[i].Message)
 	}
 	return s.Cases.StoreFiling(ctx, intake, cases.CaseInput{Kind: filed.Filing.Kind, Form: form}, who, nil)
 }
@@ -150,7 +152,7 @@ func requireFirstReport(d *flow.Definition, form []byte) error {
 	_ = json.Unmarshal(form, &fields) // the intake refuses one that cannot be read
 	for name := range fields {
 		if d.SetOnReopening(name) {
-			return rest.Invalid("resident.reopen", "要求重办，请用原来的查询码打开那一件。")
+			return procedure.Invalidf("resident.reopen", "要求重办，请用原来的查询码打开那一件。")
 		}
 	}
 	return nil

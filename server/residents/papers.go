@@ -36,7 +36,7 @@ type sentPaper struct {
 	picture picture.Picture // unless it is a PDF
 }
 
-var errUnmatched = rest.Invalid("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
+var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
 
 // paperLists returns the fields of a form, and the lists of those that are papers. What cannot be read the intake refuses.
 func paperLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
@@ -58,7 +58,7 @@ func readPapers(d *flow.Definition, form, current []byte, files []huma.FormFile)
 		defer f.Close()
 	}
 	if len(files) > maxPapers {
-		return nil, rest.Invalid("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。", maxPapers)
+		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。", maxPapers)
 	}
 	_, lists := paperLists(d, form)
 	_, kept := paperLists(d, current)
@@ -87,7 +87,7 @@ func readPapers(d *flow.Definition, form, current []byte, files []huma.FormFile)
 }
 
 func (p *sentPaper) read(f huma.FormFile) (err error) {
-	large := rest.Invalid("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。", p.field.Title, p.at+1)
+	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。", p.field.Title, p.at+1)
 	if f.Size > maxPDFBytes {
 		return large
 	}
@@ -108,7 +108,7 @@ func (p *sentPaper) read(f huma.FormFile) (err error) {
 }
 
 func (p *sentPaper) unreadable() error {
-	return rest.Invalid("paper.unreadable", "「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
+	return procedure.Invalidf("paper.unreadable", "「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
 }
 
 // storePapers stores papers, and returns the form with their ids in place of the placeholders. The names of the files are not kept.

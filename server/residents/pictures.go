@@ -7,6 +7,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/platform/picture"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -22,8 +23,8 @@ const (
 )
 
 var (
-	errPicture      = rest.Invalid("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
-	errPictureLarge = rest.Invalid("picture.large", "一张照片最多 5 MB、1600 万像素。")
+	errPicture      = procedure.Invalidf("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
+	errPictureLarge = procedure.Invalidf("picture.large", "一张照片最多 5 MB、1600 万像素。")
 )
 
 // readPictures reads uploaded pictures and checks their format and size without decoding the pixels.
@@ -32,7 +33,7 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 		defer f.Close()
 	}
 	if len(files) > maxPictures {
-		return nil, rest.Invalid("picture.many", "最多 %d 张照片。", maxPictures)
+		return nil, procedure.Invalidf("picture.many", "最多 %d 张照片。", maxPictures)
 	}
 	for _, f := range files {
 		if f.Size > maxPictureBytes {

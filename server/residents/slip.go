@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
@@ -41,9 +42,9 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
-	slip := ResidentSlip{CodeOf(rest.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience), s.texted(d.Definition, form)}
+	slip := ResidentSlip{CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), s.filerNotice(d.Definition, audience), s.texted(d.Definition, form)}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
-	if err := s.Residents.ReplaceResidentCode(ctx, rest.Digest(slip.Code), filing.Command, slip.Notice.Version, entry); err != nil {
+	if err := s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry); err != nil {
 		return nil, err
 	}
 	return rest.Answer(slip), nil

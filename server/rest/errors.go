@@ -3,9 +3,7 @@ package rest
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"database/sql/driver"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"io"
@@ -16,6 +14,7 @@ import (
 	"strings"
 	"syscall"
 
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 )
 
@@ -100,11 +99,6 @@ var statuses = map[procedure.Refusal]int{
 // StatusOf returns the HTTP status of a kind of refusal, or 0 for an unknown kind.
 func StatusOf(kind procedure.Refusal) int { return statuses[kind] }
 
-// Invalid returns a refusal of invalid input (422).
-func Invalid(code, format string, args ...any) *procedure.Error {
-	return procedure.Errorf(procedure.Invalid, code, format, args...)
-}
-
 // Explain converts any error to the problem that the caller may see. An internal error is logged under a reference
 // number and its cause is hidden.
 func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
@@ -152,28 +146,9 @@ func unreachable(err error) bool {
 	return errors.As(err, &network) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, driver.ErrBadConn)
 }
 
-type referenceKey struct{}
-
-// withReference gives a request the reference number under which it is logged.
-func withReference(ctx context.Context) context.Context {
-	return context.WithValue(ctx, referenceKey{}, newReference())
-}
-
-// Reference returns the reference number of a request, or "" if it has none.
-func Reference(ctx context.Context) string {
-	number, _ := ctx.Value(referenceKey{}).(string)
-	return number
-}
-
-func newReference() string {
-	b := make([]byte, 6)
-	_, _ = rand.Read(b) // never fails
-	return hex.EncodeToString(b)
-}
-
 // Fault logs an internal error and returns a 500 problem that reveals only the reference number.
 func Fault(ctx context.Context, log *slog.Logger, err error) *Problem {
-	reference := cmp.Or(Reference(ctx), newReference())
+	reference := cmp.Or(telemetry.ObservationOf(ctx).Reference, telemetry.NewReference())
 	level := slog.LevelError
 	if errors.Is(err, context.Canceled) {
 		level = slog.LevelInfo // the caller went away

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 )
 
@@ -28,8 +29,10 @@ func TestExplain(t *testing.T) {
 	p := Explain(t.Context(), slog.New(slog.DiscardHandler), fmt.Errorf("read: %w", err))
 	require.Equal(t, http.StatusUnprocessableEntity, p.Status)
 	require.True(t, chinese(p.Detail), p.Detail)
-	p = Explain(withReference(t.Context()), slog.New(slog.DiscardHandler), errors.New("disk"))
+	ctx, observed := telemetry.Observe(t.Context(), "")
+	p = Explain(ctx, slog.New(slog.DiscardHandler), errors.New("disk"))
 	require.Equal(t, http.StatusInternalServerError, p.Status)
 	require.Len(t, p.Reference, 12)
+	require.Equal(t, observed.Reference, p.Reference)
 	require.NotContains(t, p.Detail, "disk")
 }

@@ -21,7 +21,7 @@ func FileName(raw string) (string, error) {
 	case cleanText("", name, false) != nil:
 		return "", errFileName
 	case len([]rune(name)) > longest:
-		return "", Invalid("file.name", "文件名过长，至多 %d 个字。", longest)
+		return "", procedure.Invalidf("file.name", "文件名过长，至多 %d 个字。", longest)
 	}
 	return name, nil
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/gabriel-vasile/mimetype"
+
+	"gongzhi/procedure"
 )
 
 // Generic media types that content sniffing reports for office files.
@@ -47,7 +49,7 @@ var requiredEntry = map[string]string{
 // typeOFD is the media type of a GB/T 33190 document.
 const typeOFD = "application/ofd"
 
-var errFileType = Invalid("file.type", "不接受这种文件。可上传：pdf、ofd、png、jpg、heic、webp、docx、xlsx、doc、xls、wps、et、txt。")
+var errFileType = procedure.Invalidf("file.type", "不接受这种文件。可上传：pdf、ofd、png、jpg、heic、webp、docx、xlsx、doc、xls、wps、et、txt。")
 
 // FileType returns the media type of a file by sniffing its content. It refuses an extension that is not allowed, and
 // content that does not match the extension.
@@ -71,7 +73,7 @@ func FileType(name string, content []byte) (string, error) {
 		}
 		return t, nil
 	}
-	return "", Invalid("file.mismatch", "文件「%s」的内容与扩展名不符，可能已损坏或被改名。", name)
+	return "", procedure.Invalidf("file.mismatch", "文件「%s」的内容与扩展名不符，可能已损坏或被改名。", name)
 }
 
 // isText reports whether content is plain text of any kind, such as CSV or JSON. HTML and SVG are not, because browsers

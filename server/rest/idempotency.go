@@ -2,8 +2,6 @@ package rest
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -12,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/procedure"
 )
 
@@ -46,23 +45,16 @@ func KeyParam() *huma.Param {
 	}
 }
 
-// Call identifies a write for idempotency.
-type Call struct {
-	User   string // the caller; empty without a session
-	Key    string
-	Digest string // of the request
-}
-
 type callKey struct{}
 
 // WithCall returns a context that carries a call.
-func WithCall(ctx context.Context, c Call) context.Context {
+func WithCall(ctx context.Context, c idempotency.Call) context.Context {
 	return context.WithValue(ctx, callKey{}, c)
 }
 
 // CallOf returns the call of a request's context.
-func CallOf(ctx context.Context) Call {
-	c, _ := ctx.Value(callKey{}).(Call)
+func CallOf(ctx context.Context) idempotency.Call {
+	c, _ := ctx.Value(callKey{}).(idempotency.Call)
 	return c
 }
 
@@ -111,18 +103,4 @@ func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[
 		return nil, fmt.Errorf("answer cannot be stored: %w", err)
 	}
 	return out, onces.FinishKey(context.WithoutCancel(ctx), c.User, c.Key, raw)
-}
-
-// Digest hashes the parts of a request, so that a key reused for another request is detected.
-func Digest(parts ...any) string {
-	h := sha256.New()
-	for _, p := range parts {
-		b, ok := p.([]byte)
-		if !ok {
-			b = fmt.Append(nil, p)
-		}
-		fmt.Fprintf(h, "%d:", len(b)) // lengths keep the parts apart
-		h.Write(b)
-	}
-	return hex.EncodeToString(h.Sum(nil))
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/gin-gonic/gin"
+
+	"gongzhi/internal/platform/urlpath"
 )
 
 // Page is a part of the site that the server renders itself, outside the API and the console.
@@ -24,11 +26,11 @@ func (p Page) Covers(path string) bool {
 	return path == p.Prefix || strings.HasPrefix(path, strings.TrimSuffix(p.Prefix, "/")+"/")
 }
 
-// PublicPages serves pages below PublicPath, compressed and within RequestTimeout.
+// PublicPages serves pages below urlpath.Public, compressed and within RequestTimeout.
 func PublicPages(proxies Proxies, serve gin.HandlerFunc, claims func(*http.Request) bool) Page {
 	pages := NewGin(proxies)
 	pages.NoRoute(serve)
-	return Page{Name: "notice", Prefix: PublicPath, Claims: claims, Handler: Compressed(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return Page{Name: "notice", Prefix: urlpath.Public, Claims: claims, Handler: Compressed(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), RequestTimeout)
 		defer cancel()
 		pages.ServeHTTP(w, r.WithContext(ctx))

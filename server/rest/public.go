@@ -3,7 +3,6 @@ package rest
 import (
 	"context"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
@@ -17,9 +16,6 @@ func EndTime(t time.Time) string {
 	}
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
-
-// PublicPath is the prefix of the pages that residents read without an account and without script.
-const PublicPath = "/gs/"
 
 // Origin returns the URL under which residents reach the platform: the configured one, or else that of the request. It includes
 // the base path.
@@ -44,6 +40,3 @@ func (p Proxies) OriginOf(r *http.Request, configured string) string {
 	}
 	return "http://" + r.Host + site.Base
 }
-
-// PublicPage returns the path of the public page of a case.
-func PublicPage(number string) string { return PublicPath + url.PathEscape(number) }

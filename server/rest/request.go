@@ -2,7 +2,6 @@ package rest
 
 import (
 	"context"
-	"crypto/rand"
 	"fmt"
 	"net"
 	"net/http"
@@ -27,9 +26,6 @@ func ginOf(ctx context.Context) *gin.Context {
 
 // RequestOf returns the HTTP request of a handler's context.
 func RequestOf(ctx context.Context) *http.Request { return ginOf(ctx).Request }
-
-// NewID returns a random, unguessable ID.
-func NewID() string { return rand.Text() }
 
 // Proxies are the addresses and networks whose X-Forwarded headers are trusted.
 type Proxies []netip.Prefix

@@ -9,9 +9,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Prefix is the base path of the API.
-const Prefix = "/api/v1"
-
 // API is the huma API with the dependencies that bound handlers need.
 type API struct {
 	huma.API

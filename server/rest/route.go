@@ -1,12 +1,16 @@
 package rest
 
-import "net/http"
+import (
+	"net/http"
+
+	"gongzhi/internal/access/policy"
+)
 
 // Route is one operation of the API. The server refuses to register a route without a policy.
 type Route struct {
 	Method, Path string
 	ID           string // operationId
-	Policy       Policy
+	Policy       policy.Policy
 	Summary      string
 	// Description adds what the summary and the types do not say. What all routes have in common is in docs/api.md.
 	Description string
@@ -19,22 +23,22 @@ type Route struct {
 }
 
 // Get returns a route for GET.
-func Get(path, id string, p Policy, summary string, b Binder) Route {
+func Get(path, id string, p policy.Policy, summary string, b Binder) Route {
 	return Route{Method: http.MethodGet, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
 }
 
 // Post returns a route for POST.
-func Post(path, id string, p Policy, summary string, b Binder) Route {
+func Post(path, id string, p policy.Policy, summary string, b Binder) Route {
 	return Route{Method: http.MethodPost, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
 }
 
 // Put returns a route for PUT.
-func Put(path, id string, p Policy, summary string, b Binder) Route {
+func Put(path, id string, p policy.Policy, summary string, b Binder) Route {
 	return Route{Method: http.MethodPut, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
 }
 
 // Delete returns a route for DELETE.
-func Delete(path, id string, p Policy, summary string, b Binder) Route {
+func Delete(path, id string, p policy.Policy, summary string, b Binder) Route {
 	return Route{Method: http.MethodDelete, Path: path, ID: id, Policy: p, Summary: summary, Bind: b}
 }
 

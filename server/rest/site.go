@@ -125,7 +125,7 @@ func (s Site) CookieName(name string) string {
 	return strings.Replace(name, "__Host-", "__Secure-", 1)
 }
 
-// Path returns a path of the program, such as Prefix+"/commands/7", as the client of the request must ask for it.
+// Path returns a path of the program, such as urlpath.API+"/commands/7", as the client of the request must ask for it.
 func Path(ctx context.Context, path string) string { return SiteOf(ctx).Base + path }
 
 // SeeOther redirects to a path of the program.

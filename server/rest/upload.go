@@ -4,6 +4,8 @@ import (
 	"io"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"gongzhi/procedure"
 )
 
 // Upload reads and closes an uploaded file. It returns at most limit+1 bytes, so that the caller can tell an oversized file and refuse it
@@ -29,7 +31,7 @@ func (f FormFile) CheckSize(limit int, tooLarge error) error {
 	case len(f.Content) > limit:
 		return tooLarge
 	case len(f.Content) == 0:
-		return Invalid("file.empty", "文件「%s」是空的。", f.Name)
+		return procedure.Invalidf("file.empty", "文件「%s」是空的。", f.Name)
 	}
 	return nil
 }

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/module"
+	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/server/admin"
@@ -122,7 +123,7 @@ func (w *World) assemble(c Config) {
 	proxies, err := rest.ReadProxies(c.TrustedProxies)
 	require.NoError(w.T, err)
 	k := clock.Clock{Engine: w.engineTime, Mapping: w.caseClock, Wall: time.Now}
-	log := rest.Logger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
+	log := telemetry.RequestLogger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
 	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
 	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k, Proxies: proxies}

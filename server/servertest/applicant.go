@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
-	"gongzhi/server/rest"
 )
 
 // AskedToCorrect sets up an application that the director has filed for a resident, whose slip has the code of LampKey. Its task t1 asks
@@ -22,5 +22,5 @@ func (w *World) AskedToCorrect() {
 	filed := Read[cases.FilingResult](w.T, w.As("director").Do(http.MethodPost, "/cases", Object{"kind": "xw-report", "form": json.RawMessage(LampForm)}))
 	w.OpenTask(filed.Number, procedure.Opened{Task: "t1", Stage: "callback",
 		Options: []procedure.Option{{Answer: "submit", Effect: procedure.Forward, Resident: "提交补正", Applicant: true}}})
-	require.NoError(w.T, w.KeepResidentCode(w.T.Context(), rest.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
+	require.NoError(w.T, w.KeepResidentCode(w.T.Context(), idempotency.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
 }

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Listener is an open stream, over a real connection.
@@ -39,7 +39,7 @@ func (w *World) Listen(login, lastID string) *Listener {
 // Last-Event-ID.
 func (w *World) ListenAt(web *httptest.Server, cookie, lastID string) *Listener {
 	w.T.Helper()
-	r, err := http.NewRequestWithContext(w.T.Context(), http.MethodGet, web.URL+rest.Prefix+"/stream", nil)
+	r, err := http.NewRequestWithContext(w.T.Context(), http.MethodGet, web.URL+urlpath.API+"/stream", nil)
 	require.NoError(w.T, err)
 	r.Header.Set("Cookie", cookie)
 	if lastID != "" {

@@ -24,6 +24,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/cases/casestest"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 	"gongzhi/store"
@@ -191,7 +192,7 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 		require.NoError(c.T, err)
 		reader = bytes.NewReader(raw)
 	}
-	address := rest.Prefix + path
+	address := urlpath.API + path
 	if strings.HasPrefix(path, "//") {
 		address = path[1:]
 	}

@@ -145,7 +145,7 @@ func (s *Service) list(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAc
 func (s *Service) create(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
 	code := strings.TrimSpace(in.Body.Code)
 	if !procedure.ValidServiceCode(code) {
-		return nil, rest.Invalid("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
+		return nil, procedure.Invalidf("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
 	}
 	a := in.Body.applied(record.ServiceAccount{Code: code})
 	if err := s.checkGrant(ctx, record.ServiceAccount{}, a); err != nil {
@@ -210,13 +210,13 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	a.Path, a.District = unit.Path, access.DistrictOf(unit.Code, map[string]record.Unit{unit.Code: unit})
 	switch {
 	case a.Name == "":
-		return rest.Invalid("service.name", "请填写名称。")
+		return procedure.Invalidf("service.name", "请填写名称。")
 	case len(a.Scopes) == 0:
-		return rest.Invalid("service.scopes", "请至少选择一项权限。")
+		return procedure.Invalidf("service.scopes", "请至少选择一项权限。")
 	case a.Has(record.ScopeStart) != (len(a.Kinds) > 0):
-		return rest.Invalid("service.kinds", "「发起办件」的权限和可以发起的事项要一起选择。")
+		return procedure.Invalidf("service.kinds", "「发起办件」的权限和可以发起的事项要一起选择。")
 	case a.Has(record.ScopeStart) && a.District == "":
-		return rest.Invalid("service.unit", "办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
+		return procedure.Invalidf("service.unit", "办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
 	}
 	for _, kind := range a.Kinds {
 		if a.Unit == old.Unit && slices.Contains(old.Kinds, kind) { // it may have been retired since
@@ -224,14 +224,14 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 		}
 		p, known := s.Cases.Procedure(kind)
 		if !known || p.Retired || p.District != "" && p.District != a.District {
-			return rest.Invalid("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
+			return procedure.Invalidf("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
 		}
 		if no := cases.FitsSystem(p, unit); no != nil {
-			return rest.Invalid("service.kinds", "%s", no.Message)
+			return procedure.Invalidf("service.kinds", "%s", no.Message)
 		}
 	}
 	if serves, err := s.inOffice(ctx, a.Responsible, a); err != nil || !serves {
-		return cmp.Or[error](err, rest.Invalid("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
+		return cmp.Or[error](err, procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
 	return cmp.Or(s.requireOtherHolder(ctx, old, a), s.requireOwnName(ctx, a), s.Auth.RequireProof(ctx))
 }
@@ -242,7 +242,7 @@ func (s *Service) requireOwnName(ctx context.Context, a record.ServiceAccount) e
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
 		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)
 	}) {
-		return rest.Conflict("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。", a.Name)
+		return procedure.Conflictf("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。", a.Name)
 	}
 	return err
 }
@@ -255,11 +255,11 @@ func (s *Service) requireOtherHolder(ctx context.Context, old, a record.ServiceA
 	}
 	me, now := access.From(ctx).User.ID, s.Clock.Engine()
 	if a.Responsible == me {
-		return rest.Conflict("service.own", "定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
+		return procedure.Conflictf("service.own", "定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
 	}
 	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
 	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {
-		return rest.Conflict("service.own", "定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
+		return procedure.Conflictf("service.own", "定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
 	}
 	return err
 }

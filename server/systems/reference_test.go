@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/server/rest"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/server/servertest"
 )
 
@@ -26,7 +26,7 @@ func TestAReferenceComparesValues(t *testing.T) {
 	servertest.RefusedWith(t, c.Do(post, "/cases", other), 409, "reference.used")
 
 	// Released versions stored the digest of the form's bytes.
-	w.Exec("UPDATE commands SET request = ? WHERE id = ?", rest.Digest("admission", []byte(first), []string(nil)), filed.Command)
+	w.Exec("UPDATE commands SET request = ? WHERE id = ?", idempotency.Digest("admission", []byte(first), []string(nil)), filed.Command)
 	require.Equal(t, filed.Number, servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing(first))).Number)
 	servertest.RefusedWith(t, c.Do(post, "/cases", other), 409, "reference.used")
 }

@@ -3,6 +3,7 @@ package systems
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"net/url"
 	"strconv"
 	"strings"
@@ -38,7 +39,7 @@ func (s *Service) position(ctx context.Context, cursor string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(cmp.Or(cursor, "0"), 10, 64)
 	if err != nil || n < 0 {
-		return 0, rest.Invalid("cursor.invalid", "after 应是上一次回答里的 next，或者 now。")
+		return 0, procedure.Invalidf("cursor.invalid", "after 应是上一次回答里的 next，或者 now。")
 	}
 	return n, nil
 }
@@ -50,7 +51,7 @@ func checkTypes(types []procedure.EventType) error {
 			for _, k := range events.Kinds() {
 				known = append(known, string(k.Type))
 			}
-			return rest.Invalid("event.type", "没有 %.40s 这种事件。可以选：%s。", t, strings.Join(known, "、"))
+			return procedure.Invalidf("event.type", "没有 %.40s 这种事件。可以选：%s。", t, strings.Join(known, "、"))
 		}
 	}
 	return nil
@@ -61,12 +62,12 @@ func (s *Service) checkReceiver(address string) error {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" || strings.ContainsAny(address, " \u3000#"):
-		return rest.Invalid("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
+		return procedure.Invalidf("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
 	case u.User != nil:
-		return rest.Invalid("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")
+		return procedure.Invalidf("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")
 	}
 	if err := s.Hosts.Check(address); err != nil {
-		return rest.Invalid("subscription.host", "不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
+		return procedure.Invalidf("subscription.host", "不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
 	}
 	return nil
 }
@@ -76,7 +77,7 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 	if err != nil {
 		return nil, err
 	}
-	sub := record.Subscription{ID: rest.NewID(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
+	sub := record.Subscription{ID: rand.Text(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
 		Secret: webhook.NewSecret()}
 	if err := cmp.Or(s.checkReceiver(sub.URL), checkTypes(sub.Types), s.Auth.RequireProof(ctx)); err != nil {
 		return nil, err
@@ -146,9 +147,9 @@ func (s *Service) served(ctx context.Context, in PartPath) (context.Context, err
 	case err != nil:
 		return ctx, err
 	case a.Disabled:
-		return ctx, rest.Conflict("service.disabled", "「%s」已停用，不推送事件。", a.Name)
+		return ctx, procedure.Conflictf("service.disabled", "「%s」已停用，不推送事件。", a.Name)
 	case sub.State != record.SubscriptionActive:
-		return ctx, rest.Conflict("subscription.paused", "这个订阅没有在推送，请先恢复。")
+		return ctx, procedure.Conflictf("subscription.paused", "这个订阅没有在推送，请先恢复。")
 	}
 	return ctx, nil
 }
@@ -159,7 +160,7 @@ func (s *Service) ping(ctx context.Context, in *PartPath) (*rest.Done, error) {
 		return nil, err
 	}
 	now := s.Clock.Engine()
-	id := "ping_" + strconv.FormatInt(now.UnixMilli(), 10) + "_" + rest.NewID() // tests at one position sort by time
+	id := "ping_" + strconv.FormatInt(now.UnixMilli(), 10) + "_" + rand.Text() // tests at one position sort by time
 	p, err := events.PushOf(in.ID, events.FeedEvent{ID: id, Type: events.Ping, Timestamp: now})
 	if err != nil {
 		return nil, err

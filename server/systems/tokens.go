@@ -3,9 +3,11 @@ package systems
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -20,7 +22,7 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 		return nil, err
 	}
 	if a.Disabled {
-		return nil, rest.Conflict("service.disabled", "「%s」已停用，不能签发令牌。", a.Name)
+		return nil, procedure.Conflictf("service.disabled", "「%s」已停用，不能签发令牌。", a.Name)
 	}
 	if a.Granted.User != "" { // he may have made or reset the account of the responsible person
 		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "给对接系统定权限和签发令牌", Unit: a.Unit}, a.Granted); err != nil {
@@ -32,7 +34,7 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	}
 	who, now := access.From(ctx), s.Clock.Engine()
 	text, digest := access.NewToken()
-	t := record.ServiceToken{ID: rest.NewID(), Account: a.Code, Digest: digest, Hint: text[len(text)-hintLength:], Issuer: who.User.ID,
+	t := record.ServiceToken{ID: rand.Text(), Account: a.Code, Digest: digest, Hint: text[len(text)-hintLength:], Issuer: who.User.ID,
 		IssuerName: who.User.Title(), Issued: now, Expires: now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays))}
 	if err := s.Store.AddServiceToken(ctx, t); err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/clock"
 	"gongzhi/internal/module"
 	"gongzhi/internal/ops"
@@ -44,7 +45,7 @@ func New(d Deps) *Service { return &Service{d} }
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	m := module.Module{Name: "workplace", Detectors: []ops.Detector{detector{s.Link}}, Routes: []rest.Route{
-		rest.Get("/workplace", "workplace", rest.Policy{Who: rest.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.status)),
+		rest.Get("/workplace", "workplace", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.status)),
 		rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录", rest.Bind(s.readDirectory)).WithoutKey().
 			Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
 		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.directoryTable)).WithoutKey().

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/workplace"
+	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
@@ -22,7 +23,7 @@ const (
 	parallelReads      = 4
 )
 
-var errOff = rest.Conflict("workplace.off", "本系统没有接入企业微信或者钉钉。")
+var errOff = procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。")
 
 // DirectoryStep names the departments that are still to be read.
 type DirectoryStep struct {
@@ -64,7 +65,7 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 }
 
 func unread(err error) error {
-	return rest.Conflict("workplace.directory", "通讯录没有读完，什么都没有改动：%s。", err)
+	return procedure.Conflictf("workplace.directory", "通讯录没有读完，什么都没有改动：%s。", err)
 }
 
 type tableInput struct {
@@ -83,7 +84,7 @@ func (s *Service) directoryTable(ctx context.Context, in *tableInput) (*rest.Rep
 	}
 	var members []workplace.Member
 	if json.Unmarshal(content, &members) != nil {
-		return nil, rest.Invalid("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
+		return nil, procedure.Invalidf("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
 	}
 	known, err := staff.Know(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
@@ -48,7 +49,7 @@ func verdict(t *testing.T, r rest.Route, status int) string {
 	switch {
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
 		return notHim
-	case status == http.StatusNotFound && (r.Policy.Object != rest.Own || strings.Contains(r.Path, "{")):
+	case status == http.StatusNotFound && (r.Policy.Object != policy.Own || strings.Contains(r.Path, "{")):
 		return nothing
 	}
 	return letIn

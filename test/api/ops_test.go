@@ -12,8 +12,8 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/ops"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -62,7 +62,7 @@ func TestIncidentKindsInTheDocument(t *testing.T) {
 	require.NoError(t, json.Unmarshal(raw, &whole))
 	require.Equal(t, want, whole.Components.Schemas["IncidentView"].Properties["kind"].Enum)
 	doc := newWorld(t).App.Server.OpenAPI()
-	params := doc.Paths[rest.Prefix+"/incidents"].Get.Parameters
+	params := doc.Paths[urlpath.API+"/incidents"].Get.Parameters
 	i := slices.IndexFunc(params, func(p *huma.Param) bool { return p.Name == "kind" })
 	require.Equal(t, want, params[i].Schema.Enum)
 }

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/access/policy"
 	"gongzhi/internal/features/polls/pollstest"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -20,7 +20,7 @@ func TestPollThatIsNotThere(t *testing.T) {
 	director := w.As("director")
 	for _, r := range w.App.Server.Routes() {
 		s := samples[r.ID]
-		if !strings.Contains(s.path, servertest.PollNumber) || r.Policy.Who != rest.SignedIn {
+		if !strings.Contains(s.path, servertest.PollNumber) || r.Policy.Who != policy.SignedIn {
 			continue
 		}
 		s.path = strings.Replace(s.path, servertest.PollNumber, "XW-BJ-2026-999", 1)

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/features/polls/pollstest"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 	"gongzhi/test/filetest"
@@ -92,7 +93,7 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 	require.Equal(t, len(w.App.Server.Routes()), documented)
 	ids := map[string]bool{}
 	for _, r := range w.App.Server.Routes() {
-		path := rest.Prefix + r.Path
+		path := urlpath.API + r.Path
 		item := paths[path]
 		require.NotNil(t, item, path)
 		op := map[string]any{http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodDelete: item.Delete}[r.Method]

@@ -14,11 +14,11 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/features/purchases/purchasestest"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/residents"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -26,7 +26,7 @@ func staffSamples() map[string]sample {
 	return map[string]sample{
 		"staffTable": {path: "/staff/table", by: "admin"},
 		"checkStaff": {path: "/staff/check", by: "admin", roll: map[string]string{}, file: servertest.StaffFile},
-		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": rest.Digest(fmt.Sprint(record.Staffing{}))},
+		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": idempotency.Digest(fmt.Sprint(record.Staffing{}))},
 			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n"},
 		"openWork": {path: "/users/street2/handover", by: "admin"},
 		"handOver": {path: "/users/street2/handover", by: "admin", body: `{"to":"street","reason":"调离"}`},

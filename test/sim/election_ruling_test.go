@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	electionapi "gongzhi/internal/features/elections/api"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // untilClosed plays the election to its end on 22 November.
@@ -109,7 +109,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 			require.False(t, e.paperAs(e.street, kind, "").OK(), kind)
 		}
 		e.paper("report", "", "认定无效")
-		require.Contains(t, string(e.W.Stranger("居民").Get("/"+rest.PublicPath+e.Number).Body), "闭门计票")
+		require.Contains(t, string(e.W.Stranger("居民").Get("/"+urlpath.Public+e.Number).Body), "闭门计票")
 		require.Equal(t, []any{0, "", false}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
 		_, r := e.W.File(e.street, "election-void", e.about(nil))
 		e.refused(r, "ruling.void", "已经认定无效")

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // plantedFault makes the program misbehave, from outside its HTTP handler. Requests are matched as "METHOD /path body".
@@ -34,7 +34,7 @@ func (f plantedFault) plant(c *Case) {
 	after, on := regexp.MustCompile(f.after), regexp.MustCompile(f.on)
 	c.W.program.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
-		line := r.Method + " " + strings.TrimPrefix(r.URL.Path, rest.Prefix) + " " + string(body)
+		line := r.Method + " " + strings.TrimPrefix(r.URL.Path, urlpath.API) + " " + string(body)
 		armed = armed || after.MatchString(line)
 		hit := armed && on.MatchString(line)
 		if from, to := f.requestEdit[0], f.requestEdit[1]; hit && from != "" {

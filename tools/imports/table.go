@@ -21,7 +21,7 @@ var (
 	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
 	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/vacancy", "internal/awaited"}
 	// services are what every handler builds on.
-	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/table", "server/auth", "server/rest"})
+	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/document", "internal/module", "internal/platform/idempotency", "internal/platform/urlpath", "internal/table", "internal/telemetry", "server/auth", "server/rest"})
 	// areas are the modules of the core.
 	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/connections", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
 		"gongzhi/server/reporting", "gongzhi/server/residents", "gongzhi/server/systems", "gongzhi/server/workplaceapi"}
@@ -69,6 +69,8 @@ var Table = []Rule{
 	{Folder: "internal/telemetry", Never: frameworks},
 	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
 
+	{Folder: "internal/platform/idempotency", Never: join(frameworks, effects)},
+	{Folder: "internal/platform/urlpath", Never: frameworks},
 	{Folder: "internal/platform/envfile", Never: join(frameworks, effects)},
 	{Folder: "internal/platform/groupcommit", Never: join(frameworks, effects)},
 	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/platform/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/platform/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
@@ -134,9 +136,9 @@ var Table = []Rule{
 
 	// The core of the API, from the bottom up. None of it imports a feature.
 	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
-	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/telemetry"}, Never: []string{temporal, gorm}},
+	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/access/policy", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry"}, Never: []string{temporal, gorm}},
 	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
-	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "server/rest"}), Never: frameworks},
+	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry", "server/rest"}), Never: frameworks},
 	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.

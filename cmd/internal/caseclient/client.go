@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/netfault"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/rest"
 )
 
@@ -55,7 +56,7 @@ func apiBase(address string, allowHTTP bool) (string, error) {
 	if u.Scheme == "http" && !allowHTTP && !ip.IsLoopback() && u.Hostname() != "localhost" {
 		return "", errors.New("http:// 不加密，令牌会被别人看到。请改用 https://；内网确实没有证书的，加 --allow-http")
 	}
-	site := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimSuffix(strings.TrimRight(u.Path, "/"), rest.Prefix) + rest.Prefix}
+	site := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimSuffix(strings.TrimRight(u.Path, "/"), urlpath.API) + urlpath.API}
 	return site.String(), nil
 }
 

@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -52,7 +52,7 @@ func TestStartFilesOnceAlthoughAResponseIsLost(t *testing.T) {
 	hotline := w.System("hotline", "XW-TJ", record.ScopeStart, record.ScopeRead)
 	var filings atomic.Int32
 	s := newShell(t, hotline.Head.Get("Authorization"), func(out http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost && r.URL.Path == rest.Prefix+"/cases" && filings.Add(1) == 1 {
+		if r.Method == http.MethodPost && r.URL.Path == urlpath.API+"/cases" && filings.Add(1) == 1 {
 			out.WriteHeader(http.StatusBadGateway)
 			out = httptest.NewRecorder()
 		}

@@ -3,6 +3,7 @@ package caseclient
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -43,7 +45,7 @@ func startCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			f := filing{api: api, seed: rest.NewID(), in: cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}}}
+			f := filing{api: api, seed: rand.Text(), in: cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}}}
 			if reference != "" { // a second run gets the files of the first
 				f.seed = reference
 			}
@@ -159,7 +161,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	if len(content) > rest.MaxFile {
 		return "", fmt.Errorf("附件 %s 超过 %d MiB", name, rest.MaxFile>>20)
 	}
-	key := rest.Digest("upload", f.seed, filepath.Base(name), content)
+	key := idempotency.Digest("upload", f.seed, filepath.Base(name), content)
 	var body bytes.Buffer
 	parts := multipart.NewWriter(&body)
 	if err := parts.SetBoundary(key); err != nil { // the same file makes the same request
@@ -186,7 +188,7 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 	if err != nil {
 		return result, err
 	}
-	err = f.api.do(ctx, request{http.MethodPost, "/cases", rest.Digest(rest.NewID()), "application/json", body}, &result)
+	err = f.api.do(ctx, request{http.MethodPost, "/cases", idempotency.Digest(rand.Text()), "application/json", body}, &result)
 	if _, unknown := errors.AsType[transient](err); unknown {
 		return result, fmt.Errorf("%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err)
 	}

@@ -294,11 +294,11 @@ type ElectionTrial struct {
 // tryDay plans an election for another day.
 func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[ElectionTrial], error) {
 	if err := calendar.CheckTyped(in.Day); err != nil {
-		return nil, rest.Invalid("election.day", "%s。", err)
+		return nil, procedure.Invalidf("election.day", "%s。", err)
 	}
 	day, err := calendar.ParseDate(in.Day)
 	if err != nil {
-		return nil, rest.Invalid("election.day", "选举日无效：请选择一个真实存在的日期。")
+		return nil, procedure.Invalidf("election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -153,7 +153,7 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 			return nil, err
 		}
 		if reason.Why != "" {
-			blocked[option.Answer] = cases.Blocker{Why: rest.Conflict(reason.Code, "%s", reason.Why), First: first}
+			blocked[option.Answer] = cases.Blocker{Why: procedure.Conflictf(reason.Code, "%s", reason.Why), First: first}
 		}
 	}
 	return blocked, nil

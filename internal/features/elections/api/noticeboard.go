@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -59,15 +60,15 @@ func (s *Service) isNoticeBoard(r *http.Request) bool {
 
 // boardCase returns the election that the path of a request names.
 func (s *Service) boardCase(r *http.Request) (record.Case, error) {
-	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), rest.PublicPath))
+	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
 	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
-		return record.Case{}, rest.ErrNotFound
+		return record.Case{}, procedure.ErrNotFound
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), rest.RequestTimeout)
 	defer cancel()
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if kind, _ := s.Cases.Procedure(kase.Kind); err == nil && kind.Board != procedure.Elections {
-		err = rest.ErrNotFound
+		err = procedure.ErrNotFound
 	}
 	return kase, err
 }

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 
 	"gongzhi/calendar"
@@ -232,7 +233,7 @@ func (s *Service) correctElectorate(ctx context.Context, in *correctRollInput) (
 		return nil, err
 	}
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
-		return nil, rest.Invalid("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
+		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
 	}
 	o, err := s.occasion(ctx, f)
 	if err != nil {
@@ -305,7 +306,7 @@ func (s *Service) objectToRoll(ctx context.Context, in *rollObjectionInput) (*re
 	if err != nil {
 		return nil, err
 	}
-	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{ID: rest.NewID(), Who: in.Body.Who, Voter: in.Body.Voter, Text: in.Body.Text,
+	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{ID: rand.Text(), Who: in.Body.Who, Voter: in.Body.Voter, Text: in.Body.Text,
 		At: s.Clock.Now(), Due: due.Day.String()})
 	return rest.Answer(o), err
 }

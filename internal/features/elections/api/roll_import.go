@@ -168,7 +168,7 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	case r.Kept == 0:
 		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.at, r.Voters, v)
 	case len(r.Voters) == 0:
-		err = rest.Invalid(electorate.CodeEmpty, "文件里没有可以补充的人，没有导入。")
+		err = procedure.Invalidf(electorate.CodeEmpty, "文件里没有可以补充的人，没有导入。")
 	default:
 		v, err = s.Electorates.CorrectElectorate(ctx, in.Number, nil, r.Voters, v)
 	}

@@ -2,12 +2,13 @@ package api
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
 
 var (
-	keepTerms = rest.Policy{Who: rest.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: rest.Visible}
+	keepTerms = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.StreetOffice, procedure.Admin}, Object: policy.Visible}
 )
 
 func (s *Service) routes() []rest.Route {

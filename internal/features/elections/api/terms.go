@@ -127,10 +127,10 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 		entry := electing.TermEntry{On: on, By: access.From(ctx).User.Name}
 		if item.Ends != "" {
 			if err := calendar.CheckTyped(item.Ends); err != nil {
-				return nil, rest.Invalid("term.day", "%s的届满%s。", u.Name, err)
+				return nil, procedure.Invalidf("term.day", "%s的届满%s。", u.Name, err)
 			}
 			if entry.Ends, err = calendar.ParseDate(item.Ends); err != nil {
-				return nil, rest.Invalid("term.day", "%s的届满日期无效：请选择一个真实存在的日期。", u.Name)
+				return nil, procedure.Invalidf("term.day", "%s的届满日期无效：请选择一个真实存在的日期。", u.Name)
 			}
 		}
 		entries[item.Community] = entry

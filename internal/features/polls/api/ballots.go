@@ -11,6 +11,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -72,7 +73,7 @@ func (h *Handlers) ballots(g *gin.Context, number string) {
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 		return h.Store.CountedVoters(ctx, number, after, limit)
 	}
-	page := ballotsPage{Poll: poll, Back: rest.PublicPage(number), ByArea: poll.Options.Counting == rules.ByOwner}
+	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(number), ByArea: poll.Options.Counting == rules.ByOwner}
 	lists, err := ballot.PublishLists(read, false, func(v ballot.ListedVoter) {
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
 	})

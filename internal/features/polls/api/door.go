@@ -139,7 +139,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *doorInput) (*rest.Reply[D
 	var witness procedure.Actor
 	if in.Body.Witness != "" || in.Body.WitnessUser != "" { // otherwise it is the witness who confirms
 		if !slices.ContainsFunc(files, isPicture) {
-			return nil, rest.Invalid("poll.photo", "入户表决须附签名表决票的照片（png 或 jpg）。")
+			return nil, procedure.Invalidf("poll.photo", "入户表决须附签名表决票的照片（png 或 jpg）。")
 		}
 		if witness, err = h.findWitness(ctx, m, in.Body); err != nil {
 			return nil, err
@@ -170,7 +170,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 		return u.ID == in.WitnessUser || in.WitnessUser == "" && u.Name == in.Witness
 	}
 	if named(access.From(ctx).User) {
-		return procedure.Actor{}, rest.Invalid("poll.witness", "见证人不能是录入人自己。")
+		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")
 	}
 	users, err := h.doorWitnesses(ctx, m)
 	if err != nil {
@@ -179,7 +179,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	users = slices.DeleteFunc(users, func(u record.User) bool { return !named(u) })
 	switch len(users) {
 	case 0:
-		return procedure.Actor{}, rest.Invalid("poll.witness", "「%s」不能做见证人。见证人须是本社区或街道能录入表决票的同事，或者组织者指定的入户人员。",
+		return procedure.Actor{}, procedure.Invalidf("poll.witness", "「%s」不能做见证人。见证人须是本社区或街道能录入表决票的同事，或者组织者指定的入户人员。",
 			cmp.Or(in.WitnessUser, in.Witness))
 	case 1:
 		return procedure.Actor{User: users[0].ID, Name: users[0].Name}, nil
@@ -222,7 +222,7 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *canvassersInput) (*re
 			return nil, err
 		}
 		if id == "" || len(users) == 0 || !h.holds(users[0], inDistrict) {
-			return nil, rest.Invalid("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
+			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
 		message := h.news(m.kase, "canvasser."+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})

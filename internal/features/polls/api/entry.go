@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -136,7 +137,7 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *certifiedInput) (*rest
 		return nil, err
 	}
 	if in.Body.Totals.Counting != m.poll.Options.Counting {
-		return nil, rest.Invalid("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。", m.poll.Options.Counting.Label())
+		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。", m.poll.Options.Counting.Label())
 	}
 	c := ballot.Certified{Platform: in.Body.Platform, Document: in.Body.Document, File: in.Body.File, Totals: in.Body.Totals, By: m.actor.User}
 	if err := m.poll.Certify(&c); err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/features/polls/pollstest"
-	"gongzhi/server/rest"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/server/servertest"
 )
 
@@ -31,12 +31,12 @@ func TestCompression(t *testing.T) {
 	}{
 		{"a public page", "GET", "/gs/" + servertest.PollNumber, "", nil, true},
 		{"a public page over TLS", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, true},
-		{"JSON without TLS", "GET", rest.Prefix + "/public/polls/" + servertest.PollNumber, "", nil, true},
-		{"JSON for our own page", "GET", rest.Prefix + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, true},
-		{"JSON that a link of another site asks for", "GET", rest.Prefix + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}, false},
-		{"the same behind a proxy that nobody named", "GET", rest.Prefix + "/public/polls/" + servertest.PollNumber, "", map[string]string{"Sec-Fetch-Site": "cross-site"}, false},
-		{"JSON over TLS for whoever does not say", "GET", rest.Prefix + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, false},
-		{"what a personal code opens", "POST", rest.Prefix + "/vote/open", code, nil, false},
+		{"JSON without TLS", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", nil, true},
+		{"JSON for our own page", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, true},
+		{"JSON that a link of another site asks for", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}, false},
+		{"the same behind a proxy that nobody named", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"Sec-Fetch-Site": "cross-site"}, false},
+		{"JSON over TLS for whoever does not say", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, false},
+		{"what a personal code opens", "POST", urlpath.API + "/vote/open", code, nil, false},
 		{"a browser that cannot", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"Accept-Encoding": "identity"}, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

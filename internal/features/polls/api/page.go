@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
@@ -57,7 +58,7 @@ var pollStates = map[ballot.PollState]string{
 // Page serves the public pages of a vote: its notice and, under that path, its roll and its list of
 // ballots.
 func (h *Handlers) Page(g *gin.Context) {
-	escaped, roll := strings.CutSuffix(strings.TrimPrefix(g.Request.URL.EscapedPath(), rest.PublicPath), wallSuffix)
+	escaped, roll := strings.CutSuffix(strings.TrimPrefix(g.Request.URL.EscapedPath(), urlpath.Public), wallSuffix)
 	escaped, ballots := strings.CutSuffix(escaped, ballotsSuffix)
 	number, err := url.PathUnescape(escaped)
 	reads := g.Request.Method == http.MethodGet || g.Request.Method == http.MethodHead
@@ -75,7 +76,7 @@ func (h *Handlers) Page(g *gin.Context) {
 
 // notice serves the page of a vote: whole, as the server writes it.
 func (h *Handlers) notice(g *gin.Context, number string) {
-	page := noticePage{Self: rest.PublicPage(number)}
+	page := noticePage{Self: urlpath.PublicPage(number)}
 	var err error
 	if page.Poll, err = h.publicView(g.Request.Context(), number); err != nil {
 		h.noticeFailed(g, err)

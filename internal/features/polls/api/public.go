@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -70,7 +71,7 @@ func (h *Handlers) publicView(ctx context.Context, number string) (PublicPoll, e
 		v.Certified = &PublicCertified{Platform: c.Platform, Document: c.Document, Totals: c.Totals}
 	}
 	if exportable(p) {
-		v.Export = rest.Path(ctx, rest.Prefix+"/public/polls/"+url.PathEscape(number)+"/export")
+		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
 	}
 	return v, nil
 }

@@ -42,7 +42,7 @@ func (h *Handlers) Remind(ctx context.Context, in *reminderInput) (*rest.Reply[R
 		r.Weight = rules.Weight{Heads: r.Weight.Heads + c.All.Heads - c.Cast.Heads, Area: r.Weight.Area + c.All.Area - c.Cast.Area}
 	}
 	if !found {
-		return nil, rest.Invalid("poll.building", "清册里没有这栋楼。")
+		return nil, procedure.Invalidf("poll.building", "清册里没有这栋楼。")
 	}
 	if r.Silent > 0 {
 		r.Told, err = h.tell(ctx, m, in.Body.Building, r.Silent)

@@ -12,10 +12,10 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/polls/pollstest"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 	"gongzhi/verify"
 )
@@ -48,7 +48,7 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		}
 		require.Contains(t, director.Do(http.MethodGet, "/polls/"+servertest.PollNumber, nil).Body.String(), `"people":false`)
 		wall := httptest.NewRecorder()
-		w.App.Server.Handler().ServeHTTP(wall, httptest.NewRequestWithContext(t.Context(), http.MethodGet, rest.PublicPath+servertest.PollNumber+"/roll", nil))
+		w.App.Server.Handler().ServeHTTP(wall, httptest.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.Public+servertest.PollNumber+"/roll", nil))
 		require.Equal(t, http.StatusGone, wall.Code)
 
 		key := servertest.Read[pollapi.PublicPoll](t, anybody.Do(http.MethodGet, public, nil)).Verifier

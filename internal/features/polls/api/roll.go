@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"crypto/rand"
 	"net/http"
 	"slices"
 	"strings"
@@ -45,7 +46,7 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 		return ballot.Report{}, err
 	}
 	if why := table.CheckName(upload.Name); why != "" {
-		return ballot.Report{}, rest.Invalid("file.type", "%s。", why)
+		return ballot.Report{}, procedure.Invalidf("file.type", "%s。", why)
 	}
 	if err := upload.CheckSize(maxRoll, errRollTooLarge); err != nil {
 		return ballot.Report{}, err
@@ -124,7 +125,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	if len(file.Lines) == file.Kept {
-		return nil, rest.Invalid("roll.empty", "文件里没有可用的行，没有导入。")
+		return nil, procedure.Invalidf("roll.empty", "文件里没有可用的行，没有导入。")
 	}
 	secret, err := h.Secret.Of(ctx, in.Number)
 	if err != nil {
@@ -262,7 +263,7 @@ func (h *Handlers) Object(ctx context.Context, in *objectInput) (*rest.Reply[bal
 		return nil, err
 	}
 	o, err := h.Store.AddObjection(ctx, in.Number, ballot.Objection{
-		ID: rest.NewID(), About: in.Body.About, Who: in.Body.Who, Line: in.Body.Line, Text: in.Body.Text, At: h.Clock.Now(),
+		ID: rand.Text(), About: in.Body.About, Who: in.Body.Who, Line: in.Body.Line, Text: in.Body.Text, At: h.Clock.Now(),
 	})
 	return rest.Answer(o), err
 }

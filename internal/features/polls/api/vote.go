@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/personal"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -103,7 +104,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 }
 
 // requestKey scopes an idempotency key to its owner.
-func requestKey(whose, key string) string { return rest.Digest(whose, key) }
+func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
 
 // outcome is the result in a word, once it is known.
 func outcome(p ballot.Poll) string {

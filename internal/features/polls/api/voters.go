@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -190,5 +191,5 @@ func (h *Handlers) pollHead(ctx context.Context, p ballot.Poll) (PollHead, error
 }
 
 func (h *Handlers) publicLink(ctx context.Context, number string) string {
-	return h.Proxies.Origin(ctx, h.PublicURL) + rest.PublicPage(number)
+	return h.Proxies.Origin(ctx, h.PublicURL) + urlpath.PublicPage(number)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/features/polls/ballot"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -77,7 +78,7 @@ func (h *Handlers) wall(g *gin.Context, number string) {
 		return
 	}
 	page := wallPage{Poll: poll, Roll: roll, Total: roll.Total.Text(poll.Options.Counting), Host: head.Organiser,
-		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: rest.PublicPage(number), Buildings: byBuilding(lines)}
+		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(number), Buildings: byBuilding(lines)}
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}

@@ -13,7 +13,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
-	"gongzhi/server/rest"
 )
 
 // fromPurchase refuses a contract that is not the one to which its purchase has led: nobody signs before the time for a 质疑 is over, and
@@ -28,7 +27,7 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 	}
 	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
 	if !ok || kase.Unit != terms.Unit {
-		return rest.Invalid(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
+		return procedure.Invalidf(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
 	signed, err := contractor.SignedContract(ctx, terms.Case)
 	if err != nil {
@@ -162,7 +161,7 @@ func (s *Service) inForce(ctx context.Context, b *contracts.Book, e ContractEntr
 	case cancelled && !annuls:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
 	case annuls && !cancelled:
-		return rest.Invalid(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
+		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
 	}
 	return nil
 }

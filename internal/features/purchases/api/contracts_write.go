@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/features/purchases/contracts"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -53,7 +54,7 @@ var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "
 // after is the last day of a period that begins with a day.
 func (s *Service) after(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
 	if !day.Valid() {
-		return calendar.Date{}, rest.Invalid(contracts.CodeDay, "请填写日期。")
+		return calendar.Date{}, procedure.Invalidf(contracts.CodeDay, "请填写日期。")
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -85,7 +86,7 @@ func (s *Service) limits(ctx context.Context, unit, number string) (contracts.Li
 // requestKey identifies the entry of a request, so that it is written once however often it is sent.
 func requestKey(ctx context.Context) string {
 	call := rest.CallOf(ctx)
-	return rest.Digest(call.User, call.Key)
+	return idempotency.Digest(call.User, call.Key)
 }
 
 // write adds an entry to a book, and returns the book.
@@ -131,19 +132,19 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 		terms.Milestones[i].SetOff = 0
 	}
 	if units[by.Unit].Disabled && terms.Case == "" { // a case that runs on after a merger still needs its contract
-		return nil, rest.Invalid(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
+		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
 	}
 	for i, code := range terms.Communities {
 		if u := units[code]; u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
-			return nil, rest.Invalid(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
+			return nil, procedure.Invalidf(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
 		}
 		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
-			return nil, rest.Invalid(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+			return nil, procedure.Invalidf(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
 		}
 	}
 	call := rest.CallOf(ctx)
 	const length = 16 // of an id: short enough for an address
-	id := rest.Digest("contract", call.User, call.Key)[:length]
+	id := idempotency.Digest("contract", call.User, call.Key)[:length]
 	limits, err := s.limits(ctx, terms.Unit, terms.Case)
 	if err != nil {
 		return nil, err
@@ -226,10 +227,10 @@ func (s *Service) attemptEntry(ctx context.Context, in *contractEntryInput) (*re
 		return nil, errNotBuying
 	}
 	if in.Body.parts() != 1 {
-		return nil, rest.Invalid(contracts.CodeEntry, "一次只登记一项。")
+		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
 	}
 	if work != nil && !h.serves(work.Community) {
-		return nil, rest.Invalid(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
+		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
 	}
 	if err := s.fitCase(ctx, h, &e); err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ type meeting struct {
 	evaluator purchasing.Evaluator
 }
 
-var errNoEvaluation = rest.Conflict("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
+var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
 func (s *Service) meetingOf(ctx context.Context, c record.Case) (meeting, error) {
 	evaluator, evaluates := s.Cases.Intakes[c.Kind].(purchasing.Evaluator)

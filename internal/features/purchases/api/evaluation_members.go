@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/features/purchases/committee"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
@@ -44,7 +45,7 @@ func (s *Service) inviteMember(ctx context.Context, in *invitationInput) (*rest.
 	name := strings.TrimSpace(in.Body.Name)
 	judge, listed := report.Judge(name)
 	if !listed || name == "" {
-		return nil, rest.Invalid(committee.CodeMember, "请先把这个人列为评审人员，再发出链接。")
+		return nil, procedure.Invalidf(committee.CodeMember, "请先把这个人列为评审人员，再发出链接。")
 	}
 	link := committee.Link{Until: s.Clock.Engine().Add(committee.LinkLife), Sitting: typed.Task.Round, Criteria: standings.Criteria}
 	for _, b := range standings.Bidders {
@@ -84,7 +85,7 @@ func (s *Service) changeMember(ctx context.Context, in *memberChangeInput) (*str
 	}
 	name := strings.TrimSpace(in.Body.Name)
 	if name == "" {
-		return nil, rest.Invalid(committee.CodeMember, "请填写评审人员的姓名。")
+		return nil, procedure.Invalidf(committee.CodeMember, "请填写评审人员的姓名。")
 	}
 	act := committee.Act{By: typed.By, At: s.Clock.Now()}
 	_, err = s.Committees.ChangeMember(ctx, m.Meeting, name, func(member *committee.Member) error {

@@ -183,9 +183,9 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 		case tied:
 			return m.Recuse(act, form.Line("tie"))
 		case form.Line("ties") != "none":
-			return rest.Invalid(committee.CodeReason, "请选择您与这些单位有没有利害关系。")
+			return procedure.Invalidf(committee.CodeReason, "请选择您与这些单位有没有利害关系。")
 		case cookie == "":
-			return rest.Invalid(committee.CodeLink, "这个浏览器不保存 Cookie，不能打分。请换一个浏览器，重新打开链接。")
+			return procedure.Invalidf(committee.CodeLink, "这个浏览器不保存 Cookie，不能打分。请换一个浏览器，重新打开链接。")
 		}
 		m.Declare(act, cookie)
 		return nil
@@ -242,9 +242,9 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	var refused error
 	switch {
 	case len(wrong) > 0:
-		refused = rest.Invalid(committee.CodeMarks, "有 %d 处要改，下面已经标出。这次填的都还没有保存。", len(wrong))
+		refused = procedure.Invalidf(committee.CodeMarks, "有 %d 处要改，下面已经标出。这次填的都还没有保存。", len(wrong))
 	case v.task.Suspended != nil:
-		refused = rest.Conflict(committee.CodeMarks, "这个项目已经暂停，恢复以后才能打分。这次填的还没有保存。")
+		refused = procedure.Conflictf(committee.CodeMarks, "这个项目已经暂停，恢复以后才能打分。这次填的还没有保存。")
 	default:
 		refused = s.changeAsExpert(ctx, g, v, usedBy(g), func(m *committee.Member, act committee.Act) error { return m.Score(act, sheets) })
 	}

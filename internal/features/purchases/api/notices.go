@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/purchases/placement"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -210,10 +211,10 @@ func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Re
 	}
 	at := slices.IndexFunc(p.notices, func(n record.Notice) bool { return n.ID == in.Body.Notice })
 	if at < 0 {
-		return nil, rest.Invalid("placement.notice", "这件办件没有这份公告，请刷新以后重新选择。")
+		return nil, procedure.Invalidf("placement.notice", "这件办件没有这份公告，请刷新以后重新选择。")
 	}
 	n, b, call := p.notices[at], in.Body, rest.CallOf(ctx)
-	entry := placement.Placement{ID: rest.Digest(call.User, call.Key), Notice: n.ID, Why: strings.TrimSpace(b.Why), By: by, At: s.Clock.Now()}
+	entry := placement.Placement{ID: idempotency.Digest(call.User, call.Key), Notice: n.ID, Why: strings.TrimSpace(b.Why), By: by, At: s.Clock.Now()}
 	if !b.Retract {
 		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day
 		if err := entry.Check(calendar.DateOf(n.From), calendar.DateOf(entry.At)); err != nil {
@@ -226,7 +227,7 @@ func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Re
 	case old.Same(entry):
 		return s.casePlacements(ctx, &in.CasePath)
 	case placed && entry.Why == "":
-		return nil, rest.Invalid("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
+		return nil, procedure.Invalidf("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
 	}
 	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {
 		return nil, err

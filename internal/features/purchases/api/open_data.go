@@ -264,7 +264,7 @@ func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]
 		return nil, err
 	}
 	if !ocidPrefix.MatchString(in.Body.Prefix) {
-		return nil, rest.Invalid("ocds.prefix", "前缀是“ocds-”加 6 位小写字母或数字，如 ocds-213czf：请照 Open Contracting Partnership 的答复填写。")
+		return nil, procedure.Invalidf("ocds.prefix", "前缀是“ocds-”加 6 位小写字母或数字，如 ocds-213czf：请照 Open Contracting Partnership 的答复填写。")
 	}
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err

@@ -2,15 +2,16 @@ package api
 
 import (
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
 )
 
 var (
-	opens   = rest.Policy{Who: rest.SignedIn, Object: rest.OpensOffers}
-	trusts  = rest.Policy{Who: rest.InRole, Roles: access.Buyers}
-	reviews = rest.Policy{Who: rest.InRole, Roles: reviewers()}
-	resets  = rest.Policy{Who: rest.InRole, Roles: append(reviewers(), access.Buyers...)}
-	buy     = rest.Policy{Who: rest.SignedIn, Object: rest.Buys}
+	opens   = policy.Policy{Who: policy.SignedIn, Object: policy.OpensOffers}
+	trusts  = policy.Policy{Who: policy.InRole, Roles: access.Buyers}
+	reviews = policy.Policy{Who: policy.InRole, Roles: reviewers()}
+	resets  = policy.Policy{Who: policy.InRole, Roles: append(reviewers(), access.Buyers...)}
+	buy     = policy.Policy{Who: policy.SignedIn, Object: policy.Buys}
 )
 
 func (s *Service) routes() []rest.Route {
@@ -62,7 +63,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "一项采购的开放数据（OCDS 1.1）", rest.Bind(s.publicReleases)).
 			Described("从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同以后用同一个 id 补上节点、验收和支付。"),
 		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.openData)),
-		rest.Post("/open-data", "setOpenData", rest.Policy{Who: rest.InRole, Roles: publishers}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
+		rest.Post("/open-data", "setOpenData", policy.Policy{Who: policy.InRole, Roles: publishers}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
 		rest.Post("/contracts/{id}/entries", "writeContract", buy, "登记服务、验收、支付、变更和退还", rest.Once(s.writeContract)).
 			Described("一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，" +
 				"同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同、办件里没有写而预付款超过一半的合同，经 review（seq 为 1）同意以后才能支付。社区只能登记、冲销 work。"),

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"net/http"
 	"net/url"
@@ -67,7 +68,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 		return page, err
 	}
 	who, err := bidding.Supplier{
-		ID: rest.NewID(), Code: v.form.Get("code"), Name: v.form.Get("name"), Contact: v.form.Get("contact"), Phone: v.form.Get("phone"), Mail: v.form.Get("mail"), At: s.Clock.Now(),
+		ID: rand.Text(), Code: v.form.Get("code"), Name: v.form.Get("name"), Contact: v.form.Get("contact"), Phone: v.form.Get("phone"), Mail: v.form.Get("mail"), At: s.Clock.Now(),
 		Notice: shownNotice(v.form),
 	}.Check()
 	if err != nil {

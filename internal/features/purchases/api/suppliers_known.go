@@ -108,7 +108,7 @@ func (s *Service) judgeMandate(ctx context.Context, in *verdictInput) (*rest.Rep
 		return nil, err
 	}
 	if k.Mandate.ID != in.Mandate {
-		return nil, rest.Conflict(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
+		return nil, procedure.Conflictf(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
 	}
 	v := bidding.Verdict{Confirmed: in.Body.Confirmed, Why: in.Body.Why, By: access.From(ctx).Actor().Title(), At: s.Clock.Now()}
 	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -32,7 +33,7 @@ func enclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([
 		return nil, nil
 	}
 	if page.Tender.Call != nil {
-		return nil, rest.Invalid(bidding.CodeLetter, "这里只收文字。有材料的，请书面交给街道。")
+		return nil, procedure.Invalidf(bidding.CodeLetter, "这里只收文字。有材料的，请书面交给街道。")
 	}
 	files, err := offeredFiles(sent)
 	all, size := make([]enclosure, len(files)), int64(0)
@@ -55,7 +56,7 @@ func enclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([
 // keepEnclosures stores the files of a letter as attachments of its sender.
 func (s *Service) keepEnclosures(ctx context.Context, files []enclosure, by procedure.Actor) (ids []string, err error) {
 	for _, f := range files {
-		a := record.Attachment{ID: rest.NewID(), Name: f.Name, Type: f.Type, Size: int64(f.Size), SHA256: f.SHA256, By: by.User, ByName: by.Name, Unit: by.Unit, At: s.Clock.Now()}
+		a := record.Attachment{ID: rand.Text(), Name: f.Name, Type: f.Type, Size: int64(f.Size), SHA256: f.SHA256, By: by.User, ByName: by.Name, Unit: by.Unit, At: s.Clock.Now()}
 		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content, a.Type); err != nil {
 			return nil, fmt.Errorf("keep a file of a letter: %w", err)
 		}

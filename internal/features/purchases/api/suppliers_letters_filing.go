@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/purchases/bidding"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -52,7 +53,7 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 	if err != nil {
 		return record.Command{}, err
 	}
-	ctx = rest.WithCall(ctx, rest.Call{User: f.who.Actor.User, Key: l.Key(), Digest: l.Key()})
+	ctx = rest.WithCall(ctx, idempotency.Call{User: f.who.Actor.User, Key: l.Key(), Digest: l.Key()})
 	filed, err := s.Cases.StoreFiling(ctx, f.intake, cases.CaseInput{Kind: f.kind, Form: f.form, Files: ids}, f.who, nil)
 	if err != nil {
 		return record.Command{}, err

@@ -3,13 +3,13 @@ package api
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // mandateView is how far a supplier has shown that he acts for his organisation.
@@ -60,11 +60,11 @@ func (s *Service) sendMandate(ctx context.Context, v supplierVisit) (supplierPag
 		return page, err
 	}
 	if len(files) != 1 {
-		return page, rest.Invalid("supplier.mandate_file", "请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
+		return page, procedure.Invalidf("supplier.mandate_file", "请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
 	}
 	content := v.form.Files[0].Content
 	sum := sha256.Sum256(content)
-	m := bidding.Mandate{ID: rest.NewID(), Supplier: v.who.ID, Name: files[0].Name, Type: files[0].Type, Size: int64(len(content)),
+	m := bidding.Mandate{ID: rand.Text(), Supplier: v.who.ID, Name: files[0].Name, Type: files[0].Type, Size: int64(len(content)),
 		SHA256: hex.EncodeToString(sum[:]), At: s.Clock.Now()}
 	differs, err := earlier.Admit(m)
 	if err != nil {

@@ -120,7 +120,7 @@ func (s *Service) putOffer(ctx context.Context, v supplierVisit) (supplierPage, 
 // offeredFiles are the files of an offer by name and type, as far as they are taken.
 func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	if len(sent) > maxOffered {
-		return nil, rest.Invalid("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOffered)
+		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOffered)
 	}
 	files := make([]bidding.File, len(sent))
 	for i, f := range sent {
@@ -129,7 +129,7 @@ func offeredFiles(sent []rest.FormFile) ([]bidding.File, error) {
 			return nil, err
 		}
 		if len(f.Content) == 0 {
-			return nil, rest.Invalid("file.empty", "文件「%s」是空的。", name)
+			return nil, procedure.Invalidf("file.empty", "文件「%s」是空的。", name)
 		}
 		kind, err := rest.FileType(name, f.Content)
 		if err != nil {

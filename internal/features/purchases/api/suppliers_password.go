@@ -146,7 +146,7 @@ func (s *Service) writeTo(ctx context.Context, who bidding.Supplier, subject, te
 	if way == "" {
 		return nil
 	}
-	return s.Post(ctx, way, notify.Parcel{ID: rest.NewID(), At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
+	return s.Post(ctx, way, notify.Parcel{ID: rand.Text(), At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
 		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text}})
 }
 
@@ -186,7 +186,7 @@ func mobile(phone string) string {
 // compared whatever the account has, so that the time taken does not tell.
 func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
 	now := s.Clock.Engine()
-	sent, given := bidding.Recovery{ID: rest.NewID(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}
+	sent, given := bidding.Recovery{ID: rand.Text(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}
 	reset, err := s.Bidding.Store.Reset(ctx, who.ID)
 	if err != nil {
 		return sent, err
@@ -251,7 +251,7 @@ func newPassword(form rest.Form, code string) (string, error) {
 		return "", err
 	}
 	if password != form.Get("again") {
-		return "", rest.Invalid("password.differs", "两次输入的密码不一样，请重新输入。")
+		return "", procedure.Invalidf("password.differs", "两次输入的密码不一样，请重新输入。")
 	}
 	return password, nil
 }

@@ -113,7 +113,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 		return nil, err
 	}
 	secret := newResetCode()
-	r := bidding.Recovery{ID: rest.NewID(), Code: code, Until: s.Clock.Engine().Add(givenFor), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
+	r := bidding.Recovery{ID: rand.Text(), Code: code, Until: s.Clock.Engine().Add(givenFor), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
 	if r.Secret, err = s.Auth.Hash(ctx, secret); err != nil {
 		return nil, err
 	}
@@ -286,7 +286,7 @@ func (s *Service) mayConfirmReset(ctx context.Context, units map[string]record.U
 // deal with it, and if it has submitted offers, one of them must be in the street's district.
 func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
 	if who.ID == "" {
-		return rest.Conflict(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
+		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
 	}
 	all, err := s.invitations(ctx, nil)
 	if err != nil {
@@ -298,14 +298,14 @@ func (s *Service) requireNewcomer(ctx context.Context, units map[string]record.U
 	}
 	if len(streets) > 0 {
 		unit := slices.Min(slices.Collect(maps.Keys(streets)))
-		return rest.Conflict(bidding.CodeArea, "这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
+		return procedure.Conflictf(bidding.CodeArea, "这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
 	}
 	acts, err := s.offerActs(ctx, all, who.ID)
 	if err != nil {
 		return err
 	}
 	if len(acts) > 0 && !slices.ContainsFunc(acts, func(a offerAct) bool { return units[a.tender.unit].District == units[r.By.Unit].District }) {
-		return rest.Conflict(bidding.CodeArea, "这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
+		return procedure.Conflictf(bidding.CodeArea, "这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
 	}
 	return nil
 }

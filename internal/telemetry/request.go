@@ -1,20 +1,21 @@
-package rest
+package telemetry
 
 import (
 	"context"
+	"crypto/rand"
+	"encoding/hex"
 	"log/slog"
 
 	"go.opentelemetry.io/otel/trace"
-
-	"gongzhi/internal/telemetry"
 )
 
 // Observation collects what is recorded about a request. Logs, metrics and traces use nothing else: no query, body,
 // user or address.
 type Observation struct {
-	Route string
-	Case  string
-	Trace string
+	Reference string // the number under which the request is logged
+	Route     string
+	Case      string
+	Trace     string
 }
 
 type observationKey struct{}
@@ -31,7 +32,7 @@ func ObservationOf(ctx context.Context) *Observation {
 // start.
 func NoteCase(ctx context.Context, number string) {
 	ObservationOf(ctx).Case = number
-	trace.SpanFromContext(ctx).SetAttributes(telemetry.Case.String(number))
+	trace.SpanFromContext(ctx).SetAttributes(Case.String(number))
 }
 
 // requestHandler adds the request's reference and trace ID to each log record.
@@ -39,13 +40,13 @@ type requestHandler struct{ slog.Handler }
 
 // Handle implements slog.Handler.
 func (h requestHandler) Handle(ctx context.Context, r slog.Record) error {
-	number := Reference(ctx)
-	if number == "" {
+	k := ObservationOf(ctx)
+	if k.Reference == "" {
 		return h.Handler.Handle(ctx, r)
 	}
 	r = r.Clone()
-	r.AddAttrs(slog.String("request", number))
-	if k := ObservationOf(ctx); k.Trace != "" {
+	r.AddAttrs(slog.String("request", k.Reference))
+	if k.Trace != "" {
 		r.AddAttrs(slog.String("trace", k.Trace))
 	}
 	return h.Handler.Handle(ctx, r)
@@ -63,9 +64,16 @@ func (h requestHandler) WithGroup(name string) slog.Handler {
 
 // Observe starts the observation of a request and gives it a reference number.
 func Observe(ctx context.Context, route string) (context.Context, *Observation) {
-	k := &Observation{Route: route}
-	return context.WithValue(withReference(ctx), observationKey{}, k), k
+	k := &Observation{Reference: NewReference(), Route: route}
+	return context.WithValue(ctx, observationKey{}, k), k
 }
 
-// Logger wraps a logger so that each record logged with a request's context has its reference and trace ID.
-func Logger(log *slog.Logger) *slog.Logger { return slog.New(requestHandler{log.Handler()}) }
+// RequestLogger wraps a logger so that each record logged with a request's context has its reference and trace ID.
+func RequestLogger(log *slog.Logger) *slog.Logger { return slog.New(requestHandler{log.Handler()}) }
+
+// NewReference returns a random reference number.
+func NewReference() string {
+	b := make([]byte, 6)
+	_, _ = rand.Read(b) // never fails
+	return hex.EncodeToString(b)
+}

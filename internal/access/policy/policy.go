@@ -1,4 +1,5 @@
-package rest
+// Package policy describes who may call a route. Package access enforces it.
+package policy
 
 import "gongzhi/procedure"
 

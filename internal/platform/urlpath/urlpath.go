@@ -1,0 +1,13 @@
+// Package urlpath has the URL paths that both the server and the links in results use. They are without the site's base path.
+package urlpath
+
+import "net/url"
+
+// API is the prefix of the API's routes.
+const API = "/api/v1"
+
+// Public is the prefix of the pages that residents read without an account and without script.
+const Public = "/gs/"
+
+// PublicPage returns the path of the public page of a case.
+func PublicPage(number string) string { return Public + url.PathEscape(number) }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -133,19 +134,19 @@ func (absent) VotersOn(context.Context, string) (int64, error) {
 	return 0, errMissingFeature()
 }
 
-func (absent) LastPoll(context.Context, string) (procedure.StationPoll, error) {
-	return procedure.StationPoll{}, errMissingFeature()
+func (absent) LastPoll(context.Context, string) (electing.StationPoll, error) {
+	return electing.StationPoll{}, errMissingFeature()
 }
 
-func (absent) IfVoided(context.Context, string, []procedure.BallotBox, bool) (procedure.VoidEffect, error) {
+func (absent) IfVoided(context.Context, string, []electing.BallotBox, bool) (electing.VoidEffect, error) {
 	return "", errMissingFeature()
 }
 
-func (absent) Namesakes(context.Context, string, []string) ([]procedure.RollLine, error) {
+func (absent) Namesakes(context.Context, string, []string) ([]electing.RollLine, error) {
 	return nil, errMissingFeature()
 }
 
-func (absent) StruckOff(context.Context, string, []string) ([]procedure.RollLine, error) {
+func (absent) StruckOff(context.Context, string, []string) ([]electing.RollLine, error) {
 	return nil, errMissingFeature()
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store"
 )
@@ -20,7 +21,7 @@ type applying struct {
 
 	// Each feature sets its parts when it is built.
 	polling.Votes
-	procedure.Electorates
+	electing.Electorates
 	purchasing.Books
 	purchasing.Offers
 }
@@ -31,7 +32,7 @@ func judging(cfg Config, r *store.Reader) *applying {
 	return &applying{Reader: r, numbers: numbers}
 }
 
-// NoticeNumbers implements procedure.Numbers.
+// NoticeNumbers implements electing.Numbers.
 func (r *applying) NoticeNumbers() map[string]string { return r.numbers }
 
 // UnitsAt implements procedure.Units.

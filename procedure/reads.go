@@ -19,8 +19,6 @@ type Reads interface {
 	Lists
 	Cases
 	TitledCases
-	Numbers
-	Electorates
 }
 
 // Calendars returns the working calendar of a version; the empty version is the one in force.
@@ -133,22 +131,4 @@ type Filed struct {
 	State     CaseState
 	Form      json.RawMessage // as it is in force
 	Followers int             // how many cases follow it (Filing.Follows)
-}
-
-// Numbers returns the local numbering of election notices, by Posted.What. Notices that it omits keep their number.
-type Numbers interface {
-	NoticeNumbers() map[string]string
-}
-
-// Electorates reads the voters' rolls (选民名单) and the polling stations of elections.
-type Electorates interface {
-	BallotBoxes
-	// VotersOn returns the number of voters on a case's newest roll; 0 if none was imported.
-	VotersOn(ctx context.Context, number string) (int64, error)
-	// TermEnds returns the last day of the term of a community's committee, with any postponement; zero if nobody knows it.
-	TermEnds(ctx context.Context, community string) (calendar.Date, error)
-	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.
-	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
-	// StruckOff returns the lines with such names that only earlier versions of the roll have.
-	StruckOff(ctx context.Context, number string, names []string) ([]RollLine, error)
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/departure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/procedure/election/recall"
 	"gongzhi/procedure/election/ruling"
@@ -35,6 +36,7 @@ const (
 // Reads is the read access of all procedures: that of the core, and what each feature adds.
 type Reads interface {
 	polling.Reads
+	electing.Reads
 	purchasing.Reads
 }
 
@@ -56,7 +58,7 @@ func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedur
 }
 
 // electionEntry registers a procedure of the elections feature.
-func electionEntry(p func() procedure.Procedure, intake func(procedure.Reads) procedure.Intake) entry {
+func electionEntry(p func() procedure.Procedure, intake func(electing.Reads) procedure.Intake) entry {
 	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Elections}
 }
 

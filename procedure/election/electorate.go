@@ -42,7 +42,7 @@ var listAt = map[string]string{
 }
 
 // onRoll compares the form with the voters' roll: how many may vote, and which lines its names mean. It returns values to propose.
-func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who procedure.Filer, h history) (proposed map[string]any, err error) {
+func (k *checker) onRoll(ctx context.Context, rolls electing.Electorates, who procedure.Filer, h history) (proposed map[string]any, err error) {
 	voters, err := rolls.VotersOn(ctx, who.Case)
 	if err != nil {
 		return nil, err
@@ -80,24 +80,24 @@ func (k *checker) onRoll(ctx context.Context, rolls procedure.Electorates, who p
 			if err != nil {
 				return nil, err
 			}
-			mentions = k.withoutStruck(who.Stage, h, mentions, procedure.IndexRoll(lines), procedure.IndexRoll(struck))
+			mentions = k.withoutStruck(who.Stage, h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
-	if strangers := k.identify(mentions, procedure.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
+	if strangers := k.identify(mentions, electing.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
 		k.strangers(who.Stage, strangers)
 	}
 	if field == "people" || field == "staff" {
-		k.noteNamesakes(procedure.IndexRoll(lines))
+		k.noteNamesakes(electing.IndexRoll(lines))
 	}
 	return proposed, nil
 }
 
 // declared stands for a roll that is kept on paper: the lines whose numbers the form gives.
-func declared(mentions []mention) (lines []procedure.RollLine) {
+func declared(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
 		if key := identity.BareName(m.name) + voterKey(m.name, *m.no); *m.no != "" && !seen[key] {
-			seen[key], lines = true, append(lines, procedure.RollLine{No: procedure.RollNumber(*m.no), Name: m.name})
+			seen[key], lines = true, append(lines, electing.RollLine{No: electing.RollNumber(*m.no), Name: m.name})
 		}
 	}
 	return lines
@@ -105,7 +105,7 @@ func declared(mentions []mention) (lines []procedure.RollLine) {
 
 // identify gives each mention the number of its line. In the list that the stage enters it refuses a wrong number, asks for the number of a
 // namesake, and returns the mentions that are on no line.
-func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field string, imported bool) (strangers []mention) {
+func (k *checker) identify(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
@@ -130,7 +130,7 @@ func (k *checker) identify(mentions []mention, roll procedure.RollIndex, field s
 }
 
 // choices lists the lines of namesakes after a prefix; empty without any.
-func choices(prefix string, lines []procedure.RollLine) string {
+func choices(prefix string, lines []electing.RollLine) string {
 	if len(lines) == 0 {
 		return ""
 	}
@@ -183,7 +183,7 @@ func (f Form) Franchise(figures map[string]int64) (electing.Franchise, error) {
 		of.Proxies = append(of.Proxies, electing.Proxy(p))
 	}
 	for _, p := range f.People {
-		of.Nominees = append(of.Nominees, procedure.RollLine{No: p.No, Name: p.written()})
+		of.Nominees = append(of.Nominees, electing.RollLine{No: p.No, Name: p.written()})
 	}
 	return of, err
 }

@@ -117,7 +117,7 @@ func (c *counted) next(list rules.Election) []rules.Contest {
 type Records interface {
 	procedure.Calendars
 	procedure.Cases
-	procedure.Electorates
+	electing.Electorates
 }
 
 // history reads the record of the case to which the form belongs.

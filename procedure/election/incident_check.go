@@ -43,14 +43,14 @@ type incident struct {
 	stage procedure.Stage
 	pack  rules.Pack
 	now   time.Time
-	poll  procedure.StationPoll
+	poll  electing.StationPoll
 	// submitted tells that a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
 	submitted bool
 	published bool // its result was announced, and it is being counted again
 
 	decision electing.Decision
-	boxes    []procedure.BallotBox // that it concerns
-	effect   procedure.VoidEffect
+	boxes    []electing.BallotBox // that it concerns
+	effect   electing.VoidEffect
 	former   []Station // added before this answer
 }
 
@@ -63,7 +63,7 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 			check.Derived[field] = nil
 		}
 	}
-	if held := k.named(procedure.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
+	if held := k.named(electing.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
 		check.Proposed = map[string]any{"boxes": held}
 	}
 	return check, err
@@ -130,7 +130,7 @@ func countSubmitted(events []procedure.Event, ballot int) (submitted, published 
 func (k *incident) today() calendar.Date { return calendar.DateOf(k.now) }
 
 // named returns the stations of the ballot that are in one of some states.
-func (k *incident) named(states ...procedure.BoxState) (names []string) {
+func (k *incident) named(states ...electing.BoxState) (names []string) {
 	for _, b := range k.poll.Boxes {
 		if slices.Contains(states, b.State) {
 			names = append(names, b.Name)
@@ -141,16 +141,16 @@ func (k *incident) named(states ...procedure.BoxState) (names []string) {
 
 // choose finds the boxes that the form names, among those in a state that allows the measure.
 func (k *incident) choose() bool {
-	fit, need := k.named(procedure.BoxOpen, procedure.BoxRepolled, procedure.BoxSuspended), "票箱已经作废"
+	fit, need := k.named(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
 	switch {
 	case k.stage.Name == PollRuling.Name:
-		fit, need = k.named(procedure.BoxSuspended), "投票没有中止"
+		fit, need = k.named(electing.BoxSuspended), "投票没有中止"
 	case k.decision.Measure == electing.Suspend:
-		fit, need = k.named(procedure.BoxOpen, procedure.BoxRepolled), "投票已经中止，或者票箱已经作废"
+		fit, need = k.named(electing.BoxOpen, electing.BoxRepolled), "投票已经中止，或者票箱已经作废"
 	case k.decision.Measure == electing.Repoll:
-		fit = append(fit, k.named(procedure.BoxVoid)...)
+		fit = append(fit, k.named(electing.BoxVoid)...)
 	case k.decision.Measure == electing.Revoke:
-		fit, need = k.named(procedure.BoxVoid, procedure.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
+		fit, need = k.named(electing.BoxVoid, electing.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
 	}
 	names := k.Boxes
 	if k.EveryBox && slices.Contains(k.stage.Asks, "every_box") {
@@ -164,7 +164,7 @@ func (k *incident) choose() bool {
 		k.Block("form.required", "boxes", "请选择投票站。%s", choice)
 	}
 	for _, name := range names {
-		i := slices.IndexFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return identity.SameName(b.Name, name) })
+		i := slices.IndexFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return identity.SameName(b.Name, name) })
 		switch {
 		case i < 0:
 			k.Block(codeBox, "boxes", "本次投票没有“%.30s”这个投票站。%s", name, choice)
@@ -202,9 +202,9 @@ func (k *incident) repoll() {
 	for _, b := range k.boxes {
 		switch {
 		case k.PollOpen:
-		case b.State == procedure.BoxSuspended:
+		case b.State == electing.BoxSuspended:
 			k.Warn(codeBox, "poll_open", "%s的投票中止过。还有选民没有来得及投票的，请勾选「还没有领过票的选民也可以参加」", b.Name)
-		case b.Issued == 0 && b.State != procedure.BoxRepolled:
+		case b.Issued == 0 && b.State != electing.BoxRepolled:
 			k.Warn(codeBox, "poll_open", "%s没有领票登记，系统不知道谁在该站投过票。重新投票时要用「登记领票」的，请勾选「还没有领过票的选民也可以参加」", b.Name)
 		}
 		if b.Entered {
@@ -249,14 +249,14 @@ func (k *incident) schedule() {
 func (k *incident) revoke() {
 	for _, b := range k.boxes {
 		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()
-		if b.State == procedure.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
+		if b.State == electing.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
 			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」", b.Name, VoidBox.Title, Repoll.Title)
 		}
 	}
 }
 
 func (k *incident) void(ctx context.Context, r Records, number string) (err error) {
-	if len(k.boxes)+len(k.named(procedure.BoxVoid)) == len(k.poll.Boxes) {
+	if len(k.boxes)+len(k.named(electing.BoxVoid)) == len(k.poll.Boxes) {
 		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
 		return nil
 	}
@@ -321,11 +321,11 @@ func (k *incident) add(ctx context.Context, r Records, number string) error {
 	voting := k.poll.Ballot > 0 && !k.poll.Counted
 	closes, timed := electing.ClosingTime(k.Hours, k.poll.Day)
 	if voting && len(without(k.Added, k.former)) > 0 &&
-		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool { return b.Entered })) {
+		(k.submitted || timed && !k.now.Before(closes) || k.today().After(k.poll.Day) || slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })) {
 		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
 	for _, s := range without(k.former, k.Added) {
-		if voting && slices.ContainsFunc(k.poll.Boxes, func(b procedure.BallotBox) bool {
+		if voting && slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool {
 			return b.Name == s.Name && (k.submitted || b.Used() || b.Latest != "")
 		}) {
 			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」", s.Name, VoidBox.Title)

@@ -85,7 +85,7 @@ func (k *incident) wording() (subject, text string) {
 	}
 	for _, b := range k.boxes {
 		what := "票箱作废"
-		if b.State == procedure.BoxRepolled {
+		if b.State == electing.BoxRepolled {
 			what = "重新投票"
 		}
 		text += fmt.Sprintf("%s作出的%s%s的决定，予以撤销。", b.Decided.Long(), b.Name, what)
@@ -98,7 +98,7 @@ func (k *incident) afterCount() string {
 	if k.published {
 		return "作出决定时，已经有计票单录入，结果也已经公布过。"
 	}
-	entered := func(b procedure.BallotBox) bool { return b.Entered }
+	entered := func(b electing.BallotBox) bool { return b.Entered }
 	if k.submitted || slices.ContainsFunc(k.boxes, entered) {
 		return "作出决定时，已经有计票单录入。"
 	}

@@ -18,7 +18,7 @@ type reads interface {
 	procedure.Seats
 	procedure.Units
 	procedure.Merges
-	procedure.Numbers
+	electing.Numbers
 }
 
 type intake struct{ reads }
@@ -43,7 +43,7 @@ var (
 )
 
 // Intake returns the validator of elections.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r electing.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

@@ -8,10 +8,11 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // afterMerge is a street in which 0101 has taken over 0102, whose election is running.
-type afterMerge struct{ procedure.Reads }
+type afterMerge struct{ electing.Reads }
 
 func (afterMerge) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {
 	return []procedure.Holder{{Unit: "XW-01"}}, nil

@@ -134,7 +134,7 @@ func (k *checker) unissued(ctx context.Context, r Records, number string, h hist
 	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
 	switch {
-	case slices.ContainsFunc(poll.Boxes, func(b procedure.BallotBox) bool { return b.Used() || b.Latest != "" }):
+	case slices.ContainsFunc(poll.Boxes, func(b electing.BallotBox) bool { return b.Used() || b.Latest != "" }):
 		k.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
 		k.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)

@@ -91,7 +91,7 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperProxies:
 		lines := []string{"委托人：受托人"}
 		for _, p := range f.Proxies {
-			lines = append(lines, procedure.WithRollNumber(p.Voter, p.VoterNo)+"："+procedure.WithRollNumber(p.Agent, p.AgentNo))
+			lines = append(lines, electing.WithRollNumber(p.Voter, p.VoterNo)+"："+electing.WithRollNumber(p.Agent, p.AgentNo))
 		}
 		if len(f.Proxies) == 0 {
 			return "没有人委托他人投票。", nil

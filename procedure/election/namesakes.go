@@ -5,20 +5,20 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // noteNamesakes records the nominees and the staff whose name is on the roll more than once.
-func (k *checker) noteNamesakes(roll procedure.RollIndex) {
+func (k *checker) noteNamesakes(roll electing.RollIndex) {
 	all := k.form.Namesakes
 	for _, p := range k.form.People {
 		if p.No != "" && len(roll.Find(p.written(), "")) > 1 {
-			all = union(all, procedure.WithRollNumber(p.written(), p.No))
+			all = union(all, electing.WithRollNumber(p.written(), p.No))
 		}
 	}
 	for _, s := range k.form.Staff {
 		if s.No != "" && len(roll.Find(s.Name, "")) > 1 {
-			all = union(all, procedure.WithRollNumber(s.Name, s.No))
+			all = union(all, electing.WithRollNumber(s.Name, s.No))
 		}
 	}
 	if len(all) > 0 {
@@ -32,7 +32,7 @@ func (f Form) namesakeNote() string {
 	var notes []string
 	for _, p := range f.People {
 		if p.Typed == "" && p.No != "" && p.among(f.Namesakes) {
-			notes = append(notes, p.Name+"是选民名单第 "+procedure.RollNumber(p.No)+" 号")
+			notes = append(notes, p.Name+"是选民名单第 "+electing.RollNumber(p.No)+" 号")
 		}
 	}
 	if len(notes) == 0 {
@@ -43,7 +43,7 @@ func (f Form) namesakeNote() string {
 
 // staffName adds the number on the roll to the name of a staff member who could be taken for a candidate or for another voter.
 func (f Form) staffName(name, no string) string {
-	if numbered := procedure.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.nominates(name) {
+	if numbered := electing.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.nominates(name) {
 		return numbered
 	}
 	return name

@@ -200,7 +200,7 @@ func lastPreselection(acts electing.Acts, answered []filedForm) (pre electing.Pr
 }
 
 func (p Person) onPaper() electing.Person {
-	o := electing.Person{Name: p.Name, No: procedure.RollNumber(p.No), Office: p.Office, Education: p.Education, Reason: p.Reason,
+	o := electing.Person{Name: p.Name, No: electing.RollNumber(p.No), Office: p.Office, Education: p.Education, Reason: p.Reason,
 		Sex:       map[string]string{female: "女", "male": "男"}[p.Sex],
 		Party:     map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}[p.Party],
 		Nominator: map[Nominator]string{ByParty: "社区党组织", ByVoters: "选民联合"}[p.By]}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // Candidate is the kind of party who stands in the election.
@@ -38,11 +39,11 @@ func (f *Form) Drop() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
 	for i, p := range typed {
-		no := procedure.RollNumber(p.No)
+		no := electing.RollNumber(p.No)
 		if no != "" && p.Typed == "" && slices.ContainsFunc(typed, func(o Person) bool {
-			return o.No != "" && procedure.RollNumber(o.No) != no && identity.SameName(o.Name, p.Name)
+			return o.No != "" && electing.RollNumber(o.No) != no && identity.SameName(o.Name, p.Name)
 		}) {
-			f.People[i].Name, f.People[i].Typed = procedure.WithRollNumber(p.Name, no), p.Name
+			f.People[i].Name, f.People[i].Typed = electing.WithRollNumber(p.Name, no), p.Name
 		}
 	}
 	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.among(f.Withdrawn) })
@@ -58,13 +59,13 @@ func (p Person) written() string {
 
 // among reports whether a list of names has the person: by the name on the ballot, or with the number on the roll.
 func (p Person) among(names []string) bool {
-	return hasName(names, p.Name) || hasName(names, procedure.WithRollNumber(p.written(), p.No))
+	return hasName(names, p.Name) || hasName(names, electing.WithRollNumber(p.written(), p.No))
 }
 
 // is reports whether a name, with or without a number on the roll, means the person.
 func (p Person) is(name, no string) bool {
 	if p.No != "" && no != "" {
-		return procedure.RollNumber(p.No) == procedure.RollNumber(no) && identity.BareName(p.written()) == identity.BareName(name)
+		return electing.RollNumber(p.No) == electing.RollNumber(no) && identity.BareName(p.written()) == identity.BareName(name)
 	}
 	return identity.SameName(p.written(), name) || identity.SameName(p.Name, name)
 }
@@ -108,7 +109,7 @@ func (f Form) personRow(i int) string {
 // voterKey is equal for two mentions of one voter.
 func voterKey(name, no string) string {
 	if no != "" {
-		return "#" + procedure.RollNumber(no)
+		return "#" + electing.RollNumber(no)
 	}
 	return identity.FoldName(name)
 }

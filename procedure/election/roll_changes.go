@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -47,13 +48,13 @@ func (f Form) resizedWhy(before []procedure.Event) string {
 
 // withoutStruck reports the nominees who were struck off the roll, and returns the other mentions. Where all voters vote, such a person is
 // no voter of the community any more, and no list of candidates is published with him.
-func (k *checker) withoutStruck(stage string, h history, mentions []mention, roll, struck procedure.RollIndex) []mention {
+func (k *checker) withoutStruck(stage string, h history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
 		}
 		const code = "election.struck"
-		switch name := procedure.WithRollNumber(m.name, *m.no); {
+		switch name := electing.WithRollNumber(m.name, *m.no); {
 		case k.form.Mode == rules.AllVoters && stage == Final.Name:
 			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, lawCommittee)
 		case k.form.Mode == rules.AllVoters && (stage == StandDown.Name || stage == EarlyLeave.Name):

@@ -107,7 +107,7 @@ func decisiveBoxes(ctx context.Context, cases procedure.Cases, number string) (s
 		if err != nil {
 			return nil, err
 		}
-		for _, effect := range []procedure.VoidEffect{procedure.VoidMayChange, procedure.VoidChanges, procedure.VoidTooFew, procedure.VoidUnknown} {
+		for _, effect := range []electing.VoidEffect{electing.VoidMayChange, electing.VoidChanges, electing.VoidTooFew, electing.VoidUnknown} {
 			if slices.Contains(result.Incidents, effect.Text()+"。") {
 				said = slices.Insert(said, 0, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, effect.Text()))
 			}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -19,7 +19,7 @@ func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected
 
 // Unlisted returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
 // candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
-func (f Form) Unlisted(ctx context.Context, rolls procedure.Electorates, number string, elected []string) (unlisted []string, err error) {
+func (f Form) Unlisted(ctx context.Context, rolls electing.Electorates, number string, elected []string) (unlisted []string, err error) {
 	voters, err := rolls.VotersOn(ctx, number)
 	if err != nil || voters == 0 {
 		return nil, err
@@ -32,7 +32,7 @@ func (f Form) Unlisted(ctx context.Context, rolls procedure.Electorates, number 
 	if err != nil {
 		return nil, err
 	}
-	roll, former := procedure.IndexRoll(listed), procedure.IndexRoll(struck)
+	roll, former := electing.IndexRoll(listed), electing.IndexRoll(struck)
 	for _, name := range elected {
 		p, at := Person{Name: name}, slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name })
 		if at >= 0 {
@@ -46,7 +46,7 @@ func (f Form) Unlisted(ctx context.Context, rolls procedure.Electorates, number 
 }
 
 // unlistedNominees counts the nominees who are missing from an imported roll of all voters.
-func (f Form) unlistedNominees(ctx context.Context, rolls procedure.Electorates, number string) (n int, err error) {
+func (f Form) unlistedNominees(ctx context.Context, rolls electing.Electorates, number string) (n int, err error) {
 	if f.Mode != rules.AllVoters {
 		return 0, nil
 	}
@@ -55,7 +55,7 @@ func (f Form) unlistedNominees(ctx context.Context, rolls procedure.Electorates,
 		names[i] = p.written()
 	}
 	lines, err := rolls.Namesakes(ctx, number, names)
-	roll := procedure.IndexRoll(lines)
+	roll := electing.IndexRoll(lines)
 	for _, p := range f.People {
 		if len(roll.Find(p.written(), p.No)) == 0 {
 			n++

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -91,7 +92,7 @@ func (f Form) failedBefore(name string) (Ground, bool) {
 }
 
 // numbered is a person's name with the number on the roll, where the form has one.
-func (p Person) numbered() string { return procedure.WithRollNumber(p.written(), p.No) }
+func (p Person) numbered() string { return electing.WithRollNumber(p.written(), p.No) }
 
 // decide checks the decisions on some people, records them, and returns those who fail.
 func (k *checker) decide(h history, pending []Person) (failed []Person) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // ResolveWriteIns implements electing.WriteInResolver.
@@ -19,7 +19,7 @@ func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, 
 
 // ResolveWriteIns gives one name to each line of the roll, however it is pointed to. A candidate has the name on the ballot; anybody else has
 // the name on the roll, with the number where there are namesakes.
-func (f Form) ResolveWriteIns(ctx context.Context, rolls procedure.Electorates, number string, names []string) (map[string]string, error) {
+func (f Form) ResolveWriteIns(ctx context.Context, rolls electing.Electorates, number string, names []string) (map[string]string, error) {
 	lines, err := rolls.Namesakes(ctx, number, names)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func (f Form) ResolveWriteIns(ctx context.Context, rolls procedure.Electorates, 
 	if !imported {
 		lines = declared(f.mentions())
 	}
-	roll, resolved := procedure.IndexRoll(lines), map[string]string{}
+	roll, resolved := electing.IndexRoll(lines), map[string]string{}
 	for _, name := range names {
 		meant := roll.Marked(name)
 		if len(meant) != 1 {
@@ -38,12 +38,12 @@ func (f Form) ResolveWriteIns(ctx context.Context, rolls procedure.Electorates, 
 		candidate := slices.IndexFunc(f.People, func(p Person) bool {
 			return (imported || p.No != "") && slices.Equal(roll.Find(p.written(), p.No), meant)
 		})
-		namesake := slices.ContainsFunc(lines, func(l procedure.RollLine) bool { return l != line && identity.SameName(l.Name, line.Name) })
+		namesake := slices.ContainsFunc(lines, func(l electing.RollLine) bool { return l != line && identity.SameName(l.Name, line.Name) })
 		switch {
 		case candidate >= 0:
 			resolved[name] = f.People[candidate].Name
 		case namesake || !imported:
-			resolved[name] = procedure.WithRollNumber(line.Name, line.No)
+			resolved[name] = electing.WithRollNumber(line.Name, line.No)
 		default:
 			resolved[name] = line.Name
 		}

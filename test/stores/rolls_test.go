@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 	"gongzhi/store/storetest"
@@ -30,7 +31,7 @@ type people struct {
 	Sheets     []ballot.Sheet
 	Electors   []electorate.Elector
 	Elected    []electorate.Elector // found by a part of their homes
-	Namesakes  []procedure.RollLine
+	Namesakes  []electing.RollLine
 	Appeals    []electorate.Appeal
 	Supplier   bidding.Supplier
 }

@@ -77,10 +77,10 @@ func countActivities(d Deps, s *electionstore.Store) *count.Activities {
 	}
 }
 
-// Reads implements procedure.Electorates on the store.
+// Reads implements electing.Electorates on the store.
 type Reads struct{ *electionstore.Reader }
 
-// VotersOn implements procedure.Electorates.
+// VotersOn implements electing.Electorates.
 func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
 	roll, err := r.Electorate(ctx, number)
 	return int64(roll.Voters), err

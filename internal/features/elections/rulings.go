@@ -26,7 +26,7 @@ func postponementActivities(d Deps) *postponement.Activities {
 	}
 }
 
-// TermEnds implements procedure.Electorates.
+// TermEnds implements electing.Electorates.
 func (r Reads) TermEnds(ctx context.Context, community string) (calendar.Date, error) {
 	terms, err := r.Terms(ctx)
 	for _, t := range terms {

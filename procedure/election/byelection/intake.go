@@ -17,7 +17,7 @@ import (
 // reads is the read access needed to validate a by-election.
 type reads interface {
 	committee.Reads
-	procedure.Electorates
+	electing.Electorates
 }
 
 // announces previews notices; those of a by-election use the facts of an election.
@@ -47,7 +47,7 @@ var (
 )
 
 // Intake returns the validator of by-elections.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r, election.Intake(r).(announces)} }
+func Intake(r electing.Reads) procedure.Intake { return intake{r, election.Intake(r).(announces)} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

@@ -243,7 +243,7 @@ func (c *Committee) take(f procedure.Filed, asked form, b Counted) {
 			c.Elected[s.Name] = asked.Day
 		}
 		if slices.ContainsFunc(asked.People, func(p election.Person) bool {
-			return Named([]string{p.Name, procedure.WithRollNumber(p.Name, p.No)}, s.Name)
+			return Named([]string{p.Name, electing.WithRollNumber(p.Name, p.No)}, s.Name)
 		}) {
 			c.Vetted = append(c.Vetted, s.Name)
 		}

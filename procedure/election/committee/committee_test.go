@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -112,7 +113,7 @@ func TestOfWhileCasesOverlap(t *testing.T) {
 
 // imported are the sizes of the rolls that were imported, by case.
 type imported struct {
-	procedure.Electorates
+	electing.Electorates
 	voters map[string]int64
 }
 

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -17,7 +18,7 @@ type Reads interface {
 	procedure.Seats
 	procedure.Units
 	procedure.Cases
-	procedure.Electorates
+	electing.Electorates
 }
 
 // Context is what its form is validated against.

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -23,7 +24,7 @@ type Roll struct {
 type Rolls map[rules.ElectionMode]Roll
 
 // RollsOf reads the latest rolls of a community, with their corrections.
-func RollsOf(ctx context.Context, cases procedure.Cases, electorates procedure.Electorates, community string) (Rolls, error) {
+func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string) (Rolls, error) {
 	filed, err := CasesOf(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
 		return nil, err

@@ -2,7 +2,6 @@ package electing
 
 import (
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -28,7 +27,7 @@ type Franchise struct {
 	// ResidenceLaw cites the rule that sets Residence.
 	ResidenceLaw string
 	// Nominees have a name, and a number where the form gives one.
-	Nominees []procedure.RollLine
+	Nominees []RollLine
 }
 
 // Proxy is a voter who is away, and who votes for him (委托投票).

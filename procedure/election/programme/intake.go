@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/party"
 )
 
@@ -61,7 +62,7 @@ type intake struct {
 }
 
 // Intake returns the validator of programmes.
-func Intake(r procedure.Reads) procedure.Intake {
+func Intake(r electing.Reads) procedure.Intake {
 	return intake{r, election.Intake(r), party.Intake(r)}
 }
 

@@ -10,11 +10,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // office is a street with two communities; the Party organisation of the second is electing already.
-type office struct{ procedure.Reads }
+type office struct{ electing.Reads }
 
 func (office) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	return calendar.Official(), nil

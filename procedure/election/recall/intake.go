@@ -30,7 +30,7 @@ var (
 )
 
 // Intake returns the validator of recalls.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r electing.Reads) procedure.Intake { return intake{r} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

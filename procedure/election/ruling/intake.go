@@ -30,10 +30,10 @@ var (
 )
 
 // ComplaintIntake returns the validator of complaints.
-func ComplaintIntake(r procedure.Reads) procedure.Intake { return intake{r, Complaints} }
+func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints} }
 
 // AnnulmentIntake returns the validator of annulments.
-func AnnulmentIntake(r procedure.Reads) procedure.Intake { return intake{r, Annulments} }
+func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

@@ -83,7 +83,7 @@ var (
 )
 
 // PostponementIntake returns the validator of postponements.
-func PostponementIntake(r procedure.Reads) procedure.Intake { return postponer{r} }
+func PostponementIntake(r electing.Reads) procedure.Intake { return postponer{r} }
 
 // Check implements procedure.Intake.
 func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {

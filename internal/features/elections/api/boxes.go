@@ -6,12 +6,13 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // BoxView is what has been decided about a polling station in one ballot.
 type BoxView struct {
-	State procedure.BoxState `json:"state,omitempty" enum:"suspended,void,repolled"`
-	Note  string             `json:"note,omitempty" doc:"the decision in force, in Chinese"`
+	State electing.BoxState `json:"state,omitempty" enum:"suspended,void,repolled"`
+	Note  string            `json:"note,omitempty" doc:"the decision in force, in Chinese"`
 	// NoHandouts and NoSheet are set where a decision about some station is the cause.
 	NoHandouts string `json:"no_handouts,omitempty" doc:"why it issues no ballot papers now"`
 	NoSheet    string `json:"no_sheet,omitempty" doc:"why its count sheet cannot be entered now"`

@@ -112,7 +112,7 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	roll := procedure.IndexRoll(namesakes)
+	roll := electing.IndexRoll(namesakes)
 	papers, err := s.Electorates.Handouts(ctx, in.Number, in.Ballot, numbers)
 	if err != nil {
 		return nil, err
@@ -133,16 +133,16 @@ func (s *Service) tableVoters(ctx context.Context, in *tableVotersInput) (*rest.
 }
 
 // proxiesOf finds a voter in the published list of proxies: who votes for him, and for whom he votes. roll has his namesakes.
-func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll procedure.RollIndex) (agent string, principals []string) {
+func proxiesOf(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
 	means := func(name, no string) bool {
-		return slices.ContainsFunc(roll.Find(name, no), func(l procedure.RollLine) bool { return l.No == v.No })
+		return slices.ContainsFunc(roll.Find(name, no), func(l electing.RollLine) bool { return l.No == v.No })
 	}
 	for _, p := range proxies {
 		switch {
 		case means(p.Voter, p.VoterNo):
-			agent = procedure.WithRollNumber(p.Agent, p.AgentNo)
+			agent = electing.WithRollNumber(p.Agent, p.AgentNo)
 		case means(p.Agent, p.AgentNo):
-			principals = append(principals, procedure.WithRollNumber(p.Voter, p.VoterNo))
+			principals = append(principals, electing.WithRollNumber(p.Voter, p.VoterNo))
 		}
 	}
 	return agent, principals

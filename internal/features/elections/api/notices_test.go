@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
@@ -100,7 +101,7 @@ func TestNoticeIsAFileOfWord(t *testing.T) {
 }
 
 // place is what the judge of an election reads of this district.
-type place struct{ procedure.Reads }
+type place struct{ electing.Reads }
 
 func (place) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	return calendar.Official(), nil

@@ -267,7 +267,7 @@ func (s *Service) struckNominees(ctx context.Context, f franchise, strike []stri
 		names = append(names, p.Name)
 	}
 	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
-	roll := procedure.IndexRoll(lines)
+	roll := electing.IndexRoll(lines)
 	for _, p := range f.of.Nominees {
 		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
 			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请办理「候选人退出」。")

@@ -52,7 +52,7 @@ type Judged struct {
 	// Unlisted is how many of the elected are not on the voters' roll.
 	Unlisted int `json:"unlisted,omitempty"`
 	// Voided is what the void boxes have done to the result; empty: there are none.
-	Voided procedure.VoidEffect `json:"voided,omitempty"`
+	Voided electing.VoidEffect `json:"voided,omitempty"`
 	// Unvetted is how many of the elected are write-ins whom nobody has vetted.
 	Unvetted int `json:"unvetted,omitempty"`
 	// Changed tells that a revised count has another result than the published one.

@@ -43,16 +43,16 @@ func (b Ballot) Latest(station string, measures ...electing.Measure) electing.In
 }
 
 // Box returns what has been decided about a station.
-func (b Ballot) Box(station string) procedure.BallotBox {
-	box, voting := procedure.BallotBox{Name: station}, procedure.BoxOpen
+func (b Ballot) Box(station string) electing.BallotBox {
+	box, voting := electing.BallotBox{Name: station}, electing.BoxOpen
 	for _, i := range b.inForce(station) {
 		switch i.Measure {
 		case electing.Suspend:
-			box.State = procedure.BoxSuspended
+			box.State = electing.BoxSuspended
 		case electing.VoidBox:
-			box.State = procedure.BoxVoid
+			box.State = electing.BoxVoid
 		case electing.Repoll:
-			voting, box.State = procedure.BoxRepolled, procedure.BoxRepolled
+			voting, box.State = electing.BoxRepolled, electing.BoxRepolled
 		default:
 			box.State = voting
 		}
@@ -65,8 +65,8 @@ func (b Ballot) Box(station string) procedure.BallotBox {
 }
 
 // Boxes returns every station with what is on record of it. handed is the number of handouts by station.
-func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []procedure.BallotBox {
-	boxes := make([]procedure.BallotBox, len(b.Stations))
+func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []electing.BallotBox {
+	boxes := make([]electing.BallotBox, len(b.Stations))
 	for i, station := range b.Stations {
 		sheet := SheetAt(sheets, station.Name)
 		boxes[i] = b.Box(station.Name)
@@ -87,7 +87,7 @@ func SheetAt(sheets []Sheet, station string) Sheet {
 }
 
 // inState returns the stations that are in a state.
-func (b Ballot) inState(state procedure.BoxState) (names []string) {
+func (b Ballot) inState(state electing.BoxState) (names []string) {
 	for _, s := range b.Stations {
 		if b.Box(s.Name).State == state {
 			names = append(names, s.Name)
@@ -97,18 +97,18 @@ func (b Ballot) inState(state procedure.BoxState) (names []string) {
 }
 
 // Voided returns the stations whose boxes are void.
-func (b Ballot) Voided() []string { return b.inState(procedure.BoxVoid) }
+func (b Ballot) Voided() []string { return b.inState(electing.BoxVoid) }
 
-func (b Ballot) isVoid(station string) bool { return b.Box(station).State == procedure.BoxVoid }
+func (b Ballot) isVoid(station string) bool { return b.Box(station).State == electing.BoxVoid }
 
 // Suspended returns the stations that await a ruling.
-func (b Ballot) Suspended() []string { return b.inState(procedure.BoxSuspended) }
+func (b Ballot) Suspended() []string { return b.inState(electing.BoxSuspended) }
 
 // LastDay returns the last day on which a station of the ballot votes.
 func (b Ballot) LastDay() calendar.Date {
 	last := b.Day
 	for _, s := range b.Stations {
-		if box := b.Box(s.Name); box.State != procedure.BoxVoid && box.Day.After(last) {
+		if box := b.Box(s.Name); box.State != electing.BoxVoid && box.Day.After(last) {
 			last = box.Day
 		}
 	}
@@ -119,11 +119,11 @@ func (b Ballot) LastDay() calendar.Date {
 func (b Ballot) BoxNote(station string) string {
 	box := b.Box(station)
 	switch {
-	case box.State == procedure.BoxSuspended:
+	case box.State == electing.BoxSuspended:
 		return "投票已中止，票箱封存，等待处理决定。"
-	case box.State == procedure.BoxVoid:
+	case box.State == electing.BoxVoid:
 		return "票箱已作废，其中的选票不计入；" + electing.VoidVoters(b.Latest(station).Issued[station], b.Latest(station).TakePart) + "。"
-	case box.State == procedure.BoxRepolled:
+	case box.State == electing.BoxRepolled:
 		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
 	case !box.Day.IsZero():
 		return fmt.Sprintf("投票中止过，%s %s继续投票。", box.Day.Long(), box.Hours)
@@ -136,9 +136,9 @@ func (b Ballot) BoxNote(station string) string {
 // unsealed refuses a station whose poll is suspended or whose box is void.
 func (b Ballot) unsealed(station string) error {
 	switch b.Box(station).State {
-	case procedure.BoxSuspended:
+	case electing.BoxSuspended:
 		return procedure.Errorf(procedure.Conflict, CodeSuspended, "%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
-	case procedure.BoxVoid:
+	case electing.BoxVoid:
 		return procedure.Errorf(procedure.Conflict, CodeVoid, "%s的票箱已经作废，不能领票，也不用录入计票单。作废错了的，请决定人办理「撤销票箱决定」。", station)
 	}
 	return nil

@@ -28,7 +28,7 @@ func (b Ballot) ClosesAt() time.Time {
 	last := b.Closes
 	for _, s := range b.Stations {
 		box := b.Box(s.Name)
-		if closes, known := electing.ClosingTime(box.Hours, box.Day); known && box.Day == b.Day && box.State != procedure.BoxVoid && closes.After(last) {
+		if closes, known := electing.ClosingTime(box.Hours, box.Day); known && box.Day == b.Day && box.State != electing.BoxVoid && closes.After(last) {
 			last = closes
 		}
 	}

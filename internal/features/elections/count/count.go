@@ -108,7 +108,7 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
 	void := h.Ballot.takingPart(false)
-	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.inState(procedure.BoxVoid))
+	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.inState(electing.BoxVoid))
 	for _, s := range h.Sheets {
 		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue

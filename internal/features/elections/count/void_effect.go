@@ -4,13 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
 // IfVoided returns what voiding some boxes would do to the result. former are the ballots before this one.
-func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []procedure.BallotBox, takePart bool) procedure.VoidEffect {
+func (b Ballot) IfVoided(former []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool) electing.VoidEffect {
 	void := electing.Decision{Measure: electing.VoidBox, Issued: map[string]int64{}, TakePart: takePart}
 	for _, box := range boxes {
 		void.Stations, void.Issued[box.Name] = append(void.Stations, box.Name), box.Issued
@@ -26,10 +25,10 @@ func (b Ballot) with(d electing.Decision) Ballot {
 
 // voidEffect compares the result with the ones that the ballot would have if some void boxes counted. Ballots of these boxes that no
 // agreed sheet covers are tried at their extremes: all spoilt, and all for each person in turn.
-func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) procedure.VoidEffect {
+func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
 	without, err := b.Count(former, sheets, b.Election.Barred)
 	if err != nil {
-		return procedure.VoidUnknown
+		return electing.VoidUnknown
 	}
 	counting := b.with(electing.Decision{Measure: electing.Resume, Stations: void})
 	counting.Stations = slices.Clone(b.Stations)
@@ -62,21 +61,21 @@ func (b Ballot) voidEffect(former []Ballot, sheets []Sheet, void []string) proce
 		return r.Result, err
 	}
 	if most, err := try(true, "", ""); without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
-		return procedure.VoidTooFew
+		return electing.VoidTooFew
 	}
 	if !slices.ContainsFunc(void, func(station string) bool { return !SheetAt(sheets, station).Agreed() }) {
 		if r, err := try(false, "", ""); err == nil && outcome(r) != outcome(without.Result) {
-			return procedure.VoidChanges
+			return electing.VoidChanges
 		}
 	}
 	for _, c := range b.Contests() {
 		for _, name := range append(votedFor(c, without.Sheet), "") {
 			if r, err := try(true, c.Office, name); err != nil || outcome(r) != outcome(without.Result) {
-				return procedure.VoidMayChange
+				return electing.VoidMayChange
 			}
 		}
 	}
-	return procedure.VoidHarmless
+	return electing.VoidHarmless
 }
 
 // marked returns the count of returned ballots that all name one person, and are void for every other office. Without a name they are
@@ -118,7 +117,7 @@ func outcome(r rules.ElectionResult) string {
 // takingPart returns the ballots of void boxes whose voters count as taking part. They are void for every office.
 func (b Ballot) takingPart(signs bool) rules.CountSheet {
 	var voters int64
-	for _, station := range b.inState(procedure.BoxVoid) {
+	for _, station := range b.inState(electing.BoxVoid) {
 		if void := b.Latest(station); void.TakePart {
 			voters += void.Issued[station]
 		}
@@ -135,13 +134,13 @@ func (b Ballot) takingPart(signs bool) rules.CountSheet {
 }
 
 // incidentNotes returns the sentences that a result says about the decisions in force, and the effect of its void boxes.
-func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect procedure.VoidEffect) {
+func (b Ballot) incidentNotes(former []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {
 			notes = append(notes, s.Name+note)
 		}
 	}
-	if void := b.inState(procedure.BoxVoid); len(void) > 0 {
+	if void := b.inState(electing.BoxVoid); len(void) > 0 {
 		effect = b.voidEffect(former, sheets, void)
 		notes = append(notes, effect.Text()+"。")
 	}

@@ -168,8 +168,8 @@ func Store(v *servertest.World) *electionstore.Store { return electionstore.New(
 
 // storedRolls lets an intake read the voters' rolls, and nothing else.
 type storedRolls struct {
-	procedure.Electorates
+	electing.Electorates
 	otherReads
 }
 
-type otherReads struct{ procedure.Reads }
+type otherReads struct{ electing.Reads }

@@ -16,6 +16,7 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // Kind is why somebody may vote in a community (城市居民委员会组织法 art. 16).
@@ -147,7 +148,7 @@ type Reader interface {
 	// OnRolls finds people on the newest rolls of other communities of the district that elect within a year of the same day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
 	// Namesakes returns the voters of the newest version who have one of the names, compared with Called, by number.
-	Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error)
+	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
 	// FormerRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 )
 
 // Pick is a voter as a form needs one. Of the traits it has only the sex, which a nomination must state.
@@ -85,7 +85,7 @@ func newSearchTerm(term string) searchTerm {
 		t.name = t.text
 	}
 	if !strings.ContainsAny(term, "-－—./") { // 1-101 is a home, not voter 1101
-		t.no = procedure.RollNumber(term)
+		t.no = electing.RollNumber(term)
 	}
 	return t
 }
@@ -97,8 +97,8 @@ func (f *Found) narrow() {
 	}
 	var others []Pick
 	f.Exact = slices.DeleteFunc(f.Exact, func(p Pick) bool {
-		line := procedure.RollLine{No: p.No, Name: p.Name, Group: p.Group, Home: p.Home}
-		meant := len(procedure.IndexRoll([]procedure.RollLine{line}).Marked(f.Term)) > 0
+		line := electing.RollLine{No: p.No, Name: p.Name, Group: p.Group, Home: p.Home}
+		meant := len(electing.IndexRoll([]electing.RollLine{line}).Marked(f.Term)) > 0
 		if !meant {
 			others = append(others, p)
 		}

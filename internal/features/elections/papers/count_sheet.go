@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/internal/document"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -64,7 +64,7 @@ func (s Source) countSheet() document.Kind {
 			return after(e.kase, ready, filled(r.id(), r.title(title), func() CountSheets {
 				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
 				for _, station := range r.Stations {
-					if r.Box(station.Name).State != procedure.BoxVoid {
+					if r.Box(station.Name).State != electing.BoxVoid {
 						sheets.Stations = append(sheets.Stations, SheetHead{station.Name, r.dayAt(station.Name), station.Mobile, r.BoxNote(station.Name)})
 					}
 				}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongzhi/internal/document"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -53,12 +52,12 @@ func (s Source) numbered(ctx context.Context, e election) ([]electing.Proxy, err
 		names = append(names, p.Voter, p.Agent)
 	}
 	lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, names)
-	index := procedure.IndexRoll(lines)
+	index := electing.IndexRoll(lines)
 	number := func(name, no string) string {
 		if meant := index.Find(name, no); len(meant) == 1 {
 			return meant[0].No
 		}
-		return procedure.RollNumber(no)
+		return electing.RollNumber(no)
 	}
 	proxies := make([]electing.Proxy, len(e.Proxies))
 	for i, p := range e.Proxies {

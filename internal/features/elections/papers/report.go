@@ -14,7 +14,6 @@ import (
 	"gongzhi/internal/document"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/identity"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -142,7 +141,7 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a anno
 	for _, station := range b.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
 		if b.BoxNote(station.Name) != "" {
-			line.Note = map[procedure.BoxState]string{procedure.BoxVoid: "票箱作废，", procedure.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
+			line.Note = map[electing.BoxState]string{electing.BoxVoid: "票箱作废，", electing.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
 		}
 		if at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() }); at >= 0 {
 			line.Issued, line.Returned = fmt.Sprint(sheets[at].First.Count.Issued), fmt.Sprint(sheets[at].First.Count.Returned)

@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/count"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -54,7 +53,7 @@ type poll struct {
 func (e election) polls(r round) []poll {
 	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
 	for i, station := range r.Stations {
-		if r.Box(station.Name).State != procedure.BoxRepolled {
+		if r.Box(station.Name).State != electing.BoxRepolled {
 			continue
 		}
 		decided := r.Latest(station.Name, electing.Repoll)

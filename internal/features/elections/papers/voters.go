@@ -10,7 +10,6 @@ import (
 
 	"gongzhi/internal/document"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -175,7 +174,7 @@ func (s Source) register() document.Kind {
 				return after(e.kase, ready, document.Document[Register]{}), err
 			}
 			for i, station := range r.Stations {
-				if r.Box(station.Name).State == procedure.BoxVoid {
+				if r.Box(station.Name).State == electing.BoxVoid {
 					continue
 				}
 				docs = append(docs, document.Document[Register]{ID: fmt.Sprintf("%d-%d", r.N, i+1), Title: r.title(title) + "：" + station.Name, At: ready.At,
@@ -199,7 +198,7 @@ func (s Source) registerAt(ctx context.Context, e election, r round, station ele
 	}
 	if len(voters) == 0 {
 		for _, p := range e.Proxies {
-			reg.Voters = append(reg.Voters, Voter{No: procedure.RollNumber(p.VoterNo), Name: p.Voter, Agent: procedure.WithRollNumber(p.Agent, p.AgentNo)})
+			reg.Voters = append(reg.Voters, Voter{No: electing.RollNumber(p.VoterNo), Name: p.Voter, Agent: electing.WithRollNumber(p.Agent, p.AgentNo)})
 		}
 		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
 		if len(e.Proxies) > 0 {
@@ -210,7 +209,7 @@ func (s Source) registerAt(ctx context.Context, e election, r round, station ele
 	proxies, err := s.numbered(ctx, e)
 	agents := map[string]string{}
 	for _, p := range proxies {
-		agents[p.VoterNo] = procedure.WithRollNumber(p.Agent, p.AgentNo)
+		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)
 	}
 	for i := range voters {
 		voters[i].Agent = agents[voters[i].No]

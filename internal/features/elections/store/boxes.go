@@ -6,36 +6,35 @@ import (
 	"slices"
 
 	"gongzhi/internal/features/elections/count"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/store/db"
 )
 
-// LastPoll implements procedure.BallotBoxes.
-func (r *Reader) LastPoll(ctx context.Context, number string) (procedure.StationPoll, error) {
+// LastPoll implements electing.BallotBoxes.
+func (r *Reader) LastPoll(ctx context.Context, number string) (electing.StationPoll, error) {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 {
-		return procedure.StationPoll{}, err
+		return electing.StationPoll{}, err
 	}
 	b := ballots[len(ballots)-1]
 	sheets, err := r.knownSheets(ctx, number, b)
 	if err != nil {
-		return procedure.StationPoll{}, err
+		return electing.StationPoll{}, err
 	}
 	came, err := r.Attendance(ctx, number, b.N)
-	return procedure.StationPoll{Ballot: b.N, Day: b.Day, Voters: b.Election.Voters, Counted: b.Result != nil, Boxes: b.Boxes(sheets, came.Stations)}, err
+	return electing.StationPoll{Ballot: b.N, Day: b.Day, Voters: b.Election.Voters, Counted: b.Result != nil, Boxes: b.Boxes(sheets, came.Stations)}, err
 }
 
-// IfVoided implements procedure.BallotBoxes.
-func (r *Reader) IfVoided(ctx context.Context, number string, boxes []procedure.BallotBox, takePart bool) (procedure.VoidEffect, error) {
+// IfVoided implements electing.BallotBoxes.
+func (r *Reader) IfVoided(ctx context.Context, number string, boxes []electing.BallotBox, takePart bool) (electing.VoidEffect, error) {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 {
-		return procedure.VoidUnknown, err
+		return electing.VoidUnknown, err
 	}
 	last := len(ballots) - 1
 	sheets, err := r.knownSheets(ctx, number, ballots[last])
 	if err != nil {
-		return procedure.VoidUnknown, err
+		return electing.VoidUnknown, err
 	}
 	return ballots[last].IfVoided(ballots[:last], sheets, boxes, takePart), nil
 }

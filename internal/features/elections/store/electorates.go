@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -196,17 +196,17 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 }
 
 // Namesakes implements electorate.Reader.
-func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.linesCalled(ctx, number, names, "until = 0")
 }
 
-// StruckOff implements procedure.Electorates.
-func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]procedure.RollLine, error) {
+// StruckOff implements electing.Electorates.
+func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.linesCalled(ctx, number, names, "until > 0")
 }
 
 // linesCalled finds lines by name among the versions that a condition selects.
-func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]procedure.RollLine, error) {
+func (r *Reader) linesCalled(ctx context.Context, number string, names []string, versions string) ([]electing.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
@@ -216,7 +216,7 @@ func (r *Reader) linesCalled(ctx context.Context, number string, names []string,
 		called = append(called, people.Names(electorate.Called(name))...)
 	}
 	slices.Sort(called)
-	var lines []procedure.RollLine
+	var lines []electing.RollLine
 	for part := range slices.Chunk(slices.Compact(called), lookedFor) {
 		var rows []voterRow
 		if err := r.db.Read(ctx).Where("case_number = ? AND name IN ?", number, part).Where(versions).Find(&rows).Error; err != nil {
@@ -227,10 +227,10 @@ func (r *Reader) linesCalled(ctx context.Context, number string, names []string,
 			return nil, err
 		}
 		for _, v := range voters {
-			lines = append(lines, procedure.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
+			lines = append(lines, electing.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home})
 		}
 	}
-	slices.SortFunc(lines, func(a, b procedure.RollLine) int { return cmp.Compare(a.No, b.No) })
+	slices.SortFunc(lines, func(a, b electing.RollLine) int { return cmp.Compare(a.No, b.No) })
 	return lines, nil
 }
 

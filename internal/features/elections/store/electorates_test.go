@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store/db"
 	"gongzhi/store/storetest"
 )
@@ -51,7 +51,7 @@ func testElectorate(t *testing.T, b bundle) {
 
 	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)
-	require.Equal(t, []procedure.RollLine{{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home}}, namesakes)
+	require.Equal(t, []electing.RollLine{{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home}}, namesakes)
 
 	v.Why = "更正"
 	more := electionstest.Voters(2000, 2000)

@@ -1,4 +1,4 @@
-package procedure
+package electing
 
 import (
 	"fmt"

@@ -44,7 +44,8 @@ type feature struct {
 
 func (c *services) polls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs()}
+		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs(),
+		Hooks: catalog.PollHooks(c.judges)}
 	senders, allowed, err := c.cfg.senders(c.log)
 	if err == nil && c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
@@ -62,7 +63,8 @@ func (c *services) elections() (module.Module, error) {
 
 func (c *services) purchases() (module.Module, error) {
 	m, reads := purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
-		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log})
+		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
+		Hooks: catalog.PurchaseHooks(c.judges)})
 	c.judges.Books, c.judges.Offers = reads, reads
 	return m, nil
 }

@@ -45,6 +45,10 @@ type entry struct {
 	procedure func() procedure.Procedure
 	intake    func(Reads) procedure.Intake
 	feature   string // the module that its cases need; empty: none
+
+	// Only those of its feature are set.
+	pollHooks     func(polling.Reads) polling.Hooks
+	purchaseHooks func(purchasing.Reads) purchasing.Hooks
 }
 
 // coreEntry registers a procedure that needs no feature.
@@ -53,8 +57,9 @@ func coreEntry(p func() procedure.Procedure, intake func(procedure.Reads) proced
 }
 
 // pollEntry registers a procedure of the polls feature.
-func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedure.Intake) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Polls}
+func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedure.Intake,
+	hooks func(polling.Reads) polling.Hooks) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Polls, pollHooks: hooks}
 }
 
 // electionEntry registers a procedure of the elections feature.
@@ -63,8 +68,9 @@ func electionEntry(p func() procedure.Procedure, intake func(electing.Reads) pro
 }
 
 // purchaseEntry registers a procedure of the purchases feature.
-func purchaseEntry(p func() procedure.Procedure, intake func(purchasing.Reads) procedure.Intake) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Purchases}
+func purchaseEntry(p func() procedure.Procedure, intake func(purchasing.Reads) procedure.Intake,
+	hooks func(purchasing.Reads) purchasing.Hooks) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Purchases, purchaseHooks: hooks}
 }
 
 // entries are in the order of the catalogue.
@@ -72,7 +78,7 @@ var entries = []entry{
 	coreEntry(admission.Procedure, admission.Intake),
 	coreEntry(refusal.Procedure, refusal.Intake),
 	coreEntry(revision.Procedure, revision.Intake),
-	pollEntry(consent.Procedure, consent.Intake),
+	pollEntry(consent.Procedure, consent.Intake, consent.Hooks),
 	coreEntry(convention.Procedure, convention.Intake),
 	electionEntry(programme.Procedure, programme.Intake),
 	coreEntry(party.Procedure, party.Intake),
@@ -83,13 +89,13 @@ var entries = []entry{
 	electionEntry(ruling.Complaints, ruling.ComplaintIntake),
 	electionEntry(ruling.Annulments, ruling.AnnulmentIntake),
 	electionEntry(ruling.Postponements, ruling.PostponementIntake),
-	purchaseEntry(small.Procedure, small.Intake),
-	purchaseEntry(purchase.Procedure, purchase.Intake),
-	purchaseEntry(remedy.Inquiries, remedy.InquiryIntake),
-	purchaseEntry(remedy.Challenges, remedy.ChallengeIntake),
-	purchaseEntry(remedy.Complaints, remedy.ComplaintIntake),
-	purchaseEntry(grant.Procedure, grant.Intake),
-	purchaseEntry(project.Procedure, project.Intake),
+	purchaseEntry(small.Procedure, small.Intake, small.Hooks),
+	purchaseEntry(purchase.Procedure, purchase.Intake, purchase.Hooks),
+	purchaseEntry(remedy.Inquiries, remedy.InquiryIntake, remedy.Hooks),
+	purchaseEntry(remedy.Challenges, remedy.ChallengeIntake, remedy.Hooks),
+	purchaseEntry(remedy.Complaints, remedy.ComplaintIntake, remedy.Hooks),
+	purchaseEntry(grant.Procedure, grant.Intake, grant.Hooks),
+	purchaseEntry(project.Procedure, project.Intake, project.Hooks),
 }
 
 // All returns the procedures in the order of the catalogue.
@@ -107,6 +113,28 @@ func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
 	all := map[procedure.Kind]procedure.Intake{}
 	for _, e := range entries {
 		all[e.procedure().Kind] = e.intake(r)
+	}
+	return all
+}
+
+// PollHooks returns the hooks of the procedures of the polls feature, by kind.
+func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
+	all := map[procedure.Kind]polling.Hooks{}
+	for _, e := range entries {
+		if e.pollHooks != nil {
+			all[e.procedure().Kind] = e.pollHooks(r)
+		}
+	}
+	return all
+}
+
+// PurchaseHooks returns the hooks of the procedures of the purchases feature, by kind.
+func PurchaseHooks(r Reads) map[procedure.Kind]purchasing.Hooks {
+	all := map[procedure.Kind]purchasing.Hooks{}
+	for _, e := range entries {
+		if e.purchaseHooks != nil {
+			all[e.procedure().Kind] = e.purchaseHooks(r)
+		}
 	}
 	return all
 }

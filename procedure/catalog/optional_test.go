@@ -10,10 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/flow"
-	"gongzhi/procedure/purchase/purchasing"
 )
 
 // optional are the interfaces that callers look for on an intake by type assertion.
@@ -23,20 +21,13 @@ var optional = []reflect.Type{
 	reflect.TypeFor[procedure.OutcomeWriter](), reflect.TypeFor[procedure.PartyNamer](), reflect.TypeFor[procedure.Publisher](),
 	reflect.TypeFor[procedure.Recaller](), reflect.TypeFor[procedure.RecordPlanner](), reflect.TypeFor[procedure.SubjectNamer](),
 	reflect.TypeFor[procedure.Inheritor](), reflect.TypeFor[procedure.Supposer](), reflect.TypeFor[procedure.Writer](),
-	reflect.TypeFor[procedure.Continuer](), reflect.TypeFor[purchasing.Divider](),
+	reflect.TypeFor[procedure.Continuer](),
 
 	reflect.TypeFor[electing.Convener](), reflect.TypeFor[electing.Elector](), reflect.TypeFor[electing.Enroller](),
 	reflect.TypeFor[electing.Leaver](), reflect.TypeFor[electing.Numbered](), reflect.TypeFor[electing.Profiler](),
 	reflect.TypeFor[electing.Renewer](), reflect.TypeFor[electing.Reporter](), reflect.TypeFor[electing.RollChecker](),
 	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Postponer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
 	reflect.TypeFor[electing.WriteInVetter](),
-
-	reflect.TypeFor[purchasing.Contractor](), reflect.TypeFor[purchasing.Correspondent](), reflect.TypeFor[purchasing.Hearer](),
-	reflect.TypeFor[purchasing.Purchaser](), reflect.TypeFor[purchasing.SettlementGuard](), reflect.TypeFor[purchasing.Settler](),
-	reflect.TypeFor[purchasing.Payer](), reflect.TypeFor[purchasing.Tenderer](), reflect.TypeFor[purchasing.Advertiser](),
-	reflect.TypeFor[purchasing.Corrector](), reflect.TypeFor[purchasing.Discloser](), reflect.TypeFor[purchasing.OutcomeTeller](),
-
-	reflect.TypeFor[polling.PollNotices](),
 }
 
 // unreachableMethods returns the methods of an intake that have the name of an optional interface's method but belong to no optional

@@ -27,3 +27,6 @@ func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure
 	}
 	return filing.Figures[rules.PurchaseLimit], nil
 }
+
+// TakesOffers reports whether suppliers submit encrypted offers in the cases of a kind.
+func TakesOffers(kind procedure.Kind) bool { return PurchaseHooks(nil)[kind].Tender != nil }

@@ -20,8 +20,7 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.Recaller  = intake{}
-	_ polling.PollNotices = intake{}
+	_ procedure.Recaller = intake{}
 )
 
 // Intake returns the validator of votes that are proposed.

@@ -6,9 +6,16 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 )
 
-// Paper implements procedure.PollNotices.
+// Hooks returns what the polls feature asks about votes.
+func Hooks(r polling.Reads) polling.Hooks {
+	i := intake{r}
+	return polling.Hooks{Paper: i.Paper, Schedule: i.Schedule}
+}
+
+// Paper is part of polling.Hooks.
 func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
 	f, err := pinned(filed)
 	if err != nil {
@@ -66,7 +73,7 @@ func (intake) Paper(filed procedure.Filing, stage string, on procedure.NoticeInp
 	return &posted, answer, nil
 }
 
-// Schedule implements procedure.PollNotices.
+// Schedule is part of polling.Hooks.
 func (intake) Schedule(filed procedure.Filing) (procedure.Schedule, error) {
 	f, err := pinned(filed)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-// SignedContract implements purchasing.Contractor: what the purchase knows of the contract that it has led to.
+// SignedContract is part of purchasing.Hooks: what the purchase knows of the contract that it has led to.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

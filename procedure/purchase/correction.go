@@ -62,7 +62,7 @@ func Passed(events []procedure.Event, stage string) bool {
 	})
 }
 
-// TakenOver implements purchasing.Corrector.
+// TakenOver is part of purchasing.Hooks.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

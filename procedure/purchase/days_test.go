@@ -124,11 +124,11 @@ func TestSignedContract(t *testing.T) {
 		at("2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
 		at("2026-11-16", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
 	}}
-	c, err := Intake(p).(purchasing.Contractor).SignedContract(t.Context(), "XW-CG-1")
+	c, err := Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Nil(t, c)
 	p.events = append(p.events, at("2026-12-01", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}))
-	c, err = Intake(p).(purchasing.Contractor).SignedContract(t.Context(), "XW-CG-1")
+	c, err = Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
@@ -223,7 +223,7 @@ func TestSettles(t *testing.T) {
 		"something is left to do":    {Archive.Name, nil, &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, "purchase.unsettled", "退还履约保证金 45,600.00 元；“下半年”"},
 		"nothing is":                 {Archive.Name, nil, &purchasing.ContractBook{}, "", ""},
 	} {
-		s, err := Intake(purchased{form: homeCare(t), events: r.events, book: r.book}).(purchasing.Settler).Settles(t.Context(), "XW-CG-1", r.stage)
+		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)
 		if r.code == "" {
 			require.Equal(t, &purchasing.Settlement{Says: r.says}, s, name)
@@ -233,7 +233,7 @@ func TestSettles(t *testing.T) {
 		require.Equal(t, r.code, s.Lacks.Code, name)
 		require.Contains(t, s.Lacks.Message, r.says, name)
 	}
-	s, err := Intake(purchased{}).(purchasing.Settler).Settles(t.Context(), "XW-CG-1", Opening.Name)
+	s, err := Hooks(purchased{}).Settles(t.Context(), "XW-CG-1", Opening.Name)
 	require.NoError(t, err)
 	require.Nil(t, s)
 }
@@ -252,7 +252,7 @@ func TestHeard(t *testing.T) {
 	for want, events := range map[string][]procedure.Event{
 		"[槐荫社区：满意 听雨社区：不满意，送餐晚]": first, "[]": append(first[:2:2], paid), "[听雨社区：满意]": append(first[:2:2], paid, said("听雨社区", "满意", "")),
 	} {
-		got, err := Intake(purchased{events: events}).(purchasing.Hearer).Heard(t.Context(), "XW-CG-1")
+		got, err := Hooks(purchased{events: events}).Heard(t.Context(), "XW-CG-1")
 		require.NoError(t, err)
 		require.Equal(t, want, fmt.Sprint(got))
 	}

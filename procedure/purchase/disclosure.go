@@ -10,8 +10,6 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.Discloser = intake{}
-
 // discloser follows the notices of a purchase. Each round is a process of its own, but a lot's first round is part of its parent's.
 type discloser struct {
 	purchasing.Disclosure
@@ -24,7 +22,7 @@ type discloser struct {
 	invited    Form // at the last invitation or correction
 }
 
-// Disclose implements purchasing.Discloser.
+// Disclose is part of purchasing.Hooks.
 func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Disclosure, error) {
 	var d discloser
 	f, err := Parse(filed)

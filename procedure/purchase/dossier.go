@@ -13,8 +13,6 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.Documenter = intake{}
-
 // dossierReader builds the dossier of a purchase from its events.
 type dossierReader struct {
 	intake
@@ -34,7 +32,7 @@ type dossierReader struct {
 	signed  bool
 }
 
-// Dossier implements purchasing.Documenter.
+// Dossier is part of purchasing.Hooks.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (purchasing.Dossier, error) {
 	r, err := i.readDossier(ctx, number)
 	if err != nil || r == nil {

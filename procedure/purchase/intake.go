@@ -26,22 +26,14 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.Announcer      = intake{}
-	_ procedure.AnswerGuard    = intake{}
-	_ procedure.DayPlanner     = intake{}
-	_ procedure.FieldLocker    = intake{}
-	_ procedure.OutcomeWriter  = intake{}
-	_ procedure.SubjectNamer   = intake{}
-	_ procedure.Supposer       = intake{}
-	_ procedure.Writer         = intake{}
-	_ purchasing.Advertiser    = intake{}
-	_ purchasing.Contractor    = intake{}
-	_ purchasing.Corrector     = intake{}
-	_ purchasing.Correspondent = intake{}
-	_ purchasing.Hearer        = intake{}
-	_ purchasing.Purchaser     = intake{}
-	_ purchasing.Settler       = intake{}
-	_ purchasing.Tenderer      = intake{}
+	_ procedure.Announcer     = intake{}
+	_ procedure.AnswerGuard   = intake{}
+	_ procedure.DayPlanner    = intake{}
+	_ procedure.FieldLocker   = intake{}
+	_ procedure.OutcomeWriter = intake{}
+	_ procedure.SubjectNamer  = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.Writer        = intake{}
 )
 
 // Intake returns the validator of purchases.

@@ -13,7 +13,7 @@ import (
 	"gongzhi/rules"
 )
 
-// NoticeDuties implements purchasing.Advertiser.
+// NoticeDuties is part of purchasing.Hooks.
 func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	n, err := newNotice(procedure.Posted{}, raw, events)
 	if err != nil {

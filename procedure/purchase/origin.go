@@ -34,7 +34,6 @@ const (
 
 var (
 	_ procedure.Continuer = intake{}
-	_ purchasing.Divider  = intake{}
 )
 
 // lotOf is the number of the lot that a child's key names; 0: the child is no lot.
@@ -180,7 +179,7 @@ func ReadLots(ctx context.Context, cases procedure.Cases, parent Form, events []
 	return lots, nil
 }
 
-// Lots implements purchasing.Divider.
+// Lots is part of purchasing.Hooks.
 func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, error) {
 	r, err := i.record(ctx, number)
 	if err != nil || len(r.Form.Lots) == 0 {

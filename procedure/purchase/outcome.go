@@ -9,9 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.OutcomeTeller = intake{}
-
-// Outcomes implements purchasing.OutcomeTeller.
+// Outcomes is part of purchasing.Hooks.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	all := map[int]*purchasing.Outcome{}
 	var form json.RawMessage // as it was at the event

@@ -12,7 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases implements purchasing.Purchaser.
+// Purchases is part of purchasing.Hooks.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.inCases(ctx, who)
 	return all, err
@@ -38,7 +38,7 @@ func signableFrom(events []procedure.Event) (day calendar.Date, err error) {
 	return day, nil
 }
 
-// Heard implements purchasing.Hearer.
+// Heard is part of purchasing.Hooks.
 func (i intake) Heard(ctx context.Context, number string) (said []string, err error) {
 	events, err := i.Events(ctx, number, 0, 0)
 	for _, e := range events {
@@ -102,7 +102,7 @@ func lacks(first, code, format string, args ...any) (*purchasing.Settlement, err
 	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}, nil
 }
 
-// Settles implements purchasing.Settler: acceptance, payment, termination and archive depend on the contract ledger.
+// Settles is part of purchasing.Hooks: acceptance, payment, termination and archive depend on the contract ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if stage == ContractChange.Name {
 		return i.settlesChange(ctx, number)

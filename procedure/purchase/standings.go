@@ -33,12 +33,7 @@ const (
 	BidLeft        = purchasing.BidLeft
 )
 
-var _ purchasing.Evaluator = intake{}
-
-// EvaluationStage implements purchasing.Evaluator.
-func (intake) EvaluationStage() string { return Evaluation.Name }
-
-// Standings implements purchasing.Evaluator. Published scoring rules hold whatever the form says.
+// Standings is part of purchasing.Hooks. Published scoring rules hold whatever the form says.
 func (i intake) Standings(ctx context.Context, number string, raw []byte, now time.Time) (Standings, error) {
 	form, err := Parse(raw)
 	if err != nil {

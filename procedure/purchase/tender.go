@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Tender implements purchasing.Tenderer. A purchase from a single source invites nobody, and one with lots takes its offers there.
+// Tender is part of purchasing.Hooks. A purchase from a single source invites nobody, and one with lots takes its offers there.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -31,7 +31,7 @@ func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, e
 	return t, err
 }
 
-// Registration implements purchasing.Correspondent.
+// Registration is part of purchasing.Hooks.
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

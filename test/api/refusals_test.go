@@ -123,13 +123,6 @@ func TestARollWithoutAUsableLine(t *testing.T) {
 	servertest.RefusedWith(t, w.As(s.by).Brings(s.path, file, "accept", "true", "why", "更正", "skip_bad", "true"), 422, "roll.empty")
 }
 
-// unsigned is the intake of a purchase that has no contract yet.
-type unsigned struct{ servertest.Intake }
-
-func (unsigned) SignedContract(context.Context, string) (*purchasing.SignedContract, error) {
-	return nil, nil
-}
-
 func TestContractsThatAreNotTaken(t *testing.T) {
 	t.Parallel()
 	w, id := purchasestest.Registered(t)
@@ -144,7 +137,9 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	r = register(map[string]any{"communities": []string{"01\n01"}})
 	require.Contains(t, r.Body.String(), "communities[0]", "two lines where one belongs, inside a list")
 
-	w.App.Cases.Intakes["admission"] = unsigned{}
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
+		h.SignedContract = func(context.Context, string) (*purchasing.SignedContract, error) { return nil, nil }
+	})
 	w.CopyToStreet()
 	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": purchasestest.Bought}), 422, contracts.CodePurchase).Detail, "不是本街道")
 	own := servertest.SampleCase()

@@ -197,7 +197,7 @@ var Table = []Rule{
 // both committees of a community.
 var knowers = []string{"procedure/catalog", "procedure/election/programme", "internal/demo", "internal/sampleform", "server/servertest", "internal/features/elections/electionstest", "test"}
 
-// ports are the packages of optional interfaces below a kind, each with the one feature that may import it. They hold no law, so every
+// ports are the packages of hooks and reads below a kind, each with the one feature that may import it. They hold no law, so every
 // procedure may import them too.
 var ports = map[string]string{
 	"procedure/consent/polling":     "internal/features/polls",

@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/personal"
 	"gongzhi/internal/roll"
+	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/store"
 )
@@ -28,7 +29,9 @@ type Deps struct {
 	Store  *store.Store
 	Access *access.Directory
 	Cases  *cases.Service
-	Clock  clock.Clock
+	// Hooks are those of the feature's procedures.
+	Hooks map[procedure.Kind]polling.Hooks
+	Clock clock.Clock
 	// CaseTime converts the database's time to case time.
 	CaseTime func(time.Time) time.Time
 	Logger   *slog.Logger
@@ -61,7 +64,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 		},
 	}
 	m := api.New(api.Deps{
-		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
+		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
 		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()

@@ -16,6 +16,8 @@ import (
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
 	"gongzhi/store"
 )
@@ -25,7 +27,9 @@ type Deps struct {
 	Store  *store.Store
 	Access *access.Directory
 	Cases  *cases.Service
-	Auth   *auth.Service
+	// Hooks are those of the feature's procedures.
+	Hooks map[procedure.Kind]purchasing.Hooks
+	Auth  *auth.Service
 	// Blobs holds the files of offers. It is nil in a worker.
 	Blobs bidding.Blobs
 	// Channels and Post are those of api.Deps, and optional.
@@ -50,7 +54,7 @@ func New(d Deps) (module.Module, Reads) {
 	s := purchasestore.New(d.Store)
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	service := api.New(api.Deps{
-		Access: d.Access, Cases: d.Cases, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
+		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
 		Committees: s, PublicURL: d.PublicURL,
 		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 	})

@@ -1,5 +1,5 @@
-// Package polling declares the optional interface through which the polls feature asks an intake about its cases. It imports no procedure
-// kind, so the feature does not depend on the law of any.
+// Package polling declares what the polls feature and its procedures ask of each other. It imports no procedure kind,
+// so the feature does not depend on the law of any.
 package polling
 
 import (
@@ -9,13 +9,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// PollNotices is an Intake that previews the notices of its votes, in the same words as the workflow will publish them.
-type PollNotices interface {
+// Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same words as the
+// workflow will publish them. Both are nil for a procedure that offers no preview.
+type Hooks struct {
 	// Paper returns the notice that the next answer to a stage publishes, and that answer; nil if it publishes nothing, or nothing yet.
 	// disclosure tells voters what the published result reveals.
-	Paper(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
+	Paper func(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
-	Schedule(f procedure.Filing) (procedure.Schedule, error)
+	Schedule func(f procedure.Filing) (procedure.Schedule, error)
 }
 
 // Reads is the read access of the procedures that hold polls.

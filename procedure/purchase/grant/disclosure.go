@@ -10,12 +10,10 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.Discloser = intake{}
-
 // AwardID identifies the grant to a place of a call's ranking.
 func AwardID(call string, place int) string { return fmt.Sprintf("%s-p%d", call, place) }
 
-// Disclose implements purchasing.Discloser. The proposed list is no award: objections may change it.
+// Disclose is part of purchasing.Hooks. The proposed list is no award: objections may change it.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
 	postings, projects, err := purchasing.Postings(filed, events, Project)
 	if err != nil {

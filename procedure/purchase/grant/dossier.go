@@ -10,9 +10,7 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.Documenter = intake{}
-
-// Dossier implements purchasing.Documenter: a call has the experts' reviews. A repeated review is a round of its own.
+// Dossier is part of purchasing.Hooks: a call has the experts' reviews. A repeated review is a round of its own.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

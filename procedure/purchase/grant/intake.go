@@ -29,7 +29,6 @@ var (
 	_ procedure.SubjectNamer  = intake{}
 	_ procedure.Supposer      = intake{}
 	_ procedure.Writer        = intake{}
-	_ purchasing.Tenderer     = intake{}
 )
 
 // Intake returns the validator of calls.

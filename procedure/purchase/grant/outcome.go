@@ -9,9 +9,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-var _ purchasing.OutcomeTeller = intake{}
-
-// Outcomes implements purchasing.OutcomeTeller. An organisation learns its result when a list, or the end of the call, is published.
+// Outcomes is part of purchasing.Hooks. An organisation learns its result when a list, or the end of the call, is published.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	var form, published json.RawMessage
 	round := 0

@@ -7,16 +7,10 @@ import (
 
 	"gongzhi/internal/identity"
 	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
-var _ purchasing.Evaluator = intake{}
-
-// EvaluationStage implements purchasing.Evaluator.
-func (intake) EvaluationStage() string { return Review.Name }
-
-// Standings implements purchasing.Evaluator.
+// Standings is part of purchasing.Hooks.
 func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (purchase.Standings, error) {
 	f, err := Parse(raw)
 	return f.Standings(), err

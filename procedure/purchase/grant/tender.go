@@ -8,7 +8,7 @@ import (
 	"gongzhi/rules"
 )
 
-// Tender implements purchasing.Tenderer: organisations hand in their proposals where suppliers hand in offers.
+// Tender is part of purchasing.Hooks: organisations hand in their proposals where suppliers hand in offers.
 func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, error) {
 	f, err := Parse(raw)
 	if err != nil {

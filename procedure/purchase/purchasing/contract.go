@@ -1,20 +1,10 @@
-// Package purchasing declares the optional interfaces through which the purchases feature asks an intake about its cases, and the types
-// that they exchange. It imports no procedure kind, so the feature does not depend on the law of any.
 package purchasing
 
 import (
-	"context"
-
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
-
-// Contractor is an Intake whose cases end in a service contract. It prefills the contract's registration.
-type Contractor interface {
-	// SignedContract returns the contract of a case, or nil if none is signed.
-	SignedContract(ctx context.Context, number string) (*SignedContract, error)
-}
 
 // SignedContract is a contract as recorded in the purchase case that led to it. Money is in fen.
 type SignedContract struct {
@@ -51,18 +41,6 @@ type ContractPart struct {
 // TerminationStage is the amendment that records in a Contractor's case that its contract was ended early.
 const TerminationStage = "termination"
 
-// SettlementGuard is a Contractor whose cases decide when the expenses of a grant may be settled in its book.
-type SettlementGuard interface {
-	// CheckSettlement refuses the settlement of a project that still runs.
-	CheckSettlement(ctx context.Context, number string, today calendar.Date) error
-}
-
-// PaymentStager is a Contractor whose stages, not its contracts, set the periods for payments.
-type PaymentStager interface {
-	// PaymentStage returns the stage that records a payment.
-	PaymentStage(Payment) procedure.Stage
-}
-
 // Payment is a kind of payment under a grant.
 type Payment int
 
@@ -72,30 +50,6 @@ const (
 	AfterSettlement
 	SurplusBack
 )
-
-// TierDescriber is the Intake of small purchases.
-type TierDescriber interface {
-	// DescribeTier says in Chinese what is required of a purchase that brings its item's total for the year to a sum of fen.
-	DescribeTier(pack rules.Pack, total int64) string
-}
-
-// Purchaser is an Intake whose cases count towards the rule against splitting a purchase (化整为零).
-type Purchaser interface {
-	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller adds those of the ledger.
-	Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error)
-}
-
-// Hearer is an Intake that collects the communities' feedback on a service before it is accepted.
-type Hearer interface {
-	// Heard returns their feedback on the part of the contract that is being accepted: 槐荫社区：不满意，送餐常常晚到.
-	Heard(ctx context.Context, number string) ([]string, error)
-}
-
-// Settler is an Intake with stages that depend on the contract ledger (合同台账), so that nothing is entered twice.
-type Settler interface {
-	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not depend on it.
-	Settles(ctx context.Context, number, stage string) (*Settlement, error)
-}
 
 // Settlement is what the contract ledger holds for a stage.
 type Settlement struct {

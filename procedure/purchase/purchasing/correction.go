@@ -1,7 +1,6 @@
 package purchasing
 
 import (
-	"context"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -14,12 +13,6 @@ const CorrectionStage = "correction"
 
 // Revoked starts a line of ContractBook.Changes that takes back the change which follows it.
 const Revoked = "以下变更登记有误，现予撤销："
-
-// Corrector is a Settler whose cases record it when an entry that they have taken over from the book is reversed or replaced.
-type Corrector interface {
-	// TakenOver returns what a case has taken over of a milestone, and of the book as a whole.
-	TakenOver(ctx context.Context, number string, m BookedMilestone) (Taken, error)
-}
 
 // Taken is what a case has taken over from the book.
 type Taken struct {

@@ -10,12 +10,6 @@ import (
 	"gongzhi/rules"
 )
 
-// Discloser is an Intake whose cases are published as open contracting data.
-type Discloser interface {
-	// Disclose returns what the notices of a case have made public. filed is the form as it was filed.
-	Disclose(filed []byte, events []procedure.Event) (Disclosure, error)
-}
-
 // Disclosure is the public record of a case.
 type Disclosure struct {
 	Parent  string   // the case of which this one is a lot or a project

@@ -1,7 +1,6 @@
 package purchasing
 
 import (
-	"context"
 	"encoding/json"
 	"time"
 
@@ -9,12 +8,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )
-
-// Documenter is an Intake whose cases have documents (文书).
-type Documenter interface {
-	// Dossier returns the facts that the documents of a case print, private fields included. The caller decides who reads them.
-	Dossier(ctx context.Context, number string, unsent Unsent) (Dossier, error)
-}
 
 // Unsent is what somebody has entered in an open task and not sent yet. It is not validated, and fills drafts only.
 type Unsent struct {

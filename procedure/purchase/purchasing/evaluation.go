@@ -1,22 +1,10 @@
 package purchasing
 
 import (
-	"context"
 	"math/big"
 	"regexp"
 	"strings"
-	"time"
 )
-
-// Evaluator is a Tenderer whose offers a committee evaluates. Its form has the fields "judges" (each with a "name"), "sheets", "signs"
-// and "replaced".
-type Evaluator interface {
-	Tenderer
-	// EvaluationStage names the stage whose answer is the committee's report.
-	EvaluationStage() string
-	// Standings returns the table of an evaluation, finished or not, from a form of the case.
-	Standings(ctx context.Context, number string, form []byte, now time.Time) (Standings, error)
-}
 
 // Criterion is a line of the score table beside the price, as the documents have it.
 type Criterion struct {

@@ -1,13 +1,5 @@
 package purchasing
 
-import "context"
-
-// Divider is a Tenderer whose cases can be divided into lots (采购包), each of which is a case of its own.
-type Divider interface {
-	// Lots returns the lots of a case in their order; none if it is not divided.
-	Lots(ctx context.Context, number string) ([]Lot, error)
-}
-
 // Lot is one lot, as far as notices have made it public. Money is in fen.
 type Lot struct {
 	No      int    `json:"no"`

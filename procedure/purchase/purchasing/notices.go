@@ -1,16 +1,6 @@
 package purchasing
 
-import (
-	"gongzhi/calendar"
-	"gongzhi/procedure"
-)
-
-// Advertiser is an Intake whose notices must also appear in the medium that finance has designated (指定媒体).
-type Advertiser interface {
-	// NoticeDuties returns what the law asks of each notice of a case, by the notice's id. placed has the days on which notices appeared
-	// in that medium.
-	NoticeDuties(cal *calendar.Calendar, form []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]NoticeDuty, error)
-}
+import "gongzhi/calendar"
 
 // NoticeDuty is what the law asks of one notice.
 type NoticeDuty struct {

@@ -1,16 +1,5 @@
 package purchasing
 
-import (
-	"gongzhi/internal/identity"
-	"gongzhi/procedure"
-)
-
-// OutcomeTeller is a Tenderer that tells each bidder its own result.
-type OutcomeTeller interface {
-	// Outcomes returns a firm's results by round, from 1. A round has none until its result or its end is published.
-	Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*Outcome, error)
-}
-
 // Outcome is what a bidder is told of its own offer. It says nothing of any other.
 type Outcome struct {
 	Verdict string // in Chinese: 成交, 未通过资格审查

@@ -168,9 +168,3 @@ func (all SmallCases) Bought() []rules.Bought {
 	}
 	return bought
 }
-
-// Payer is an Intake whose cases record payments without a contract. The ledger refuses their vouchers.
-type Payer interface {
-	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year; empty: there is none.
-	CaseWithVoucher(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error)
-}

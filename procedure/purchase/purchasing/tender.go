@@ -62,12 +62,6 @@ func (t Tender) Last() *TenderRound {
 	return &t.Rounds[len(t.Rounds)-1]
 }
 
-// Tenderer is an Intake whose cases take offers of suppliers (采购).
-type Tenderer interface {
-	// Tender returns what suppliers are told about a case, from the current application and the event log.
-	Tender(form []byte, events []procedure.Event) (Tender, error)
-}
-
 // TenderSteps names the stages from whose events the rounds of a tender are derived.
 type TenderSteps struct {
 	Invites string // its answer invites suppliers
@@ -132,9 +126,3 @@ const (
 	LetterReceipt   = "receipt"   // the buyer registers a timely one
 	LetterDismissal = "dismissal" // the buyer tells the sender that it is too late or too early
 )
-
-// Correspondent is a Tenderer that has the letters of suppliers answered in cases of their own.
-type Correspondent interface {
-	// Registration returns the application that registers a letter as a case.
-	Registration(l Letter) (procedure.Kind, json.RawMessage, error)
-}

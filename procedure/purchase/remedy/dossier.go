@@ -10,8 +10,6 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-var _ purchasing.Documenter = intake{}
-
 // replies are the rulings on a 质疑 as its sender reads them.
 var replies = map[procedure.Answer]string{
 	procedure.Object: "质疑不成立。",
@@ -22,7 +20,7 @@ var replies = map[procedure.Answer]string{
 	procedure.Refuse: "质疑不在法定期限内提出，不予受理。提得过早的，可以在所质疑的环节结束以后再提出。",
 }
 
-// Dossier implements purchasing.Documenter: the letter, its answers, and the written reply to a 质疑.
+// Dossier is part of purchasing.Hooks: the letter, its answers, and the written reply to a 质疑.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

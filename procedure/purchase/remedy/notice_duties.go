@@ -8,9 +8,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-var _ purchasing.Advertiser = intake{}
-
-// NoticeDuties implements purchasing.Advertiser: the decision on a 投诉 is published in the designated medium (财政部令第94号 art. 34).
+// NoticeDuties is part of purchasing.Hooks: the decision on a 投诉 is published in the designated medium (财政部令第94号 art. 34).
 func (intake) NoticeDuties(_ *calendar.Calendar, _ []byte, events []procedure.Event, _ map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, e := range events {

@@ -228,7 +228,7 @@ func TestTheOnlyPurchase(t *testing.T) {
 // TestRegistration: what a supplier has written on his page is an application as it stands.
 func TestRegistration(t *testing.T) {
 	t.Parallel()
-	in := purchase.Intake(nil).(purchasing.Correspondent)
+	in := purchase.Hooks(nil)
 	for about, want := range map[purchasing.LetterAbout]struct {
 		kind procedure.Kind
 		form Form

@@ -53,7 +53,7 @@ func (i intake) record(ctx context.Context, number string) (r record, err error)
 	return r, err
 }
 
-// SignedContract implements purchasing.Contractor.
+// SignedContract is part of purchasing.Hooks.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := i.record(ctx, number)
 	if err != nil || !r.signed {
@@ -79,7 +79,7 @@ func standard(need string) string {
 	return "见合同第一条"
 }
 
-// Settles implements purchasing.Settler: a purchase with a contract ends when nothing is left to do in the contract's book.
+// Settles is part of purchasing.Hooks: a purchase with a contract ends when nothing is left to do in the contract's book.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if stage != Performance.Name {
 		return nil, nil

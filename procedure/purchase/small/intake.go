@@ -22,11 +22,6 @@ var (
 	_ procedure.Rechecker     = intake{}
 	_ procedure.Supposer      = intake{}
 	_ procedure.OutcomeWriter = intake{}
-	_ purchasing.Advertiser   = intake{}
-	_ purchasing.Contractor   = intake{}
-	_ purchasing.Payer        = intake{}
-	_ purchasing.Purchaser    = intake{}
-	_ purchasing.Settler      = intake{}
 )
 
 // Intake returns the validator of small purchases.
@@ -160,13 +155,13 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Facts: map[string]any{"accepted_on": s.Day, "overrun": false}, Text: "验收合格，实际金额不超过批准的"}, nil
 }
 
-// Purchases implements purchasing.Purchaser.
+// Purchases is part of purchasing.Hooks.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	return all.Bought(), err
 }
 
-// CaseWithVoucher implements purchasing.Payer. Vouchers are numbered anew each year.
+// CaseWithVoucher is part of purchasing.Hooks. Vouchers are numbered anew each year.
 func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	at := slices.IndexFunc(all, func(c purchasing.SmallCase) bool {

@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NoticeDuties implements purchasing.Advertiser. No notice is required in the designated medium. A display is void once the application is
+// NoticeDuties is part of purchasing.Hooks. No notice is required in the designated medium. A display is void once the application is
 // revised or the purchase ends early, and that of an overrun also once another overrun is displayed.
 func (intake) NoticeDuties(_ *calendar.Calendar, _ []byte, events []procedure.Event, _ map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
 	duties := map[string]purchasing.NoticeDuty{}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -125,9 +124,7 @@ func (t Tier) source(pack rules.Pack) string {
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
 }
 
-var _ purchasing.TierDescriber = intake{}
-
-// DescribeTier implements purchasing.TierDescriber.
+// DescribeTier is part of purchasing.Hooks.
 func (intake) DescribeTier(pack rules.Pack, total int64) string {
 	return TierOf(pack, total).Describe(pack)
 }

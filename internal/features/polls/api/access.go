@@ -31,7 +31,7 @@ func (h *Handlers) load(ctx context.Context, number string) (loadedPoll, error) 
 	if err != nil {
 		return loadedPoll{}, err
 	}
-	of, _ := h.procedure(kase.Kind)
+	of, _ := h.Cases.Procedure(kase.Kind)
 	m := loadedPoll{kase: kase, of: of}
 	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
 		return loadedPoll{}, err
@@ -97,7 +97,7 @@ func (h *Handlers) atDoor(ctx context.Context, number string) (loadedPoll, error
 		return m, refusal
 	}
 	kase, err := h.Reader.Case(ctx, everyCase(), number)
-	of, _ := h.procedure(kase.Kind)
+	of, _ := h.Cases.Procedure(kase.Kind)
 	return loadedPoll{kase: kase, of: of, poll: p, actor: who.Actor()}, err
 }
 

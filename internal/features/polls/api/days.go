@@ -32,15 +32,15 @@ const farthestDay = 366
 
 // days returns the voting days that the notice would name today, or nil if they can no longer be chosen. p comes from Handlers.dated.
 func (h *Handlers) days(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
-	_, papers := h.procedure(kind)
-	if papers == nil || p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
+	hooks := h.Hooks[kind]
+	if hooks.Schedule == nil || p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
 	}
 	f, err := h.Cases.Filed(ctx, p.Number)
 	if err != nil || len(f.Facts) == 0 {
 		return nil, err
 	}
-	schedule, err := papers.Schedule(f)
+	schedule, err := hooks.Schedule(f)
 	if err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
 )
 
@@ -22,6 +23,7 @@ import (
 type Deps struct {
 	Access       *access.Directory
 	Cases        *cases.Service
+	Hooks        map[procedure.Kind]polling.Hooks
 	Reader       Reader
 	Messages     Messages
 	Readings     roll.Readings

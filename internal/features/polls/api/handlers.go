@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
 )
 
@@ -47,13 +46,6 @@ func (h *Handlers) Module() module.Module {
 			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, unwitnessed),
 		},
 	}
-}
-
-// procedure returns a procedure with what writes the notices of its votes, which may be nil.
-func (h *Handlers) procedure(kind procedure.Kind) (procedure.Procedure, polling.PollNotices) {
-	p, _ := h.Cases.Procedure(kind)
-	papers, _ := h.Cases.Intakes[kind].(polling.PollNotices)
-	return p, papers
 }
 
 // pollState lists the values of ballot.PollState in the OpenAPI document.

@@ -24,8 +24,8 @@ type Paper struct {
 // paper is what the next answer of an open task publishes; nil where it publishes nothing. Texts and dates come from where the case
 // takes them. versions are those of the roll, the newest first.
 func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
-	_, papers := h.procedure(kind)
-	if papers == nil || len(tasks) == 0 {
+	hooks := h.Hooks[kind]
+	if hooks.Paper == nil || len(tasks) == 0 {
 		return nil, nil
 	}
 	f, err := h.Cases.Filed(ctx, p.Number)
@@ -44,7 +44,7 @@ func (h *Handlers) paper(ctx context.Context, kind procedure.Kind, p ballot.Poll
 		on.Tally = p.PublicResult().Tally().Text
 	}
 	for _, t := range tasks {
-		posted, answer, err := papers.Paper(f, t.Stage, on, p.Disclosure())
+		posted, answer, err := hooks.Paper(f, t.Stage, on, p.Disclosure())
 		if err != nil {
 			return nil, err
 		}
@@ -65,12 +65,12 @@ func (h *Handlers) dated(ctx context.Context, kind procedure.Kind, p ballot.Poll
 	if err != nil || i < 0 {
 		return p, err
 	}
-	_, papers := h.procedure(kind)
+	hooks := h.Hooks[kind]
 	f, err := h.Cases.Filed(ctx, p.Number)
-	if err != nil || papers == nil || len(f.Facts) == 0 {
+	if err != nil || hooks.Schedule == nil || len(f.Facts) == 0 {
 		return p, err
 	}
-	schedule, err := papers.Schedule(f)
+	schedule, err := hooks.Schedule(f)
 	if err != nil {
 		return p, err
 	}

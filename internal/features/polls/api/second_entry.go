@@ -85,7 +85,7 @@ type entryStaff struct {
 }
 
 func (h *Handlers) entryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
-	of, _ := h.procedure(kase.Kind)
+	of, _ := h.Cases.Procedure(kase.Kind)
 	users, err := h.doorWitnesses(ctx, loadedPoll{kase: kase, of: of, poll: p})
 	if err != nil {
 		return entryStaff{}, err

@@ -35,7 +35,7 @@ func textFile(lines ...string) func(context.Context) ([]byte, error) {
 
 // offerFiles are the offers of suppliers, once they are opened and for whoever may read them.
 func (s *Service) offerFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, tenders := s.Cases.Intakes[c.Kind].(purchasing.Tenderer); !tenders {
+	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
 	words := archiveWordsOf(c)
@@ -143,7 +143,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 
 // letterFiles are the letters of suppliers that are no cases of their own.
 func (s *Service) letterFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, tenders := s.Cases.Intakes[c.Kind].(purchasing.Tenderer); !tenders {
+	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
 	letters, err := s.caseLetters(ctx, &rest.CasePath{Number: c.Number})

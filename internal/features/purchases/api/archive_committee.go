@@ -8,13 +8,12 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
 // committeeFiles adds what happened to each member of the last evaluation: links, declarations, scores and replacements.
 func (s *Service) committeeFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, evaluates := s.Cases.Intakes[c.Kind].(purchasing.Evaluator); !evaluates {
+	if s.Hooks[c.Kind].Standings == nil {
 		return nil
 	}
 	evaluation, err := s.caseEvaluation(ctx, &rest.CasePath{Number: c.Number})

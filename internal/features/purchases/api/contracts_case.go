@@ -51,15 +51,15 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 		}
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", b.Case)
 	}
-	corrector, ok := s.Cases.Intakes[kase.Kind].(purchasing.Corrector)
-	if !ok || !kase.State.Open() {
+	hooks := s.Hooks[kase.Kind]
+	if hooks.TakenOver == nil || !kase.State.Open() {
 		return nil
 	}
 	if e.Void != nil {
-		return s.checkVoid(ctx, b, corrector)
+		return s.checkVoid(ctx, b, hooks)
 	}
 	if t := e.Termination; t != nil && t.Ground != contracts.Annulled && b.Balances[contracts.Open] == 0 && b.Terminable() {
-		taken, err := corrector.TakenOver(ctx, b.Case, b.Booked(b.CutShort()))
+		taken, err := hooks.TakenOver(ctx, b.Case, b.Booked(b.CutShort()))
 		if err != nil {
 			return err
 		}
@@ -67,7 +67,7 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", b.Case)
 		}
 	}
-	taken, err := corrector.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
+	taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(*e))
 	if err == nil {
 		e.Corrects, err = b.Corrects(*e, taken)
 	}
@@ -75,12 +75,12 @@ func (s *Service) fitCase(ctx context.Context, h heldContract, e *contracts.Entr
 }
 
 // checkVoid refuses to void a book while its case states something that only this book can correct.
-func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, corrector purchasing.Corrector) error {
+func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
 	for _, e := range slices.Backward(b.Standing()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
 			continue
 		}
-		taken, err := corrector.TakenOver(ctx, b.Case, b.MilestoneOf(e))
+		taken, err := hooks.TakenOver(ctx, b.Case, b.MilestoneOf(e))
 		if err != nil {
 			return err
 		}
@@ -118,11 +118,11 @@ func (s *Service) viewCase(ctx context.Context, b *contracts.Book, v *ContractVi
 // revokeChange opens the notice of a contract's changes if its case has published one that is now reversed.
 func (s *Service) revokeChange(ctx context.Context, b *contracts.Book) error {
 	kase, err := s.caseOf(ctx, b)
-	settler, ok := s.Cases.Intakes[kase.Kind].(purchasing.Settler)
-	if err != nil || !ok {
+	settles := s.Hooks[kase.Kind].Settles
+	if err != nil || settles == nil {
 		return err
 	}
-	due, err := settler.Settles(ctx, b.Case, purchasing.ChangeStage)
+	due, err := settles(ctx, b.Case, purchasing.ChangeStage)
 	if err != nil || due == nil || due.Lacks != nil {
 		return err
 	}

@@ -27,11 +27,11 @@ func (s *Service) payBy(ctx context.Context, b *contracts.Book, e contracts.Entr
 	if err != nil {
 		return day, err
 	}
-	own, ok := s.Cases.Intakes[kase.Kind].(purchasing.PaymentStager)
-	if !ok {
+	paymentStage := s.Hooks[kase.Kind].PaymentStage
+	if paymentStage == nil {
 		return s.after(ctx, day, b.PayWithin, calendar.Day)
 	}
-	stage := own.PaymentStage(due)
+	stage := paymentStage(due)
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, b.Case)
 	if err != nil {
 		return day, err

@@ -15,7 +15,7 @@ import (
 // A purchase cannot end without its book, so the street that has taken over the buyer registers the contract and keeps it.
 func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = buying{} })
+	w := buyingWorld(t)
 	number := "XW-ZR-2026-014"
 	_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-01", To: "XW-02", Merge: true})
 	require.NoError(t, err)

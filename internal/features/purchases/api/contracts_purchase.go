@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"
 )
 
@@ -35,9 +34,8 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 		return nil, err
 	}
 	open := true
-	for kind, in := range s.Cases.Intakes {
-		contractor, ok := in.(purchasing.Contractor)
-		if !ok {
+	for kind, hooks := range s.Hooks {
+		if hooks.SignedContract == nil {
 			continue
 		}
 		cases, err := s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: &open, Limit: 200})
@@ -48,7 +46,7 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 			if by, _ := access.Buyer(who, c.Unit); c.Unit != by.Unit {
 				continue
 			}
-			signed, err := contractor.SignedContract(ctx, c.Number)
+			signed, err := hooks.SignedContract(ctx, c.Number)
 			if err != nil {
 				return nil, err
 			}
@@ -63,8 +61,8 @@ func (s *Service) awaitedContracts(ctx context.Context, _ *rest.None) (*rest.Rep
 
 // contractOf finds the contract of a purchase; nil: there is none, or nothing for the session to do.
 func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
-	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
-	if !ok {
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if signedContract == nil {
 		return nil, nil
 	}
 	if id, err := s.bookOf(ctx, kase.Number); err != nil || id != "" {
@@ -73,7 +71,7 @@ func (s *Service) contractOf(ctx context.Context, kase record.Case) (*cases.Case
 	if by, may := access.Buyer(access.From(ctx), kase.Unit); !may || by.Unit != kase.Unit || !kase.State.Open() {
 		return nil, nil
 	}
-	signed, err := contractor.SignedContract(ctx, kase.Number)
+	signed, err := signedContract(ctx, kase.Number)
 	if err != nil || signed == nil {
 		return nil, err
 	}
@@ -92,20 +90,20 @@ func (s *Service) heard(ctx context.Context, h heldContract) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	hearer, ok := s.Cases.Intakes[kase.Kind].(purchasing.Hearer)
-	if !ok {
+	heard := s.Hooks[kase.Kind].Heard
+	if heard == nil {
 		return nil, nil
 	}
-	return hearer.Heard(ctx, h.book.Case)
+	return heard(ctx, h.book.Case)
 }
 
 // ledgerBlockers blocks the answers of a task that wait for an entry in the contract's ledger, so that nothing is entered twice.
 func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
-	settler, ok := s.Cases.Intakes[p.Kind].(purchasing.Settler)
-	if !ok {
+	settles := s.Hooks[p.Kind].Settles
+	if settles == nil {
 		return nil, nil
 	}
-	found, err := settler.Settles(ctx, t.Case, t.Stage)
+	found, err := settles(ctx, t.Case, t.Stage)
 	if err != nil || found == nil {
 		return nil, err
 	}

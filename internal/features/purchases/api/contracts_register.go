@@ -25,11 +25,11 @@ func (s *Service) fromPurchase(ctx context.Context, id string, e *contracts.Entr
 	if err != nil {
 		return err
 	}
-	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
-	if !ok || kase.Unit != terms.Unit {
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if signedContract == nil || kase.Unit != terms.Unit {
 		return procedure.Invalidf(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
 	}
-	signed, err := contractor.SignedContract(ctx, terms.Case)
+	signed, err := signedContract(ctx, terms.Case)
 	if err != nil {
 		return err
 	}
@@ -100,9 +100,9 @@ func (s *Service) supplementWithoutCase(ctx context.Context, h heldContract, e *
 // otherPurchases returns what a unit and the units merged into it have bought, without the contract id.
 func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
-	for _, in := range s.Cases.Intakes {
-		if purchaser, ok := in.(purchasing.Purchaser); ok {
-			bought, err := purchaser.Purchases(ctx, who)
+	for _, hooks := range s.Hooks {
+		if hooks.Purchases != nil {
+			bought, err := hooks.Purchases(ctx, who)
 			if err != nil {
 				return nil, err
 			}
@@ -175,11 +175,11 @@ func (s *Service) checkSettlement(ctx context.Context, b *contracts.Book, e *con
 	if procedure.AsError(err) != nil { // there is no such case
 		return nil
 	}
-	guard, ok := s.Cases.Intakes[kase.Kind].(purchasing.SettlementGuard)
-	if !ok || err != nil {
+	checkSettlement := s.Hooks[kase.Kind].CheckSettlement
+	if checkSettlement == nil || err != nil {
 		return err
 	}
-	err = guard.CheckSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
+	err = checkSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
 	if running := procedure.AsError(err); running != nil && b.Balances[contracts.Open] == 0 {
 		e.Warnings.Doubt(running.Code, "day", "项目还没有期满，已经全部验收并结算：请核对是不是确实提前做完")
 		return nil
@@ -201,10 +201,10 @@ func (s *Service) cancelledInCase(ctx context.Context, b *contracts.Book) (cance
 	if err != nil {
 		return false, false, err
 	}
-	contractor, ok := s.Cases.Intakes[kase.Kind].(purchasing.Contractor)
-	if !ok {
+	signedContract := s.Hooks[kase.Kind].SignedContract
+	if signedContract == nil {
 		return false, false, nil
 	}
-	signed, err := contractor.SignedContract(ctx, b.Case)
+	signed, err := signedContract(ctx, b.Case)
 	return signed == nil || b.Signed.Before(signed.Earliest), true, err
 }

@@ -44,16 +44,15 @@ func TestWhoReversesAndReviews(t *testing.T) {
 	require.Zero(t, v.Stages[0].Served)
 }
 
-// published is a case that has published the acceptance of its contract.
-type published struct{ buying }
-
-func (published) TakenOver(context.Context, string, purchasing.BookedMilestone) (purchasing.Taken, error) {
+// acceptancePublished says that a case has published the acceptance of its contract.
+func acceptancePublished(context.Context, string, purchasing.BookedMilestone) (purchasing.Taken, error) {
 	return purchasing.Taken{Assessed: true}, nil
 }
 
 func TestBookFollowsItsCase(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = published{} })
+	w := buyingWorld(t)
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) { h.TakenOver = acceptancePublished })
 	const number = "XW-ZR-2026-014"
 	id := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number}))).ID
 	write := func(body string) *httptest.ResponseRecorder {

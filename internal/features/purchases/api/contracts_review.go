@@ -50,8 +50,8 @@ func (s *Service) demands(ctx context.Context, t contracts.Terms, who procedure.
 		return "", err
 	}
 	pack, err := who.Load(contracts.PackID)
-	if tiers, ok := s.Cases.Intakes[purchasing.Small].(purchasing.TierDescriber); ok && err == nil {
-		return text + "按小额采购" + tiers.DescribeTier(pack, total) + "。", nil
+	if describe := s.Hooks[purchasing.Small].DescribeTier; describe != nil && err == nil {
+		return text + "按小额采购" + describe(pack, total) + "。", nil
 	}
 	return text + "审批不在本系统里。", err
 }

@@ -54,10 +54,9 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 				w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 				w.Exec("UPDATE posts SET user_id = 'street' WHERE id = 'p-chief'")
 			}
-			w.App.Cases.Intakes[purchasing.Small] = struct {
-				servertest.Intake
-				purchasing.TierDescriber
-			}{TierDescriber: catalog.Intakes(nil)[purchasing.Small].(purchasing.TierDescriber)}
+			purchasestest.Hook(w, purchasing.Small, func(h *purchasing.Hooks) {
+				h.DescribeTier = catalog.PurchaseHooks(nil)[purchasing.Small].DescribeTier
+			})
 			v, write := directContract(t, w)
 			require.Contains(t, v.Lines[0].Demands, "290,000.00 元，按小额采购属于第三档")
 			require.Contains(t, v.Lines[0].Demands, "3 家报价，街道负责人审批，会议集体研究，公示")

@@ -21,12 +21,12 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h heldContract
 			return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
 		}
 	}
-	payer, ok := s.Cases.Intakes[purchasing.Small].(purchasing.Payer)
-	if !ok || e.Payment == nil {
+	caseWithVoucher := s.Hooks[purchasing.Small].CaseWithVoucher
+	if caseWithVoucher == nil || e.Payment == nil {
 		return nil
 	}
 	buyer := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(h.buyer.Unit, h.units)}
-	number, err := payer.CaseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
+	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err
 	}

@@ -76,20 +76,23 @@ func TestContractFromPage(t *testing.T) {
 	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t, w.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
 }
 
-// buying is the intake of a procedure that ends in a contract.
-type buying struct{ servertest.Intake }
+// buyingWorld returns a world whose sample case is a purchase that has led to a contract.
+func buyingWorld(t *testing.T) *servertest.World {
+	t.Helper()
+	w := purchasestest.New(t, servertest.FiledBy("street"))
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) { h.SignedContract = signedContract })
+	return w
+}
 
-func (buying) SignedContract(context.Context, string) (*purchasing.SignedContract, error) {
+func signedContract(context.Context, string) (*purchasing.SignedContract, error) {
 	terms := purchasestest.AContract("HT-1")
 	return &purchasing.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
 		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []purchasing.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
 }
 
-// signedAnew is buying after a remedy has cancelled the first contract, and another was signed.
-type signedAnew struct{ buying }
-
-func (b signedAnew) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
-	c, err := b.buying.SignedContract(ctx, number)
+// signedAnew is the contract that was signed after a remedy had cancelled the first.
+func signedAnew(ctx context.Context, number string) (*purchasing.SignedContract, error) {
+	c, err := signedContract(ctx, number)
 	c.Earliest, c.Signed = c.Earliest.AddDays(30), c.Signed.AddDays(30)
 	return c, err
 }
@@ -97,7 +100,7 @@ func (b signedAnew) SignedContract(ctx context.Context, number string) (*purchas
 // A street finds the contracts that its purchases have led to, until they are registered.
 func TestAwaitedContracts(t *testing.T) {
 	t.Parallel()
-	w := purchasestest.New(t, servertest.FiledBy("street"), func(o *servertest.Config) { o.Intakes["admission"] = buying{} })
+	w := buyingWorld(t)
 	number := "XW-ZR-2026-014"
 	awaited := func(login string) []purchaseapi.ContractAwaited {
 		return servertest.Read[[]purchaseapi.ContractAwaited](t, w.As(login).Do(http.MethodGet, "/contracts/awaited", nil))
@@ -129,7 +132,7 @@ func TestAwaitedContracts(t *testing.T) {
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts/"+made.ID+"/entries", annul), 422, contracts.CodePurchase)
 
 	require.NotContains(t, made.Dues[0].What, "被撤销")
-	w.App.Cases.Intakes["admission"] = signedAnew{}
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) { h.SignedContract = signedAnew })
 	require.Contains(t, servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What, "被撤销：请作废登记")
 	require.Len(t, awaited("street"), 1, "the contract with the next candidate")
 }

@@ -28,6 +28,7 @@ import (
 type Deps struct {
 	Access     *access.Directory
 	Cases      *cases.Service
+	Hooks      map[procedure.Kind]purchasing.Hooks
 	Auth       *auth.Service
 	Reader     Reader
 	Bidding    bidding.Safe

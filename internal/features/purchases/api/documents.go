@@ -16,7 +16,7 @@ import (
 
 // documentSource returns what the documents of purchases are read from.
 func (s *Service) documentSource() papers.Source {
-	return papers.Source{Intake: func(kind procedure.Kind) procedure.Intake { return s.Cases.Intakes[kind] }, Contracts: s.Contracts,
+	return papers.Source{Hooks: s.Hooks, Contracts: s.Contracts,
 		Page: func(number string) string { return s.printedOrigin() + tenderPath(number) },
 		Medium: func(ctx context.Context, c document.Case, notice string) (string, calendar.Date, error) {
 			return s.invitationMedium(ctx, c.Case, notice)

@@ -46,23 +46,23 @@ type CommitteeEntry struct {
 // meeting is the evaluation of the last round of a case's offers.
 type meeting struct {
 	committee.Meeting
-	kase      record.Case
-	tender    purchasing.Tender
-	evaluator purchasing.Evaluator
+	kase   record.Case
+	tender purchasing.Tender
+	hooks  purchasing.Hooks
 }
 
 var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
 func (s *Service) meetingOf(ctx context.Context, c record.Case) (meeting, error) {
-	evaluator, evaluates := s.Cases.Intakes[c.Kind].(purchasing.Evaluator)
-	if !evaluates {
+	hooks := s.Hooks[c.Kind]
+	if hooks.Standings == nil {
 		return meeting{}, errNoEvaluation
 	}
 	t, invites, err := s.tenderOf(ctx, c)
 	if err == nil && !invites {
 		err = errNoEvaluation
 	}
-	return meeting{committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, c, t, evaluator}, err
+	return meeting{committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, c, t, hooks}, err
 }
 
 // completed is a typed form with what the server keeps of the evaluation.
@@ -74,7 +74,7 @@ type completed struct {
 }
 
 func (s *Service) complete(ctx context.Context, m meeting, form json.RawMessage) (c completed, err error) {
-	standings, err := m.evaluator.Standings(ctx, m.Case, form, s.Clock.Now())
+	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
 	if err != nil {
 		return c, err
 	}
@@ -95,7 +95,7 @@ func (s *Service) complete(ctx context.Context, m meeting, form json.RawMessage)
 
 // completeReport implements cases.Extension.Complete.
 func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
-	if evaluator, evaluates := s.Cases.Intakes[c.Kind].(purchasing.Evaluator); !evaluates || evaluator.EvaluationStage() != t.Stage {
+	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
 	}
 	m, err := s.meetingOf(ctx, c)
@@ -116,7 +116,7 @@ func (s *Service) typing(ctx context.Context, number string, form json.RawMessag
 	if err != nil {
 		return m, cases.TypedForm{}, err
 	}
-	typed, err := s.Cases.TypedForm(ctx, number, m.evaluator.EvaluationStage(), form)
+	typed, err := s.Cases.TypedForm(ctx, number, m.hooks.EvaluationStage, form)
 	return m, typed, err
 }
 
@@ -193,7 +193,7 @@ const noSitting = -1
 func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {
-		if t.Stage == m.evaluator.EvaluationStage() && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) && !last.Unfinished() {
+		if t.Stage == m.hooks.EvaluationStage && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) && !last.Unfinished() {
 			last = t
 		}
 	}
@@ -201,7 +201,7 @@ func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Ta
 }
 
 func (s *Service) evaluationView(ctx context.Context, m meeting, c completed, sitting int) (*rest.Reply[Evaluation], error) {
-	standings, err := m.evaluator.Standings(ctx, m.Case, c.form, s.Clock.Now())
+	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
 	v := Evaluation{Standings: &standings, Members: []CommitteeMember{}, Signs: append([]purchasing.Sign{}, c.report.Signs...)}
 	for _, member := range c.members {
 		row := CommitteeMember{Name: member.Name, Expert: member.Expert, Link: "sent", Sheets: append([]purchasing.Sheet{}, member.Sheets...),

@@ -34,7 +34,7 @@ func (s *Service) inviteMember(ctx context.Context, in *invitationInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	standings, err := m.evaluator.Standings(ctx, in.Number, typed.Form, s.Clock.Now())
+	standings, err := m.hooks.Standings(ctx, in.Number, typed.Form, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}

@@ -148,7 +148,7 @@ func (s *Service) storedSigns(ctx context.Context, m meeting) ([]purchasing.Sign
 	if err != nil {
 		return nil, err
 	}
-	standings, err := m.evaluator.Standings(ctx, m.Case, form, s.Clock.Now())
+	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}

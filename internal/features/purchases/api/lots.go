@@ -24,8 +24,8 @@ type PurchaseLot struct {
 
 // lotsOf returns the lots of a case; none if it is not divided.
 func (s *Service) lotsOf(ctx context.Context, c record.Case) ([]purchasing.Lot, error) {
-	if divider, is := s.Cases.Intakes[c.Kind].(purchasing.Divider); is {
-		return divider.Lots(ctx, c.Number)
+	if lots := s.Hooks[c.Kind].Lots; lots != nil {
+		return lots(ctx, c.Number)
 	}
 	return nil, nil
 }
@@ -77,7 +77,7 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 
 // originFiles links the archive of a lot or a renewal to the case that it continues, which has the earlier papers.
 func (s *Service) originFiles(ctx context.Context, c record.Case, list *cases.Archive) error {
-	if _, divides := s.Cases.Intakes[c.Kind].(purchasing.Divider); !divides || c.Parent == "" {
+	if s.Hooks[c.Kind].Lots == nil || c.Parent == "" {
 		return nil
 	}
 	parent, err := s.Reader.Case(ctx, access.Everything, c.Parent)

@@ -74,8 +74,7 @@ type published struct {
 
 // advertises reports whether the notices of a kind of case are this feature's.
 func (s *Service) advertises(kind procedure.Kind) bool {
-	_, is := s.Cases.Intakes[kind].(purchasing.Advertiser)
-	return is || s.servesPurchase(procedure.Procedure{Kind: kind})
+	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
 
 func (s *Service) published(ctx context.Context, c record.Case) (p published, err error) {
@@ -89,8 +88,8 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 		return p, err
 	}
 	p.current = placement.Current(p.records)
-	advertiser, is := s.Cases.Intakes[c.Kind].(purchasing.Advertiser)
-	if !is {
+	noticeDuties := s.Hooks[c.Kind].NoticeDuties
+	if noticeDuties == nil {
 		return p, nil
 	}
 	form, err := s.Reader.CaseForm(ctx, c.Number)
@@ -109,7 +108,7 @@ func (s *Service) published(ctx context.Context, c record.Case) (p published, er
 	for id, placed := range p.current {
 		days[id] = placed.Day
 	}
-	p.duties, err = advertiser.NoticeDuties(cal, form, events, days)
+	p.duties, err = noticeDuties(cal, form, events, days)
 	return p, err
 }
 

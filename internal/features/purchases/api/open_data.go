@@ -47,8 +47,8 @@ func (s *Service) disclosure(ctx context.Context, number string) (record.Case, p
 	if procedure.AsError(err) != nil {
 		return kase, purchasing.Disclosure{}, nil
 	}
-	discloser, ok := s.Cases.Intakes[kase.Kind].(purchasing.Discloser)
-	if err != nil || !ok {
+	disclose := s.Hooks[kase.Kind].Disclose
+	if err != nil || disclose == nil {
 		return kase, purchasing.Disclosure{}, err
 	}
 	filing, err := s.Reader.CaseFiling(ctx, number)
@@ -62,7 +62,7 @@ func (s *Service) disclosure(ctx context.Context, number string) (record.Case, p
 	if len(filing.Versions) > 0 {
 		filing.Form = filing.Versions[0].Form
 	}
-	d, err := discloser.Disclose(filing.Form, events)
+	d, err := disclose(filing.Form, events)
 	return kase, d, err
 }
 
@@ -202,10 +202,7 @@ type PublicPurchase struct {
 // publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and still have a next one.
 func (s *Service) publicPurchases(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[PublicPurchase]], error) {
 	page := record.Page[PublicPurchase]{Items: []PublicPurchase{}}
-	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Cases.Intakes)), func(k procedure.Kind) bool {
-		_, discloses := s.Cases.Intakes[k].(purchasing.Discloser)
-		return !discloses
-	})
+	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Hooks)), func(k procedure.Kind) bool { return s.Hooks[k].Disclose == nil })
 	if len(kinds) == 0 {
 		return rest.Answer(page), nil
 	}

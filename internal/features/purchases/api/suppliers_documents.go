@@ -114,11 +114,11 @@ func (s *Service) sentBy(ctx context.Context, c record.Case, who *bidding.Suppli
 
 // remedyOf returns the 询问, 质疑 or 投诉 that a case is, or nil.
 func (s *Service) remedyOf(ctx context.Context, c record.Case) (*purchasing.Remedy, error) {
-	intake, is := s.Cases.Intakes[c.Kind].(purchasing.Documenter)
-	if !is {
+	dossier := s.Hooks[c.Kind].Dossier
+	if dossier == nil {
 		return nil, nil
 	}
-	d, err := intake.Dossier(ctx, c.Number, purchasing.Unsent{})
+	d, err := dossier(ctx, c.Number, purchasing.Unsent{})
 	return d.Remedy, err
 }
 

@@ -26,11 +26,11 @@ type letterFiling struct {
 
 // letterApplication builds the application of a letter about a case. It is nil where letters are answered in that case itself.
 func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
-	registrar, is := s.Cases.Intakes[about.Kind].(purchasing.Correspondent)
-	if !is {
+	registration := s.Hooks[about.Kind].Registration
+	if registration == nil {
 		return nil, nil
 	}
-	kind, form, err := registrar.Registration(l.Content())
+	kind, form, err := registration(l.Content())
 	if err != nil {
 		return nil, err
 	}

@@ -11,15 +11,15 @@ import (
 // ownOutcomes returns how a supplier has fared, by round. It needs an offer in that round, or a confirmed mandate if its offer came on
 // paper: anybody can register a name.
 func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
-	teller, tells := s.Cases.Intakes[t.kind].(purchasing.OutcomeTeller)
-	if !tells || len(t.Rounds) == 1 && !t.last.Opened {
+	outcomes := s.Hooks[t.kind].Outcomes
+	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {
 		return nil, nil
 	}
 	events, err := s.everyEvent(ctx, t.Number)
 	if err != nil {
 		return nil, err
 	}
-	all, err := teller.Outcomes(events, identity.Firm{Name: who.Name, Code: who.Code})
+	all, err := outcomes(events, identity.Firm{Name: who.Name, Code: who.Code})
 	if err != nil || len(all) == 0 || trust == bidding.Confirmed {
 		return all, err
 	}

@@ -71,8 +71,8 @@ type keptTender struct {
 
 // tenderOf is what a case has invited suppliers to; ok is false for a case that never did.
 func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Tender, ok bool, err error) {
-	tenderer, is := s.Cases.Intakes[c.Kind].(purchasing.Tenderer)
-	if !is {
+	readTender := s.Hooks[c.Kind].Tender
+	if readTender == nil {
 		return t, false, nil
 	}
 	s.tenders.mu.Lock()
@@ -89,7 +89,7 @@ func (s *Service) tenderOf(ctx context.Context, c record.Case) (t purchasing.Ten
 	if err != nil {
 		return t, false, err
 	}
-	if t, err = tenderer.Tender(current, events); err != nil {
+	if t, err = readTender(current, events); err != nil {
 		return t, false, err
 	}
 	s.tenders.mu.Lock()
@@ -132,7 +132,7 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 // casesOf returns all cases of the wanted kinds, whoever looks. open is that of record.CaseFilter.
 func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
-	for kind := range s.Cases.Intakes {
+	for kind := range s.Hooks {
 		if wanted(kind) {
 			f.Kinds = append(f.Kinds, kind)
 		}
@@ -149,10 +149,7 @@ func (s *Service) casesOf(ctx context.Context, wanted func(procedure.Kind) bool,
 
 // invitations are the purchases that have invited suppliers, whoever looks.
 func (s *Service) invitations(ctx context.Context, open *bool) (all []tenderView, err error) {
-	found, err := s.casesOf(ctx, func(kind procedure.Kind) bool {
-		_, is := s.Cases.Intakes[kind].(purchasing.Tenderer)
-		return is
-	}, open)
+	found, err := s.casesOf(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
 	}

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Report is the part of a form that every purchasing.Evaluator has.
+// Report is the part of a form that every procedure with a committee has: see purchasing.Hooks.Standings.
 type Report struct {
 	Judges   []Judge                  `json:"judges"`
 	Sheets   []purchasing.Sheet       `json:"sheets"`

@@ -28,7 +28,7 @@ const (
 
 // Source is what the documents are read from.
 type Source struct {
-	Intake    func(procedure.Kind) procedure.Intake
+	Hooks     map[procedure.Kind]purchasing.Hooks
 	Contracts contracts.Reader
 	// Medium says where and when a notice that invites suppliers was published; empty: that is not recorded.
 	Medium func(ctx context.Context, c document.Case, notice string) (string, calendar.Date, error)
@@ -82,8 +82,8 @@ func (s Source) read(ctx context.Context, c document.Case) (f file, err error) {
 	if s.Page != nil {
 		f.page = s.Page(c.Number)
 	}
-	if intake, is := s.Intake(c.Kind).(purchasing.Documenter); is {
-		f.Dossier, err = intake.Dossier(ctx, c.Number, unsentIn(ctx))
+	if dossier := s.Hooks[c.Kind].Dossier; dossier != nil {
+		f.Dossier, err = dossier(ctx, c.Number, unsentIn(ctx))
 	}
 	return f, err
 }

@@ -69,18 +69,12 @@ const Bought = servertest.SampleNumber
 // Sunny is a valid credit code of a supplier.
 const Sunny = "91350100M000100Y43"
 
-// inviting is the intake of a procedure for which suppliers hand in offers.
-type inviting struct {
-	servertest.Intake
-	tender *purchasing.Tender
-}
-
-func (i inviting) Tender([]byte, []procedure.Event) (purchasing.Tender, error) { return *i.tender, nil }
-
-// Registration implements purchasing.Correspondent: every letter becomes a case of the world's kind.
-func (inviting) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
-	raw, err := json.Marshal(l)
-	return "admission", raw, err
+// Hook changes the hooks of a procedure in a world. They start empty.
+func Hook(w *servertest.World, kind procedure.Kind, change func(*purchasing.Hooks)) {
+	all := servertest.FeatureOf[*purchaseapi.Service](w).Hooks
+	hooks := all[kind]
+	change(&hooks)
+	all[kind] = hooks
 }
 
 // Market is a world with a purchase that takes offers until the next midnight.
@@ -96,7 +90,13 @@ func Invites(w *servertest.World) Market {
 	require.Equal(w.T, "XW-01", kase.Unit, "the street must have filed the case")
 	tender := &purchasing.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Budget: 960_000_00,
 		Rounds: []purchasing.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
-	w.App.Cases.Intakes["admission"] = inviting{tender: tender}
+	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
+		h.Tender = func([]byte, []procedure.Event) (purchasing.Tender, error) { return *tender, nil }
+		h.Registration = func(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) { // a case of the world's kind
+			raw, err := json.Marshal(l)
+			return w.Kind.Kind, raw, err
+		}
+	})
 	w.Kind.Also = []procedure.Role{procedure.StreetOffice}
 	m := Market{w, tender}
 	m.Uploaded(servertest.Attachment("f9", "street"))
@@ -196,7 +196,7 @@ func With(c *servertest.Config) {
 		a := w.App
 		safe := bidding.Safe{Store: Store(w), Blobs: a.Blobs, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
 		return purchaseapi.New(purchaseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Committees: Store(w), Placements: Store(w), Outbox: w.Store,
-			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger})
+			Hooks: map[procedure.Kind]purchasing.Hooks{}, Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger})
 	})
 }
 

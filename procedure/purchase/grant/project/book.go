@@ -55,7 +55,7 @@ func accepted(events []procedure.Event) (at time.Time, err error) {
 	return at, nil
 }
 
-// Settles implements purchasing.Settler.
+// Settles is part of purchasing.Hooks.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Settlement.Name, Rest.Name, Refund.Name, Correction.Name, Closing.Name}, stage) {
 		return nil, nil
@@ -122,7 +122,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{}, nil
 }
 
-// CheckSettlement implements purchasing.SettlementGuard: a project is settled after its last day, or once its case has asked for that.
+// CheckSettlement is part of purchasing.Hooks: a project is settled after its last day, or once its case has asked for that.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) {
@@ -156,9 +156,7 @@ func lacks(code, format string, args ...any) (*purchasing.Settlement, error) {
 	return &purchasing.Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...)}, nil
 }
 
-var _ purchasing.PaymentStager = intake{}
-
-// PaymentStage implements purchasing.PaymentStager.
+// PaymentStage is part of purchasing.Hooks.
 func (intake) PaymentStage(p purchasing.Payment) procedure.Stage {
 	return [...]procedure.Stage{purchasing.AfterAcceptance: Second, purchasing.AfterSettlement: Rest, purchasing.SurplusBack: Refund}[p]
 }

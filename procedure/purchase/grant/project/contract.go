@@ -26,7 +26,7 @@ func (f Form) parts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 	return all
 }
 
-// SignedContract implements purchasing.Contractor: the agreement on the grant.
+// SignedContract is part of purchasing.Hooks: the agreement on the grant.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

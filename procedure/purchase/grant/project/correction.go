@@ -14,7 +14,7 @@ import (
 var Correction = purchase.CorrectionOf("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
 	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
 
-// TakenOver implements purchasing.Corrector. The case takes over no acceptance but the last instalment's.
+// TakenOver is part of purchasing.Hooks. The case takes over no acceptance but the last instalment's.
 func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

@@ -6,9 +6,7 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-var _ purchasing.Discloser = intake{}
-
-// Disclose implements purchasing.Discloser. An agreement has no notice of its own, so it becomes public with the project's result.
+// Disclose is part of purchasing.Hooks. An agreement has no notice of its own, so it becomes public with the project's result.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
 	f, err := Parse(filed)
 	if err != nil {

@@ -12,9 +12,7 @@ import (
 	"gongzhi/rules"
 )
 
-var _ purchasing.Documenter = intake{}
-
-// Dossier implements purchasing.Documenter: a project has its agreement.
+// Dossier is part of purchasing.Hooks: a project has its agreement.
 func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
 	r, err := purchase.ReadRecord[Form](ctx, i, number)
 	if err != nil || r == nil {

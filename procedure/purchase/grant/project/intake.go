@@ -22,14 +22,10 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.Announcer        = intake{}
-	_ procedure.OutcomeWriter    = intake{}
-	_ procedure.Supposer         = intake{}
-	_ procedure.Writer           = intake{}
-	_ purchasing.Contractor      = intake{}
-	_ purchasing.Corrector       = intake{}
-	_ purchasing.SettlementGuard = intake{}
-	_ purchasing.Settler         = intake{}
+	_ procedure.Announcer     = intake{}
+	_ procedure.OutcomeWriter = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.Writer        = intake{}
 )
 
 // Intake returns the validator of projects.

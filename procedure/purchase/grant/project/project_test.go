@@ -182,7 +182,7 @@ func TestSettles(t *testing.T) {
 					{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
 				c.change(s.book)
 			}
-			found, err := Intake(s).(purchasing.Settler).Settles(t.Context(), "XW-XM-2026-001", c.stage)
+			found, err := Hooks(s).Settles(t.Context(), "XW-XM-2026-001", c.stage)
 			require.NoError(t, err)
 			if c.change == nil {
 				require.Nil(t, found)
@@ -196,7 +196,7 @@ func TestSettles(t *testing.T) {
 			require.Equal(t, c.lacks, found.Lacks.Code)
 		})
 	}
-	found, err := Intake(shelf{}).(purchasing.Settler).Settles(t.Context(), "XW-XM-2026-001", First.Name)
+	found, err := Hooks(shelf{}).Settles(t.Context(), "XW-XM-2026-001", First.Name)
 	require.NoError(t, err)
 	require.Equal(t, "project.unregistered", found.Lacks.Code)
 }

@@ -1,0 +1,24 @@
+package purchase
+
+import "gongzhi/procedure/purchase/purchasing"
+
+// Hooks returns what the purchases feature asks about purchases.
+func Hooks(r purchasing.Reads) purchasing.Hooks {
+	i := intake{r}
+	return purchasing.Hooks{
+		Tender:          i.Tender,
+		Lots:            i.Lots,
+		Registration:    i.Registration,
+		Outcomes:        i.Outcomes,
+		Standings:       i.Standings,
+		EvaluationStage: Evaluation.Name,
+		SignedContract:  i.SignedContract,
+		Settles:         i.Settles,
+		TakenOver:       i.TakenOver,
+		Heard:           i.Heard,
+		Purchases:       i.Purchases,
+		NoticeDuties:    i.NoticeDuties,
+		Disclose:        i.Disclose,
+		Dossier:         i.Dossier,
+	}
+}

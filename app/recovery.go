@@ -13,25 +13,25 @@ import (
 // recovery returns the service that rebuilds cases from their records. It may be used once the modules are built.
 func (c *services) recovery(eng *engine.Engine) *recovery.Service {
 	return &recovery.Service{
-		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow, Recall: c.recall, Clock: c.caseClock.Mapping,
-		Now: c.caseClock.Now, Logger: c.log,
+		Store: c.store, Engine: eng, Inspector: c.machine.Inspector, Workflow: c.kinds.workflow,
+		PastActivityResults: c.pastActivityResults, Clock: c.caseClock.Mapping, Now: c.caseClock.Now, Logger: c.log,
 		Plan: func(ctx context.Context, r activities.PlanRequest) (activities.Plan, error) {
 			return (&activities.Activities{Directory: c.store, Calendars: c.store, Parties: c.cases, Connections: c.store}).Plan(ctx, r)
 		},
 	}
 }
 
-// recall asks the owner of an activity what it may have returned in the past.
-func (c *services) recall(ctx context.Context, call record.PastCall) ([]any, error) {
+// pastActivityResults asks the owner of an activity what it may have returned in the past.
+func (c *services) pastActivityResults(ctx context.Context, call record.PastCall) ([]any, error) {
 	if call.Activity == "ChildWinners" {
 		winners, err := c.cases.Winners(ctx, call.Args[0].(procedure.Child))
 		return []any{winners}, err
 	}
 	for _, m := range c.features {
-		if m.Recall == nil {
+		if m.PastActivityResults == nil {
 			continue
 		}
-		if results, err := m.Recall(ctx, call); len(results) > 0 || err != nil {
+		if results, err := m.PastActivityResults(ctx, call); len(results) > 0 || err != nil {
 			return results, err
 		}
 	}

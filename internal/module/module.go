@@ -32,9 +32,9 @@ type Module struct {
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
-	// Recall returns what one of those activities may have returned in the past, the likeliest result first, and nothing for other
-	// activities. It writes nothing. An activity with a result needs it, so that its cases can be rebuilt from their records.
-	Recall func(context.Context, record.PastCall) ([]any, error)
+	// PastActivityResults returns what one of those activities may have returned in the past, the likeliest result first, and nothing
+	// for other activities. It writes nothing. An activity with a result needs it, so that its cases can be rebuilt from their records.
+	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
 	// Detectors find incidents in the module's data, in every sweep.
 	Detectors []ops.Detector
 	// Remind queues the reminders that are due. It must be idempotent; an activity of the housekeeping calls it.

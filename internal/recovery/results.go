@@ -61,7 +61,7 @@ func (a *attempt) results(c *workflows.Call) []any {
 		return removedItems(past)
 	}
 	past.Calendars = a.calendars()
-	return cached(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.Recall(a.ctx, past) })
+	return cached(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
 }
 
 // opened is the child that the record shows next under the requested key.

@@ -46,12 +46,12 @@ type Service struct {
 	Inspector Inspector
 	// Workflow returns the workflow of a filing, or nil.
 	Workflow func(procedure.Filing) workflows.Func
-	// Plan is the activity. Recall answers for all others that have a result: see module.Module.
-	Plan   func(context.Context, activities.PlanRequest) (activities.Plan, error)
-	Recall func(context.Context, record.PastCall) ([]any, error)
-	Clock  func() procedure.Clock
-	Now    func() time.Time // case time
-	Logger *slog.Logger
+	// Plan is the activity. PastActivityResults answers for all others that have a result: see module.Module.
+	Plan                func(context.Context, activities.PlanRequest) (activities.Plan, error)
+	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
+	Clock               func() procedure.Clock
+	Now                 func() time.Time // case time
+	Logger              *slog.Logger
 }
 
 // Compare says how the workflow of a case differs from its record. It reads only the end of the history.

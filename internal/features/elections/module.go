@@ -46,7 +46,7 @@ func New(d Deps) (module.Module, Reads) {
 	}).Module()
 	counts, rolls := countActivities(d, s), &electorate.Activities{Store: s}
 	m.Activities = []any{counts, rolls, postponementActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
-	m.Recall = recall(counts, rolls)
+	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
 	return m, Reads{s.Reader}

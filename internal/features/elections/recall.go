@@ -9,8 +9,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// recall implements module.Module.Recall.
-func recall(counts *count.Activities, rolls *electorate.Activities) func(context.Context, record.PastCall) ([]any, error) {
+// pastActivityResults implements module.Module.PastActivityResults.
+func pastActivityResults(counts *count.Activities, rolls *electorate.Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {
 		case "CountBallot":

@@ -68,7 +68,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
 		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()
-	m.Activities, m.Recall = []any{acts}, ballot.Recall(acts)
+	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {

@@ -6,8 +6,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Recall implements module.Module.Recall for these activities.
-func Recall(c *Activities) func(context.Context, record.PastCall) ([]any, error) {
+// PastActivityResults implements module.Module.PastActivityResults for these activities.
+func PastActivityResults(c *Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) (results []any, _ error) {
 		switch call.Activity {
 		case "FreezeRoll":

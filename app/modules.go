@@ -43,7 +43,7 @@ type feature struct {
 }
 
 func (c *services) polls() (module.Module, error) {
-	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
+	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
 		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs(),
 		Hooks: catalog.PollHooks(c.judges)}
 	senders, allowed, err := c.cfg.senders(c.log)
@@ -56,7 +56,8 @@ func (c *services) polls() (module.Module, error) {
 }
 
 func (c *services) elections() (module.Module, error) {
-	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Clock: c.clock, Logger: c.log})
+	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Proxies: c.proxies,
+		Clock: c.clock, Logger: c.log})
 	c.judges.Electorates = reads
 	return m, nil
 }
@@ -72,7 +73,7 @@ func (c *services) purchases() (module.Module, error) {
 // assemble builds the services of the core and all modules. It calls none of the dependencies.
 func (c *services) assemble(list []feature) error {
 	s := c.store
-	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock, Proxies: c.proxies}
+	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock}
 	c.cases = &cases.Service{
 		Access: c.access, Reader: c.reader, Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine,
 		Catalog: c.catalog, Intakes: c.intakes, Definitions: s, FormReads: c.judges, Clock: c.clock, Logger: c.log,

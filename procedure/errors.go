@@ -13,7 +13,12 @@ type Error struct {
 	Code    string // "task.closed"; stable, part of the API
 	Message string // 中文
 	Kind    Refusal
+	Fields  []FieldError `json:",omitempty"` // the invalid fields of the input, if they are known
+	Kept    string       `json:",omitempty"` // a sentence on what was saved of the input, such as a draft
 }
+
+// FieldError describes one invalid field. Path is its path in the input, such as form.start.
+type FieldError struct{ Path, Code, Message string }
 
 // Refusal is the category of an Error, which determines the HTTP status.
 type Refusal string
@@ -24,6 +29,8 @@ const (
 	Conflict  Refusal = "conflict"  // the state does not allow it (409)
 	Forbidden Refusal = "forbidden" // the actor may not (403)
 	NotFound  Refusal = "not_found" // no such thing, or not yours (404)
+
+	Unauthenticated Refusal = "unauthenticated" // the caller is not known (401)
 )
 
 func (e *Error) Error() string { return e.Code + ": " + e.Message }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"strings"
 
@@ -26,7 +27,7 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 		g := humagin.Unwrap(hc)
 		routed(g, r)
 		who, c, err := s.admit(g, hc.Operation(), r)
-		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(g.Request, who))
+		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(s.Proxies.Client(g.Request), who))
 		if err != nil {
 			p := rest.Explain(ctx, s.Logger, err)
 			s.auditRefusal(ctx, r, p.Status)
@@ -53,7 +54,7 @@ func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 // caller returns the principal of a request's token or session, or nil. A gateway may add a bearer token of its own to the requests of
 // a browser, so one without our prefix counts only where there is no session. Public routes ignore tokens.
 func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, error) {
-	token, sent := access.Bearer(r)
+	token, sent := bearerToken(r)
 	if sent = sent && p.Who != policy.Public; !sent || !strings.HasPrefix(token, access.TokenPrefix) {
 		if who, err := s.Auth.Principal(r.Context()); who != nil || err != nil || !sent || len(p.Scopes) == 0 {
 			return who, err
@@ -62,7 +63,14 @@ func (s *Server) caller(r *http.Request, p policy.Policy) (*access.Principal, er
 	if s.Auth.MayHaveSession(r) != nil {
 		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure", "当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
 	}
-	return s.Access.ByToken(r.Context(), token, s.Proxies.Client(r))
+	who, err := s.Access.ByToken(r.Context(), token, s.Proxies.Client(r))
+	if limited, ok := errors.AsType[access.RateLimitError](err); ok {
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", limited.Error()).RetryIn(limited.Seconds)
+	}
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.Unauthenticated {
+		return nil, rest.Explain(r.Context(), s.Logger, err).Challenging(`Bearer error="invalid_token"`)
+	}
+	return who, err
 }
 
 func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
@@ -110,4 +118,10 @@ func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) proced
 	}
 	_ = json.NewDecoder(g.Request.Body).Decode(&body) // without a kind, the path names the case
 	return s.Cases.FindProcedure(access.NewContext(g.Request.Context(), who), body.Kind, cmp.Or(g.Param("number"), g.Param("id")))
+}
+
+// bearerToken returns the bearer token of a request. ok is false without one.
+func bearerToken(r *http.Request) (token string, ok bool) {
+	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
+	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
 }

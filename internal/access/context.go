@@ -2,14 +2,13 @@ package access
 
 import (
 	"context"
-	"net/http"
 
 	"gongzhi/internal/record"
-	"gongzhi/server/rest"
+	"gongzhi/procedure"
 )
 
 // errSignedOut is the response to a request without a valid session.
-var errSignedOut = rest.NewProblem(http.StatusUnauthorized, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
+var errSignedOut = procedure.Errorf(procedure.Unauthenticated, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
 
 type principalKey struct{}
 
@@ -25,10 +24,10 @@ func From(ctx context.Context) *Principal {
 	return who
 }
 
-// AuditActor returns the caller of a request as the audit log records it. who is nil without a
+// AuditActor returns the caller at a network address as the audit log records it. who is nil without a
 // session.
-func (dir *Directory) AuditActor(r *http.Request, who *Principal) record.AuditActor {
-	d := record.AuditActor{Address: dir.Proxies.Client(r), At: dir.Clock.Now()}
+func (dir *Directory) AuditActor(address string, who *Principal) record.AuditActor {
+	d := record.AuditActor{Address: address, At: dir.Clock.Now()}
 	if who != nil {
 		return who.audited(d)
 	}

@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Directory resolves accounts and units. It caches them for CacheAge.
@@ -18,7 +17,6 @@ type Directory struct {
 	Controls Controls
 	Catalog  func() []procedure.Procedure
 	Clock    clock.Clock
-	Proxies  rest.Proxies
 
 	cache  cache
 	limits limits

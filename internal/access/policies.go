@@ -1,11 +1,8 @@
 package access
 
 import (
-	"net/http"
-
 	"gongzhi/internal/access/policy"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Admit returns an error unless the route's policy allows the principal. who is
@@ -38,9 +35,9 @@ const (
 // errSetupFirst is the response to a session with a pending setup step.
 func errSetupFirst(first string) error {
 	if first == FirstFactor {
-		return rest.NewProblem(http.StatusForbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")
+		return procedure.Errorf(procedure.Forbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")
 	}
-	return rest.NewProblem(http.StatusForbidden, "first.password", "密码是别人设置的，或者已经到期。请先修改密码。")
+	return procedure.Errorf(procedure.Forbidden, "first.password", "密码是别人设置的，或者已经到期。请先修改密码。")
 }
 
 // The policies that several modules use.

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"math"
-	"net/http"
 	"strings"
 	"sync"
 	"time"
@@ -17,7 +16,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
-	"gongzhi/server/rest"
+	"gongzhi/procedure"
 )
 
 // A token is TokenPrefix, 32 random bytes and a CRC-32 of both, in hexadecimal. The checksum tells a token that was cut short or
@@ -53,12 +52,6 @@ func wellFormed(text string) bool {
 	return len(text) == body+checksumLength && strings.HasPrefix(text, TokenPrefix) && withChecksum(text[:body]) == text
 }
 
-// Bearer returns the bearer token of a request. ok is false without one.
-func Bearer(r *http.Request) (token string, ok bool) {
-	scheme, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
-	return strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
-}
-
 // usePrecision keeps the last use to one write a minute.
 const usePrecision = time.Minute
 
@@ -66,7 +59,7 @@ const usePrecision = time.Minute
 // fails at once on every server.
 func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principal, error) {
 	refuse := func(code, detail string) (*Principal, error) {
-		return nil, rest.NewProblem(http.StatusUnauthorized, code, detail).Challenging(`Bearer error="invalid_token"`)
+		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)
 	}
 	if !wellFormed(text) {
 		return refuse("token.malformed", "令牌的格式不对，可能没有复制完整。令牌以 gzs_ 开头，共 76 个字符。")
@@ -91,9 +84,7 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 		return refuse("service.disabled", "这个对接系统已停用。请联系系统管理员。")
 	}
 	if wait := dir.limits.take(*who.Service, now); wait > 0 {
-		seconds := int(math.Ceil(wait.Seconds()))
-		detail := fmt.Sprintf("请求过于频繁：每分钟至多 %d 次。请过 %d 秒再试。", who.Service.PerMinute, seconds)
-		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", detail).RetryIn(seconds)
+		return nil, RateLimitError{PerMinute: who.Service.PerMinute, Seconds: int(math.Ceil(wait.Seconds()))}
 	}
 	if t.Used == nil || now.Sub(*t.Used) >= usePrecision {
 		if err := dir.Controls.NoteTokenUse(ctx, t.ID, from, now); err != nil {
@@ -101,6 +92,16 @@ func (dir *Directory) ByToken(ctx context.Context, text, from string) (*Principa
 		}
 	}
 	return who, nil
+}
+
+// RateLimitError refuses a request of a service account that has used up its requests of the minute.
+type RateLimitError struct {
+	PerMinute int
+	Seconds   int // until the next request is allowed
+}
+
+func (e RateLimitError) Error() string {
+	return fmt.Sprintf("请求过于频繁：每分钟至多 %d 次。请过 %d 秒再试。", e.PerMinute, e.Seconds)
 }
 
 // limits has a token bucket for each service account, which holds a minute's requests.

@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"net/http"
 	"slices"
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // input is what a user entered with an action. It stays in the database and never passes through the engine.
@@ -37,14 +36,14 @@ type Prepared struct {
 }
 
 // ActOnTask checks an action on a task, stores it and sends it to the workflow.
-func (s *Service) ActOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
-	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*rest.StatusReply[ActionResult], error) {
-		return s.attemptOnTask(ctx, id, action)
+func (s *Service) ActOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
+	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
+		return s.attemptOnTask(ctx, call, id, action)
 	})
 }
 
 // attemptOnTask is one attempt of ActOnTask.
-func (s *Service) attemptOnTask(ctx context.Context, id string, action TaskAction) (*rest.StatusReply[ActionResult], error) {
+func (s *Service) attemptOnTask(ctx context.Context, call idempotency.Call, id string, action TaskAction) (*ActionResult, error) {
 	a, err := s.PrepareOnTask(ctx, id, action)
 	var shared []record.Control
 	if err == nil {
@@ -55,16 +54,16 @@ func (s *Service) attemptOnTask(ctx context.Context, id string, action TaskActio
 		prepared, err = s.creditPreparer(ctx, &a.Command, *action.Preparation)
 	}
 	if err != nil {
-		return s.refuseOrReplay(ctx, a, err)
+		return s.refuseOrReplay(ctx, call, a, err)
 	}
-	out, err := s.submit(ctx, a.Case, a.Task, a.Command, a.Input)
+	out, err := s.submit(ctx, call, a.Case, a.Task, a.Command, a.Input)
 	if err != nil {
 		return nil, err
 	}
 	if action.Preparation != nil {
 		s.markSubmitted(ctx, prepared, a.Case.Number)
 	}
-	if out.Status == http.StatusOK && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
+	if out.State == record.CommandDone && a.Command.Action == procedure.ActAnswer && len(a.Input.form) > 0 {
 		s.dropDraft(ctx, record.OpinionDraftID(access.From(ctx).User.ID, a.Task.ID))
 	}
 	return out, s.Access.MarkStep(context.WithoutCancel(ctx), a.pairing.step, shared) // also if the client has gone
@@ -183,15 +182,15 @@ func disputing(m Loaded, o Action, fields []string) (json.RawMessage, error) {
 
 // ActOnCase is ActOnTask for an action on the whole case. prove is called to re-authenticate the user before an
 // irreversible action.
-func (s *Service) ActOnCase(ctx context.Context, number string, action CaseAction, prove func(context.Context) error) (*rest.StatusReply[ActionResult], error) {
+func (s *Service) ActOnCase(ctx context.Context, call idempotency.Call, number string, action CaseAction, prove func(context.Context) error) (*ActionResult, error) {
 	a, err := s.PrepareOnCase(ctx, number, action)
 	if err == nil && a.Command.Action == procedure.ActTerminate {
 		err = prove(ctx)
 	}
 	if err != nil {
-		return s.refuseOrReplay(ctx, a, err)
+		return s.refuseOrReplay(ctx, call, a, err)
 	}
-	return s.submit(ctx, a.Case, nil, a.Command, a.Input)
+	return s.submit(ctx, call, a.Case, nil, a.Command, a.Input)
 }
 
 // PrepareOnCase validates an action on a case and returns its command. Nothing is stored.
@@ -244,8 +243,8 @@ func (s *Service) PrepareOnCase(ctx context.Context, number string, b CaseAction
 }
 
 // ReadCopy marks a copy as read (已阅). The id of a copy has the form number.seq, like that of a task.
-func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[ActionResult], error) {
-	if out, err := s.repeated(ctx); out != nil || err != nil {
+func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string) (*ActionResult, error) {
+	if out, err := s.repeated(ctx, call); out != nil || err != nil {
 		return out, err
 	}
 	i := strings.LastIndexByte(id, '.')
@@ -274,19 +273,18 @@ func (s *Service) ReadCopy(ctx context.Context, id string) (*rest.StatusReply[Ac
 		return nil, procedure.ErrNotFound
 	}
 	if copies[n].ReadAt != nil {
-		return s.refuseOrReplay(ctx, Prepared{}, procedure.Conflictf("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
+		return s.refuseOrReplay(ctx, call, Prepared{}, procedure.Conflictf("copy.read", "%s已阅过。", cmp.Or(copies[n].ReadBy, "同事")))
 	}
 	c := procedure.Command{Case: kase.Number, Action: procedure.ActRead, Task: id, Actor: actor}
 	if !kase.State.Open() {
-		return s.readClosed(ctx, c)
+		return s.readClosed(ctx, call, c)
 	}
-	return s.submit(ctx, kase, nil, c, input{})
+	return s.submit(ctx, call, kase, nil, c, input{})
 }
 
 // readClosed marks a copy of a closed case as read. No workflow is left to record it, and the record is complete: the mark is
 // kept beside it, so that its last hash, printed and copied by then, stays true.
-func (s *Service) readClosed(ctx context.Context, c procedure.Command) (*rest.StatusReply[ActionResult], error) {
-	call := rest.CallOf(ctx)
+func (s *Service) readClosed(ctx context.Context, call idempotency.Call, c procedure.Command) (*ActionResult, error) {
 	c.ID, c.At = call.Key, s.Clock.Now()
 	stored, _, err := s.Commands.ReadCopy(ctx, record.Command{Command: c, Request: call.Digest})
 	if err != nil {
@@ -399,17 +397,15 @@ func requireOtherHolder(who *access.Principal, o Action, h procedure.Holder) err
 
 // validateInput refuses an action without the opinion or the file that it needs, and files that may not be used here.
 func (s *Service) validateInput(ctx context.Context, o Action, w input, number string) error {
-	p := rest.NewProblem(http.StatusUnprocessableEntity, "input.required", "")
+	var missing []procedure.FieldError
 	if o.Needs.Opinion && strings.TrimSpace(w.Opinion) == "" {
-		p.Errors = append(p.Errors, rest.ProblemError{Path: "opinion", Code: "opinion.required", Message: "「" + o.Label + "」必须填写意见。"})
+		missing = append(missing, procedure.FieldError{Path: "opinion", Code: "opinion.required", Message: "「" + o.Label + "」必须填写意见。"})
 	}
 	if o.Needs.Attachment && len(w.files)+len(w.papers) == 0 {
-		p.Errors = append(p.Errors, rest.ProblemError{Path: "files", Code: "attachment.required", Message: "「" + o.Label + "」必须附上至少一个文件。"})
+		missing = append(missing, procedure.FieldError{Path: "files", Code: "attachment.required", Message: "「" + o.Label + "」必须附上至少一个文件。"})
 	}
-	if len(p.Errors) > 0 {
-		p.Code, p.Detail = p.Errors[0].Code, p.Errors[0].Message
-		p.Type = "urn:gongzhi:" + p.Code
-		return p
+	if len(missing) > 0 {
+		return &procedure.Error{Kind: procedure.Invalid, Code: missing[0].Code, Message: missing[0].Message, Fields: missing}
 	}
 	files, err := s.UsableFiles(ctx, w.files)
 	if err != nil {

@@ -3,15 +3,12 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"fmt"
-	"net/http"
 	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Amendment is a named amendment that one case makes in another.
@@ -26,11 +23,7 @@ type Amendment struct {
 // Amend opens and answers an amendment in somebody's name, with the same checks as if that person did. It returns the refusal that the
 // person would get; any error is a fault. A refused answer leaves the amendment open for the person to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
-	err = s.amend(ctx, a)
-	if why := refusalText(err); why != "" {
-		return why, nil
-	}
-	return "", err
+	return splitRefusal(s.amend(ctx, a))
 }
 
 func (s *Service) amend(ctx context.Context, a Amendment) error {
@@ -38,20 +31,22 @@ func (s *Service) amend(ctx context.Context, a Amendment) error {
 	if err != nil {
 		return err
 	}
-	as := func(step string) context.Context {
-		key := a.Key + "." + step
-		return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: key, Digest: key}), who)
-	}
+	ctx = access.NewContext(ctx, who)
 	task, err := s.amendmentTask(ctx, a.Case, a.Stage)
-	if err == nil && task == "" {
-		if err = confirmed(s.ActOnCase(as("open"), a.Case, CaseAction{Action: procedure.ActAmend, Stage: a.Stage}, nil)); err == nil {
-			task, err = s.amendmentTask(ctx, a.Case, a.Stage)
-		}
-	}
 	if err != nil {
 		return err
 	}
-	return confirmed(s.ActOnTask(as("answer"), task, TaskAction{Action: procedure.ActAnswer, Answer: procedure.Submit, Opinion: a.Reason, Form: a.Form}))
+	if task == "" {
+		open := CaseAction{Action: procedure.ActAmend, Stage: a.Stage}
+		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open, nil)); err != nil {
+			return err
+		}
+		if task, err = s.amendmentTask(ctx, a.Case, a.Stage); err != nil {
+			return err
+		}
+	}
+	answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Submit, Opinion: a.Reason, Form: a.Form}
+	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(a.Key+".answer"), task, answer))
 }
 
 // amendmentTask returns the id of a stage's open task; empty: it has none.
@@ -64,10 +59,10 @@ func (s *Service) amendmentTask(ctx context.Context, number, stage string) (stri
 	return desk.Tasks[i].ID, nil
 }
 
-// confirmed turns an action that the engine has not confirmed yet into an error, so that the caller tries again.
-func confirmed(reply *rest.StatusReply[ActionResult], err error) error {
-	if err == nil && reply.Status != http.StatusOK {
-		return fmt.Errorf("the action is not confirmed yet: status %d", reply.Status)
+// requireDone turns a pending action into ErrUnconfirmed, so that the caller tries again.
+func requireDone(result *ActionResult, err error) error {
+	if err == nil && result.State == record.CommandPending {
+		return ErrUnconfirmed
 	}
 	return err
 }

@@ -4,13 +4,11 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"net/http"
 	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Procedure finds a procedure by its kind.
@@ -160,7 +158,7 @@ func (s *Service) passedCheck(ctx context.Context, intake procedure.Intake, form
 
 // blockedFiling is the answer to a filing that the check blocks: each finding is an error of its field.
 func blockedFiling(c procedure.Check) error {
-	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
+	p := procedure.Invalidf("case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {
 			continue
@@ -169,10 +167,10 @@ func blockedFiling(c procedure.Check) error {
 		if f.Field != "" {
 			path += "." + f.Field
 		}
-		p.Errors = append(p.Errors, rest.ProblemError{Path: path, Code: f.Code, Message: f.Message})
+		p.Fields = append(p.Fields, procedure.FieldError{Path: path, Code: f.Code, Message: f.Message})
 	}
-	if len(p.Errors) == 1 {
-		p.Detail = procedure.FullStop(p.Errors[0].Message)
+	if len(p.Fields) == 1 {
+		p.Message = p.Fields[0].Message
 	}
 	return p
 }

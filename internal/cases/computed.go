@@ -12,30 +12,28 @@ import (
 )
 
 // StoreFiling stores a validated application. The form of a definition gets its computed fields here, whatever was sent for them.
-func (s *Service) StoreFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.computeAndStore(ctx, intake, in, who, parent, procedure.Check{})
+		return s.computeAndStore(ctx, a, procedure.Check{})
 	})
 }
 
 // computeAndStore stores an application. That of a definition is checked again, which gives it its computed fields.
-func (s *Service) computeAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent,
-	check procedure.Check,
-) (*record.Command, error) {
-	if p, _ := s.Procedure(in.Kind); p.Definition == "" {
-		return s.storeFiling(ctx, intake, in, who, parent, check)
+func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
+	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
+		return s.storeFiling(ctx, a, check)
 	}
-	check, err := intake.Check(ctx, in.Form, who, s.Clock.Now())
+	check, err := a.Intake.Check(ctx, a.Form, a.Filer, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
 	if len(check.Derived) > 0 && slices.ContainsFunc(check.Findings, IsBlocking) {
 		return nil, blockedFiling(check)
 	}
-	if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
+	if a.Form, err = withDerived(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
-	return s.storeFiling(ctx, intake, in, who, parent, check)
+	return s.storeFiling(ctx, a, check)
 }
 
 // countsCases reports whether a procedure has a field that counts the same person's cases.

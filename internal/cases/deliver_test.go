@@ -10,7 +10,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 	"gongzhi/server/servertest"
 )
 
@@ -18,8 +17,8 @@ import (
 // case has changed since.
 func TestRefusalIsRepeated(t *testing.T) {
 	t.Parallel()
-	for _, kind := range []procedure.Refusal{procedure.Invalid, procedure.Conflict, procedure.Forbidden, procedure.NotFound} {
-		status := rest.StatusOf(kind)
+	statuses := map[procedure.Refusal]int{procedure.Invalid: 422, procedure.Conflict: 409, procedure.Forbidden: 403, procedure.NotFound: 404}
+	for kind, status := range statuses {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)

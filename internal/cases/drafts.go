@@ -3,14 +3,11 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"errors"
-	"net/http"
 	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // KeptAnswer is what the session typed into an answer that was refused.
@@ -24,15 +21,15 @@ type KeptAnswer struct {
 const formKept = "已填内容已保存为草稿，再次打开这件待办时还在。"
 
 // keepDraft stores what a person wrote with an action, in place of what was kept of the same task.
-func (s *Service) keepDraft(ctx context.Context, kase record.Case, t *record.Task, w input) error {
+func (s *Service) keepDraft(ctx context.Context, number string, t *record.Task, w input) error {
 	written := w.command()
-	written.Case, written.Actor, written.At = kase.Number, access.From(ctx).Actor(), s.Clock.Now()
+	written.Case, written.Actor, written.At = number, access.From(ctx).Actor(), s.Clock.Now()
 	if t != nil {
 		written.Task = t.ID
 	}
 	err := s.Drafts.KeepOpinion(ctx, written)
 	if err != nil {
-		s.Logger.ErrorContext(ctx, "opinion could not be kept as a draft", "case", kase.Number, "error", err)
+		s.Logger.ErrorContext(ctx, "opinion could not be kept as a draft", "case", number, "error", err)
 	}
 	return err
 }
@@ -45,18 +42,28 @@ func (w input) command() record.Command {
 	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
 }
 
-// keepForm keeps an answer with a form that was refused for what it says (422).
-func (s *Service) keepForm(ctx context.Context, kase record.Case, t *record.Task, w input, err error) error {
-	var answered *rest.Problem
-	if len(w.form) == 0 || !errors.As(err, &answered) && procedure.AsError(err) == nil {
+// saveDraftOnRefusal stores the user's opinion and form as a draft when the action conflicts or its form is invalid. It returns the
+// error to show, which says what was saved.
+func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w input, err error) error {
+	refusal := procedure.AsError(err)
+	if refusal == nil {
 		return err
 	}
-	p := *rest.Explain(ctx, s.Logger, err)
-	if p.Status != http.StatusUnprocessableEntity || s.keepDraft(ctx, kase, t, w) != nil {
+	shown := *refusal
+	switch {
+	case refusal.Kind == procedure.Invalid && len(w.form) > 0:
+		if s.keepDraft(ctx, number, t, w) == nil {
+			shown.Kept = formKept
+		}
+	case refusal.Kind != procedure.Conflict, refusal.Code == ErrKeyReused.Code, !w.command().HasWords(), access.From(ctx).Service != nil:
 		return err
+	case s.keepDraft(ctx, number, t, w) != nil:
+		shown.Message = procedure.FullStop(refusal.Message) + "您填写的意见未能保存，请先自行复制。"
+	default:
+		shown.Kept = record.OpinionKept
+		shown.Message = procedure.FullStop(refusal.Message) + shown.Kept
 	}
-	p.Kept = formKept
-	return &p
+	return &shown
 }
 
 // keptAnswer is what was kept of the session's answer to a task; nil: nothing.
@@ -74,7 +81,7 @@ func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, err
 		return nil, nil
 	}
 	files, err := s.UsableFiles(ctx, d.Files)
-	if err != nil && rest.Refusal(err) == "" {
+	if err != nil && procedure.AsError(err) == nil {
 		return nil, err
 	}
 	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Field != "" }) // the form has these

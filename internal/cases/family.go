@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,7 +14,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // OpenCase files and starts a child case. It is idempotent: the key comes from the parent, and no request can use it.
@@ -22,11 +22,8 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
 	stored, err := s.childFiling(ctx, o)
-	if why := refusalText(err); why != "" {
-		child.Refused = why
-		return child, nil
-	}
 	if err != nil {
+		child.Refused, err = splitRefusal(err)
 		return child, err
 	}
 	if _, err = s.Send(ctx, stored); err != nil {
@@ -40,7 +37,7 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.Command, error) {
 	key := o.Case + "." + o.Key
 	old, err := s.Reader.Command(ctx, key)
-	if err == nil || rest.Refusal(err) == "" {
+	if procedure.AsError(err) == nil {
 		return old, err
 	}
 	// The parent says what lies above it: its own record may not have begun yet.
@@ -51,22 +48,30 @@ func (s *Service) childFiling(ctx context.Context, o procedure.Opening) (record.
 	if err != nil {
 		return record.Command{}, err
 	}
-	c, err := s.fileChild(access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: key, Digest: key}), who), o)
+	c, err := s.fileChild(access.NewContext(ctx, who), idempotency.ForKey(key), o)
 	if err != nil {
 		return record.Command{}, err
 	}
 	return *c, nil
 }
 
-func (s *Service) fileChild(ctx context.Context, o procedure.Opening) (*record.Command, error) {
-	if c, continues := s.continuer(o); continues {
-		return s.fileContinued(ctx, c, o)
-	}
-	form, err := s.childForm(ctx, o)
+// fileChild stores the filing of a child in the session's name. One that continues its parent is not checked again.
+func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o procedure.Opening) (*record.Command, error) {
+	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.Opens)
 	if err != nil {
 		return nil, err
 	}
-	return s.file(ctx, CaseInput{Kind: o.Kind, Form: form}, &o.Parent)
+	a := Application{CaseInput: CaseInput{Kind: o.Kind}, Call: call, Intake: intake, Filer: who, Parent: &o.Parent}
+	if c, continues := s.continuer(o); continues {
+		if a.Form, a.Filer.Rules, err = c.ChildForm(ctx, o.Parent); err != nil {
+			return nil, err
+		}
+		return s.StoreFiling(ctx, a)
+	}
+	if a.Form, err = s.childForm(ctx, o); err != nil {
+		return nil, err
+	}
+	return s.file(ctx, a)
 }
 
 // opener is whoever decided to open a case, in the post in which he did, as he is today. Whoever acted for somebody else starts nothing in
@@ -220,17 +225,16 @@ func childOf(e procedure.Event) string {
 	return child.Case
 }
 
-// refusalText returns the full message of a refusal, including every error of a form.
-func refusalText(err error) string {
-	var p *rest.Problem
-	if !errors.As(err, &p) || len(p.Errors) == 0 {
-		return rest.Refusal(err)
+// splitRefusal returns the full message of a refusal, with every error of a form, and any other error unchanged.
+func splitRefusal(err error) (refused string, fault error) {
+	refusal, ok := errors.AsType[*procedure.Error](err)
+	if !ok {
+		return "", err
 	}
-	var faults []string
-	for _, e := range p.Errors {
-		faults = append(faults, procedure.FullStop(e.Message))
+	for _, f := range refusal.Fields {
+		refused += procedure.FullStop(f.Message)
 	}
-	return strings.Join(faults, "")
+	return cmp.Or(refused, procedure.FullStop(refusal.Message)), nil
 }
 
 // nameStates labels the state of each linked case in the words of its own procedure.

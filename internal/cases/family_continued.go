@@ -5,14 +5,10 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"fmt"
-	"net/http"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // continuer returns the intake that derives the form of a child, if the child continues its parent. A definition, which names the kinds
@@ -22,26 +18,10 @@ func (s *Service) continuer(o procedure.Opening) (procedure.Continuer, bool) {
 	return c, continues && len(o.Kinds) == 0
 }
 
-// fileContinued stores the filing of a child that continues its parent.
-func (s *Service) fileContinued(ctx context.Context, c procedure.Continuer, o procedure.Opening) (*record.Command, error) {
-	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.Opens)
-	if err != nil {
-		return nil, err
-	}
-	in := CaseInput{Kind: o.Kind}
-	if in.Form, who.Rules, err = c.ChildForm(ctx, o.Parent); err != nil {
-		return nil, err
-	}
-	return s.StoreFiling(ctx, intake, in, who, &o.Parent)
-}
-
 // RepeatAnswer gives an answer of a parent in one of its children too, with all the checks that the person would meet there. It is
 // idempotent. A refusal is returned as text; any error is a fault.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
-	if err = s.repeatAnswer(ctx, r); refusalText(err) != "" {
-		return refusalText(err), nil
-	}
-	return "", err
+	return splitRefusal(s.repeatAnswer(ctx, r))
 }
 
 func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) error {
@@ -50,7 +30,7 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 		_, err = s.Send(ctx, old)
 		return err
 	}
-	if rest.Refusal(err) == "" {
+	if procedure.AsError(err) == nil {
 		return err
 	}
 	child, err := s.Reader.Case(ctx, access.Everything, r.Child)
@@ -72,7 +52,7 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	if err != nil {
 		return err
 	}
-	ctx = access.NewContext(rest.WithCall(ctx, idempotency.Call{User: who.User.ID, Key: r.ID, Digest: r.ID}), who)
+	ctx = access.NewContext(ctx, who)
 	task, err := s.openTask(ctx, r.Child, r.Stage)
 	if err != nil {
 		return err
@@ -84,11 +64,8 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 	if err != nil {
 		return err
 	}
-	reply, err := s.ActOnTask(ctx, task, TaskAction{Action: procedure.ActAnswer, Answer: answer.Answer, Opinion: answer.Opinion, Files: files, Form: form})
-	if err == nil && reply.Status != http.StatusOK {
-		err = fmt.Errorf("command %s is not confirmed yet", r.ID)
-	}
-	return err
+	action := TaskAction{Action: procedure.ActAnswer, Answer: answer.Answer, Opinion: answer.Opinion, Files: files, Form: form}
+	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
 // copyFiles returns new attachments of the session's user with the same contents: an attachment belongs to one case.

@@ -4,15 +4,13 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"net/http"
 	"slices"
 	"time"
 
-	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // FilingIntake adds the rules of all procedures to the check of a filing.
@@ -47,98 +45,102 @@ func withRefused(check procedure.Check, err error, refused []procedure.Finding) 
 	return check, err
 }
 
+// Application is a filing before it is stored: what was sent, by whom, and the intake that checks it.
+type Application struct {
+	CaseInput
+	Call   idempotency.Call
+	Intake procedure.Intake
+	Filer  procedure.Filer
+	Parent *procedure.Parent // the case that opens it, if one does
+}
+
 // Start files a case. It repeats the validation that the form showed, and refuses on a blocking finding.
-func (s *Service) Start(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if in.Preparation != nil {
-		return s.startPrepared(ctx, in)
+		return s.startPrepared(ctx, call, in)
 	}
 	if in.Reference != "" {
-		return s.startReferenced(ctx, in)
+		return s.startReferenced(ctx, call, in)
 	}
-	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
+	stored, err := s.fileOnce(ctx, call, in)
 	if err != nil {
 		return nil, err
 	}
 	return s.Begin(ctx, *stored, in.Draft)
 }
 
-// file checks and stores an application; the store gives it its number. parent is the case that opens it, if one does.
-func (s *Service) file(ctx context.Context, in CaseInput, parent *procedure.Parent) (*record.Command, error) {
-	may := procedure.Procedure.Starts
-	if parent != nil {
-		may = procedure.Procedure.Opens
-	}
-	intake, who, err := s.IntakeFor(ctx, in.Kind, may)
-	if err != nil {
-		return nil, err
-	}
-	return s.fileAs(ctx, intake, in, who, parent)
+// fileOnce files the session's application, unless the call has stored it already.
+func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
+	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
+		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.Starts)
+		if err != nil {
+			return nil, err
+		}
+		return s.file(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
+	})
 }
 
-// fileAs is file for a filer who may start the procedure.
-func (s *Service) fileAs(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
+// file checks and stores an application; the store gives it its number.
+func (s *Service) file(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.fileDraftOnce(ctx, in, func() (*record.Command, error) { return s.checkAndStore(ctx, intake, in, who, parent) })
+		return s.fileDraftOnce(ctx, a)
 	})
 }
 
 // checkAndStore is one attempt to file an application.
-func (s *Service) checkAndStore(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent) (*record.Command, error) {
-	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
+func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Command, error) {
+	if _, err := s.UsableFiles(ctx, a.Files); err != nil {
 		return nil, err
 	}
-	check, err := s.passedCheck(ctx, intake, in.Form, who)
+	check, err := s.passedCheck(ctx, a.Intake, a.Form, a.Filer)
 	if err != nil {
 		return nil, err
 	}
-	p, _ := s.Procedure(in.Kind)
+	p, _ := s.Procedure(a.Kind)
 	// A filing is stored as it was typed. Only the fields that no later answer can write are added.
 	added := slices.Concat(p.Computed, p.Fixed)
 	maps.DeleteFunc(check.Derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
-	if in.Form, err = withDerived(in.Form, check.Derived); err != nil {
+	if a.Form, err = withDerived(a.Form, check.Derived); err != nil {
 		return nil, err
 	}
-	return s.computeAndStore(ctx, intake, in, who, parent, check)
+	return s.computeAndStore(ctx, a, check)
 }
 
 // storeFiling stores an application with the warnings and the identity numbers of its check.
-func (s *Service) storeFiling(ctx context.Context, intake procedure.Intake, in CaseInput, who procedure.Filer, parent *procedure.Parent,
-	check procedure.Check,
-) (*record.Command, error) {
-	if heir, inherits := s.Intakes[in.Kind].(procedure.Inheritor); inherits {
-		form, err := heir.Inherit(ctx, in.Form)
+func (s *Service) storeFiling(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
+	if heir, inherits := s.Intakes[a.Kind].(procedure.Inheritor); inherits {
+		form, err := heir.Inherit(ctx, a.Form)
 		if err != nil {
 			return nil, err
 		}
-		in.Form = form
+		a.Form = form
 	}
-	kind, _ := s.Procedure(in.Kind)
-	in.Form = kind.Normalized(in.Form)
+	kind, _ := s.Procedure(a.Kind)
+	a.Form = kind.Normalized(a.Form)
 	now := s.Clock.Now()
-	filing, title, err := intake.File(ctx, in.Form, who, now)
+	filing, title, err := a.Intake.File(ctx, a.Form, a.Filer, now)
 	if err != nil {
 		return nil, err
 	}
-	call := rest.CallOf(ctx)
 	if filing.Definition == "" { // otherwise it has the version that has judged it, although another may be in force by now
-		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, who.District
+		filing.Kind, filing.Version, filing.District = kind.Kind, kind.Version, a.Filer.District
 	}
-	filing.Initiator, filing.Command, filing.Clock, filing.Reference = who.Actor, call.Key, s.Clock.Mapping(), in.Reference
-	if parent != nil { // otherwise the application may name the case that it is about
-		filing.Parent = parent
+	filing.Initiator, filing.Command, filing.Clock, filing.Reference = a.Filer.Actor, a.Call.Key, s.Clock.Mapping(), a.Reference
+	if a.Parent != nil { // otherwise the application may name the case that it is about
+		filing.Parent = a.Parent
 	}
-	papers, err := s.filedPapers(ctx, filing, in.Form)
+	papers, err := s.filedPapers(ctx, filing, a.Form)
 	if err != nil {
 		return nil, err
 	}
-	in.Files = record.WithPapers(in.Files, papers)
+	a.Files = record.WithPapers(a.Files, papers)
 	stored, _, err := s.Commands.StartCase(ctx, Filed{
 		Command: record.Command{
-			Command: procedure.Command{ID: call.Key, Action: procedure.ActStart, Actor: who.Actor, At: now},
-			Filing:  &filing, Files: in.Files, Papers: papers, Persons: check.Persons, Warnings: keptWarnings(kind, check.Findings),
-			Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
+			Command: procedure.Command{ID: a.Call.Key, Action: procedure.ActStart, Actor: a.Filer.Actor, At: now},
+			Filing:  &filing, Files: a.Files, Papers: papers, Persons: check.Persons, Warnings: keptWarnings(kind, check.Findings),
+			Request: a.Call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
 		},
-		Form: in.Form, Title: title, Files: in.Files,
+		Form: a.Form, Title: title, Files: a.Files,
 	})
 	if err != nil {
 		return nil, err
@@ -147,34 +149,28 @@ func (s *Service) storeFiling(ctx context.Context, intake procedure.Intake, in C
 }
 
 // Begin starts the case of a stored filing.
-func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*rest.StatusReply[FilingResult], error) {
+func (s *Service) Begin(ctx context.Context, c record.Command, draft string) (*FilingResult, error) {
 	if c.Filing == nil {
 		return nil, ErrKeyReused
 	}
-	out := FilingResult{Command: c.ID, State: record.CommandDone, Number: c.Filing.Case}
+	out := &FilingResult{Command: c.ID, State: record.CommandPending, Number: c.Filing.Case}
 	telemetry.NoteCase(ctx, out.Number)
-	_, err := s.Send(ctx, c)
-	var refusal *procedure.Error
-	var answered *rest.Problem
-	switch {
-	case errors.As(err, &answered):
-		return nil, answered
-	case errors.As(err, &refusal):
-		return nil, s.refuse(ctx, c, nil, refusal)
-	case err != nil:
-		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", c.ID, "case", out.Number, "error", err)
+	_, err := s.sendForUser(ctx, c, nil)
+	pending := errors.Is(err, ErrUnconfirmed)
+	if err != nil && !pending {
+		return nil, err
 	}
 	s.dropDraft(ctx, draft)
-	if err == nil {
-		kase, readErr := s.Access.VisibleCase(ctx, out.Number)
-		if readErr == nil {
-			out.Case = &kase
-			return &rest.StatusReply[FilingResult]{Status: http.StatusCreated, Body: out}, nil
-		}
-		if !errors.As(readErr, &refusal) {
-			return nil, readErr
-		}
+	if pending {
+		return out, nil
 	}
-	out.State, out.Where = record.CommandPending, rest.Path(ctx, urlpath.API+"/commands/"+c.ID)
-	return &rest.StatusReply[FilingResult]{Status: http.StatusAccepted, Body: out}, nil
+	kase, err := s.Access.VisibleCase(ctx, out.Number)
+	if procedure.AsError(err) != nil { // its first events are not recorded yet
+		return out, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	out.State, out.Case = record.CommandDone, &kase
+	return out, nil
 }

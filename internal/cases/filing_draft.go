@@ -1,34 +1,37 @@
 package cases
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
+	"strings"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
-// fileDraftOnce calls file, unless the same draft has been filed with the same content, under whatever key: then it returns that filing.
-func (s *Service) fileDraftOnce(ctx context.Context, in CaseInput, file func() (*record.Command, error)) (*record.Command, error) {
-	if in.Draft == "" {
-		return file()
+// fileDraftOnce calls checkAndStore, unless the same draft has been filed with the same content, under whatever key: then it returns that filing.
+func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Command, error) {
+	if a.Draft == "" {
+		return s.checkAndStore(ctx, a)
 	}
-	canonical, err := rest.Strict(in.Form)
+	canonical, err := canonicalForm(a.Form, false)
 	if err != nil { // the check says what is wrong
-		return file()
+		return s.checkAndStore(ctx, a)
 	}
 	// The draft's random id keeps the digest from confirming a guess of private fields.
-	subject := record.DraftClaimPrefix + idempotency.Digest(rest.CallOf(ctx).User, in.Draft, in.Kind, canonical, in.Files)
+	subject := record.DraftClaimPrefix + idempotency.Digest(a.Call.User, a.Draft, a.Kind, canonical, a.Files)
 	if err := procedure.DeclareClaim(ctx, subject); err != nil {
 		return nil, err
 	}
 	if first, err := s.findClaimant(ctx, subject); first != nil || err != nil {
 		return first, err
 	}
-	stored, err := file()
+	stored, err := s.checkAndStore(ctx, a)
 	if err != nil { // the first filing may have been stored meanwhile, and be the cause
 		if first, _ := s.findClaimant(ctx, subject); first != nil {
 			return first, nil
@@ -59,4 +62,36 @@ func (s *Service) dropDraft(ctx context.Context, id string) {
 	if err := s.Drafts.DeleteDraft(ctx, access.From(ctx).User.ID, id); err != nil && !errors.As(err, &refusal) {
 		s.Logger.WarnContext(ctx, "draft could not be removed", "error", err)
 	}
+}
+
+// canonicalForm returns a form with sorted names and without white space, so that equal values have equal digests. trim also removes
+// the white space around each text.
+func canonicalForm(form []byte, trim bool) ([]byte, error) {
+	d := json.NewDecoder(bytes.NewReader(form))
+	d.UseNumber()
+	var tree any
+	if err := d.Decode(&tree); err != nil {
+		return nil, fmt.Errorf("read the form: %w", err)
+	}
+	if trim {
+		tree = trimTexts(tree)
+	}
+	return json.Marshal(tree)
+}
+
+// trimTexts removes the white space around each text of a decoded JSON value, in place.
+func trimTexts(tree any) any {
+	switch v := tree.(type) {
+	case string:
+		return strings.TrimSpace(v)
+	case []any:
+		for i := range v {
+			v[i] = trimTexts(v[i])
+		}
+	case map[string]any:
+		for name := range v {
+			v[name] = trimTexts(v[name])
+		}
+	}
+	return tree
 }

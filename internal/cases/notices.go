@@ -2,16 +2,15 @@ package cases
 
 import (
 	"context"
-	"errors"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its
@@ -102,13 +101,12 @@ func (a Action) recorded(opinion string) string {
 
 // LogPlacement adds to the event log of a running case that one of its notices was placed in an outside medium. The caller has
 // authorised the actor. The log of a closed case is sealed and stays as it is.
-func (s *Service) LogPlacement(ctx context.Context, kase record.Case, by procedure.Actor, text string) error {
+func (s *Service) LogPlacement(ctx context.Context, call idempotency.Call, kase record.Case, by procedure.Actor, text string) error {
 	if !kase.State.Open() {
 		return nil
 	}
-	_, err := s.submit(ctx, kase, nil, procedure.Command{Case: kase.Number, Action: procedure.ActPlace, Actor: by}, input{Opinion: text})
-	var refused *rest.Problem
-	if errors.As(err, &refused) && refused.Code == procedure.CaseOver().Code { // it has ended meanwhile
+	_, err := s.submit(ctx, call, kase, nil, procedure.Command{Case: kase.Number, Action: procedure.ActPlace, Actor: by}, input{Opinion: text})
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == procedure.CaseOver().Code { // it has ended meanwhile
 		return nil
 	}
 	return err

@@ -3,14 +3,15 @@ package cases
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // Objections to a notice of a defined procedure: who reads them, and the commands that raise and answer them.
@@ -182,8 +183,8 @@ func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Cas
 }
 
 // ReplyToObjections records one reply to some objections, in the task that investigates them.
-func (s *Service) ReplyToObjections(ctx context.Context, number string, nos []int, upheld bool, text string) error {
-	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) {
+func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string) error {
+	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		m, err := s.loadForReading(ctx, number)
 		if err != nil {
 			return nil, err
@@ -200,7 +201,7 @@ func (s *Service) ReplyToObjections(ctx context.Context, number string, nos []in
 		if upheld {
 			c.Answer = procedure.ObjectionUpheld
 		}
-		return s.StoreObjection(ctx, c, ObjectionWords{Text: text})
+		return s.StoreObjection(ctx, call, c, ObjectionWords{Text: text})
 	})
 	if err != nil {
 		return err
@@ -208,34 +209,21 @@ func (s *Service) ReplyToObjections(ctx context.Context, number string, nos []in
 	return s.SendObjection(ctx, *stored)
 }
 
-// StoreObjection stores an objection or a reply under the key of the request.
-func (s *Service) StoreObjection(ctx context.Context, c procedure.Command, w ObjectionWords) (*record.Command, error) {
+// StoreObjection stores an objection or a reply under the call's key.
+func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords) (*record.Command, error) {
 	w = ObjectionWords{strings.TrimSpace(w.Text), strings.TrimSpace(w.Who), strings.TrimSpace(w.Phone)}
 	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})
 	if err != nil {
 		return nil, err
 	}
-	call := rest.CallOf(ctx)
-	c.ID, c.At = call.Key, s.Clock.Now()
-	stored, _, err := s.Commands.SubmitCommand(ctx, record.Command{
-		Command: c, Fields: fields, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
-	})
-	return &stored, err
+	return s.Store(ctx, call, record.Command{Command: c, Fields: fields})
 }
 
 // SendObjection delivers an objection or a reply. If the engine does not respond, the command stays stored and the relay delivers it.
 // A refused one leaves no draft, which would hold its words outside the case.
 func (s *Service) SendObjection(ctx context.Context, c record.Command) error {
-	_, err := s.Send(ctx, c)
-	switch no := procedure.AsError(err); {
-	case err == nil || c.State == record.CommandRefused:
+	if err := s.SendAndSettle(ctx, c); !errors.Is(err, ErrUnconfirmed) {
 		return err
-	case no != nil:
-		if err := s.Commands.SettleCommand(context.WithoutCancel(ctx), c.ID, record.Refused(no)); err != nil {
-			return err
-		}
-		return no
 	}
-	s.Logger.WarnContext(ctx, "command is not confirmed yet", "command", c.ID, "case", c.Case, "error", err)
 	return nil
 }

@@ -8,7 +8,6 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // A named paper is an attachment that a field of the form lists. It joins the case with the command that brings the form, and stays with
@@ -45,7 +44,7 @@ func (s *Service) NewPapers(ctx context.Context, p procedure.Procedure, number s
 		if a.Case == number && a.Field == paper.Field {
 			continue
 		}
-		if _, err := s.UsableFiles(ctx, []string{paper.ID}); rest.Refusal(err) != "" {
+		if _, err := s.UsableFiles(ctx, []string{paper.ID}); procedure.AsError(err) != nil {
 			return nil, procedure.Invalidf("attachment.unknown", "「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
 		} else if err != nil {
 			return nil, err

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // PreparedFiling is a filing that an assistant hands over.
@@ -118,7 +118,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 }
 
 // startPrepared files a case from a preparation. The command's id is the preparation's, so two signers cannot both file it.
-func (s *Service) startPrepared(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	all, err := s.unitPreparations(ctx)
 	p, err := findPreparation(all, err, in.Preparation.ID)
 	switch {
@@ -129,16 +129,15 @@ func (s *Service) startPrepared(ctx context.Context, in CaseInput) (*rest.Status
 	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
 		return nil, errPreparationChanged
 	}
-	call := rest.CallOf(ctx)
 	call.Key = "preparation." + p.ID
-	ctx = access.Prefer(rest.WithCall(ctx, call), func(post record.Post) bool { return post.Unit == p.Unit && post.Role == p.Role })
-	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) {
+	ctx = access.Prefer(ctx, func(post record.Post) bool { return post.Unit == p.Unit && post.Role == p.Role })
+	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.Starts)
 		if err != nil {
 			return nil, err
 		}
 		credit(&who.Actor, p)
-		return s.fileAs(ctx, intake, in, who, nil)
+		return s.file(ctx, Application{CaseInput: in, Call: call, Intake: intake, Filer: who})
 	})
 	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
 		err = errSubmitted(p)
@@ -148,7 +147,7 @@ func (s *Service) startPrepared(ctx context.Context, in CaseInput) (*rest.Status
 	}
 	out, err := s.Begin(ctx, *stored, in.Draft)
 	if err == nil && p.State == record.PreparationWaiting {
-		s.markSubmitted(ctx, p, out.Body.Number)
+		s.markSubmitted(ctx, p, out.Number)
 	}
 	return out, err
 }

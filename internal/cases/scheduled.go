@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/server/rest"
 )
 
 // ScheduleStore is what the Scheduler reads and writes beside cases.
@@ -119,7 +118,7 @@ func (s Scheduler) file(ctx context.Context, published *flow.Published, due flow
 	p, by := published.Procedure, procedure.SystemSchedule
 	by.Unit, by.Role = unit, p.Initiator
 	_, err := s.Cases.Reader.Command(ctx, key)
-	if err == nil || rest.Refusal(err) == "" { // the relay starts one that is stored
+	if procedure.AsError(err) == nil { // the relay starts one that is stored
 		return err
 	}
 	form, err := json.Marshal(published.Definition.Schedule.Form(due, unit))
@@ -130,8 +129,9 @@ func (s Scheduler) file(ctx context.Context, published *flow.Published, due flow
 	if err != nil {
 		return err
 	}
-	ctx = rest.WithCall(ctx, idempotency.Call{Key: key, Digest: key})
-	stored, err := s.Cases.fileAs(ctx, published.Intake(s.Cases.FormReads), CaseInput{Kind: p.Kind, Form: form}, who, nil)
+	stored, err := s.Cases.file(ctx, Application{
+		CaseInput: CaseInput{Kind: p.Kind, Form: form}, Call: idempotency.ForKey(key), Intake: published.Intake(s.Cases.FormReads), Filer: who,
+	})
 	if err == nil {
 		_, err = s.Cases.Send(ctx, *stored)
 	}

@@ -125,21 +125,21 @@ func (s *Service) sendSeats(ctx context.Context, c procedure.Command) error {
 	if err != nil {
 		return err
 	}
-	c.ID, c.At = "seat."+idempotency.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats))), s.Clock.Now()
-	stored, _, err := s.Commands.SubmitCommand(ctx, record.Command{Command: c, Request: c.ID, State: record.CommandPending, Stored: s.Clock.Engine()})
+	key := "seat." + idempotency.SubKey(c.Task, fmt.Sprint(c.Head, s.Clock.Today(), string(seats)))
+	stored, err := s.Store(ctx, idempotency.ForKey(key), record.Command{Command: c})
 	if err != nil || stored.State != record.CommandPending {
 		return err
 	}
 	budget, cancel := context.WithTimeout(ctx, SendBudget)
 	defer cancel()
-	_, err = s.Engine.Send(budget, stored)
+	_, err = s.Engine.Send(budget, *stored)
 	if no, refused := errors.AsType[*procedure.Error](err); refused {
-		return s.Commands.SettleCommand(ctx, c.ID, record.Refused(no))
+		return s.Commands.SettleCommand(ctx, key, record.Refused(no))
 	}
 	if err != nil {
 		return err
 	}
-	return s.Commands.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone}) // one that only queues a signer has no event
+	return s.Commands.SettleCommand(ctx, key, record.CommandEnd{State: record.CommandDone}) // one that only queues a signer has no event
 }
 
 // seatChanges are the commands that bring the tasks of a case in line with the people.

@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // What service accounts may do with cases. Only the server makes these checks.
@@ -62,21 +61,20 @@ func (m Loaded) closedToSystem(c procedure.Command) *procedure.Error {
 
 // startReferenced is Start for a filing with the sender's own number. The number takes the place of the idempotency key, so that a system
 // that has lost its key still files only once.
-func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.StatusReply[FilingResult], error) {
+func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if access.From(ctx).Service == nil {
 		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
 	}
 	if in.Reference = strings.TrimSpace(in.Reference); in.Reference == "" {
 		return nil, procedure.Invalidf("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
 	}
-	call := rest.CallOf(ctx)
 	call.Key = "s-" + idempotency.Digest("reference", call.User, in.Reference)[:40]
 	// A sender that starts over uploads its files again, and they get other ids.
 	contents, err := s.fileContents(ctx, in.Files)
 	if err != nil {
 		return nil, err
 	}
-	canonical, err := rest.Comparable(in.Form)
+	canonical, err := canonicalForm(in.Form, true)
 	if err != nil {
 		return nil, err
 	}
@@ -85,8 +83,7 @@ func (s *Service) startReferenced(ctx context.Context, in CaseInput) (*rest.Stat
 	if first, err := s.Reader.Command(ctx, call.Key); err == nil && first.Request == idempotency.Digest(in.Kind, []byte(in.Form), contents) {
 		call.Digest = first.Request
 	}
-	ctx = rest.WithCall(ctx, call)
-	stored, err := s.StoredOnce(ctx, func() (*record.Command, error) { return s.file(ctx, in, nil) })
+	stored, err := s.fileOnce(ctx, call, in)
 	if errors.Is(err, ErrKeyReused) {
 		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
 			return nil, procedure.Conflictf("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。", in.Reference, first.Case)

@@ -221,6 +221,14 @@ type ActionResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
+// SetPollPath sets Where if the command is pending, and reports whether it is.
+func (r *ActionResult) SetPollPath(commands string) (pending bool) {
+	if r.State == record.CommandPending {
+		r.Where = commands + r.Command
+	}
+	return r.Where != ""
+}
+
 // FilingResult is the response to a filing. With status 202 the engine has not responded yet, and Where is the path
 // to poll.
 type FilingResult struct {
@@ -229,6 +237,14 @@ type FilingResult struct {
 	Number  string              `json:"number"`
 	Case    *record.Case        `json:"case,omitempty"`
 	Where   string              `json:"where,omitempty"`
+}
+
+// SetPollPath sets Where if the command is pending, and reports whether it is.
+func (r *FilingResult) SetPollPath(commands string) (pending bool) {
+	if r.State == record.CommandPending {
+		r.Where = commands + r.Command
+	}
+	return r.Where != ""
 }
 
 // NoticeView is a notice with its current status for the reader.

@@ -62,5 +62,5 @@ type CommandEnd struct {
 
 // Refused returns the outcome of a command that its case refused.
 func Refused(e *procedure.Error) CommandEnd {
-	return CommandEnd{State: CommandRefused, Refusal: e.Kind, Code: e.Code, Reason: procedure.FullStop(e.Message)}
+	return CommandEnd{State: CommandRefused, Refusal: e.Kind, Code: e.Code, Reason: procedure.FullStop(e.Message), Kept: e.Kept}
 }

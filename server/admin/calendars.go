@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/platform/idempotency"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -196,9 +196,11 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 		numbers = numbers[:maxRedated]
 	}
 	out := Redating{Left: max(left, 0), Refused: []RedateRefusal{}}
-	stored := make([]record.Command, len(numbers))
+	stored := make([]*record.Command, len(numbers))
 	for i, number := range numbers {
-		if stored[i], err = s.storeRedating(ctx, number, strings.TrimSpace(in.Body.Reason)); err != nil {
+		c := record.Command{Opinion: strings.TrimSpace(in.Body.Reason)}
+		c.Case, c.Action, c.Actor = number, procedure.ActRedate, access.From(ctx).Actor()
+		if stored[i], err = s.Cases.Store(ctx, rest.CallOf(ctx).Part(number), c); err != nil {
 			return nil, err
 		}
 	}
@@ -209,39 +211,24 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	g.SetLimit(redateAtOnce)
 	for i, c := range stored {
 		g.Go(func() error {
-			_, ends[i] = s.Cases.Send(waiting, c)
+			ends[i] = s.Cases.SendAndSettle(waiting, *c)
 			return nil
 		})
 	}
 	_ = g.Wait() // each end is looked at below
 	for i, end := range ends {
-		var refusal *procedure.Error
-		var answered *rest.Problem
-		switch {
+		switch why := rest.Refusal(end); {
 		case end == nil:
 			out.Done++
-		case errors.As(end, &answered):
-			out.Refused = append(out.Refused, RedateRefusal{Case: numbers[i], Why: answered.Detail})
-		case errors.As(end, &refusal):
-			if err := s.Cases.Commands.SettleCommand(context.WithoutCancel(ctx), stored[i].ID, record.Refused(refusal)); err != nil {
-				return nil, err
-			}
-			out.Refused = append(out.Refused, RedateRefusal{Case: numbers[i], Why: procedure.FullStop(refusal.Message)})
-		default:
-			s.Logger.WarnContext(ctx, "command is not confirmed yet", "command", stored[i].ID, "case", numbers[i], "error", end)
+		case why != "":
+			out.Refused = append(out.Refused, RedateRefusal{Case: numbers[i], Why: why})
+		case errors.Is(end, cases.ErrUnconfirmed):
 			out.Pending++
+		default:
+			return nil, end
 		}
 	}
 	return rest.Answer(out), nil
-}
-
-func (s *Service) storeRedating(ctx context.Context, number, reason string) (record.Command, error) {
-	call := rest.CallOf(ctx)
-	c := procedure.Command{ID: idempotency.SubKey(call.Key, number), Case: number, Action: procedure.ActRedate, Actor: access.From(ctx).Actor(), At: s.Clock.Now()}
-	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{
-		Command: c, Opinion: reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
-	})
-	return stored, err
 }
 
 // maxRedated limits the cases of one redate request.

@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -113,7 +112,6 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 	}
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
-	call := rest.CallOf(ctx)
 	if err := s.tellSuccessor(ctx, w.Tasks, to.ID); err != nil {
 		return nil, err
 	}
@@ -133,19 +131,19 @@ func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[
 		} else if err != nil {
 			return nil, err
 		}
-		c, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{Opinion: "工作交接：" + reason, Request: call.Digest, State: record.CommandPending, Stored: s.Clock.Engine(),
-			Command: procedure.Command{ID: idempotency.SubKey(call.Key, t.Task), Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
-				Leaver: in.ID, Target: &target, At: s.Clock.Now()}})
+		transfer := procedure.Command{Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
+			Leaver: in.ID, Target: &target}
+		c, err := s.Cases.Store(ctx, rest.CallOf(ctx).Part(t.Task), record.Command{Command: transfer, Opinion: "工作交接：" + reason})
 		if err != nil {
 			return nil, err
 		}
-		var no *procedure.Error
-		if _, err = s.Cases.Send(waiting, c); !errors.As(err, &no) {
-			w.Tasks[i].Pending = err != nil
-			continue
-		}
-		w.Tasks[i].Refused = no.Message
-		if err := s.Cases.Commands.SettleCommand(ctx, c.ID, record.Refused(no)); err != nil {
+		err = s.Cases.SendAndSettle(waiting, *c)
+		switch refusal := procedure.AsError(err); {
+		case refusal != nil:
+			w.Tasks[i].Refused = refusal.Message
+		case errors.Is(err, cases.ErrUnconfirmed):
+			w.Tasks[i].Pending = true
+		case err != nil:
 			return nil, err
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -259,9 +258,9 @@ func refuseChoices(d rules.District) error {
 	if err != nil || len(objections) == 0 {
 		return err
 	}
-	p := rest.NewProblem(http.StatusUnprocessableEntity, objections[0].Code, procedure.FullStop(objections[0].Text))
+	p := procedure.Invalidf(objections[0].Code, "%s", objections[0].Text)
 	for _, o := range objections {
-		p.Errors = append(p.Errors, rest.ProblemError{Path: "choices", Code: o.Code, Message: procedure.FullStop(o.Text)})
+		p.Fields = append(p.Fields, procedure.FieldError{Path: "choices", Code: o.Code, Message: procedure.FullStop(o.Text)})
 	}
 	return p
 }

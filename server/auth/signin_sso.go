@@ -138,7 +138,7 @@ func (s *Service) vouch(ctx context.Context, user string, values map[string]stri
 
 // asSelf makes a user who is about to sign in the actor of what is recorded.
 func (s *Service) asSelf(ctx context.Context, u record.User) context.Context {
-	self := s.Access.AuditActor(rest.RequestOf(ctx), nil)
+	self := s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), nil)
 	self.By, self.Area = procedure.Actor{User: u.ID, Name: u.Name}, record.Everywhere
 	return record.WithAuditActor(ctx, self)
 }

@@ -123,20 +123,20 @@ func (s *Service) check(ctx context.Context, in *checkInput) (*rest.Reply[proced
 	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
 }
 
-func (s *Service) actOnTask(ctx context.Context, in *taskActionInput) (*rest.StatusReply[cases.ActionResult], error) {
-	return s.Cases.ActOnTask(ctx, in.ID, in.Body)
+func (s *Service) actOnTask(ctx context.Context, in *taskActionInput) (*cases.ActionResult, error) {
+	return s.Cases.ActOnTask(ctx, rest.CallOf(ctx), in.ID, in.Body)
 }
 
-func (s *Service) actOnCase(ctx context.Context, in *caseActionInput) (*rest.StatusReply[cases.ActionResult], error) {
-	return s.Cases.ActOnCase(ctx, in.Number, in.Body, s.Auth.RequireProof)
+func (s *Service) actOnCase(ctx context.Context, in *caseActionInput) (*cases.ActionResult, error) {
+	return s.Cases.ActOnCase(ctx, rest.CallOf(ctx), in.Number, in.Body, s.Auth.RequireProof)
 }
 
-func (s *Service) readCopy(ctx context.Context, in *rest.IDPath) (*rest.StatusReply[cases.ActionResult], error) {
-	return s.Cases.ReadCopy(ctx, in.ID)
+func (s *Service) readCopy(ctx context.Context, in *rest.IDPath) (*cases.ActionResult, error) {
+	return s.Cases.ReadCopy(ctx, rest.CallOf(ctx), in.ID)
 }
 
-func (s *Service) startCase(ctx context.Context, in *rest.Body[cases.CaseInput]) (*rest.StatusReply[cases.FilingResult], error) {
-	return s.Cases.Start(ctx, in.Body)
+func (s *Service) startCase(ctx context.Context, in *rest.Body[cases.CaseInput]) (*cases.FilingResult, error) {
+	return s.Cases.Start(ctx, rest.CallOf(ctx), in.Body)
 }
 
 // standings says how many open cases are in each part of a procedure, in its order.

@@ -1,6 +1,8 @@
 package caseapi
 
 import (
+	"net/http"
+
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/server/rest"
@@ -36,7 +38,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/attachments/{id}/about", "aboutAttachment", access.Sees, "附件的名称和大小", rest.Bind(s.aboutAttachment)).ForSystems(all...),
 		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)).ForSystems(all...),
 
-		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.Bind(s.startCase)).ForSystems(record.ScopeStart).Creating().MayBePending(),
+		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.BindCommand(http.StatusCreated, s.startCase)).ForSystems(record.ScopeStart).Creating().MayBePending(),
 		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)).ForSystems(all...),
 		rest.Get("/cases.xlsx", "casesXLSX", access.Sees, "下载办件列表", rest.Bind(s.casesXLSX)).
 			Described("筛选条件与办件列表相同，不分页。至多 20000 行，更多时 422 export.many。"),
@@ -55,18 +57,18 @@ func (s *Service) routes() []rest.Route {
 			Described("公布以后清单和公告的样子。"),
 		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.alikeCases)).
 			Described("相同工作的其他在办申请，只有编号、申请单位和状态。"),
-		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.Bind(s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
+		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.BindCommand(http.StatusOK, s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
 
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.counts)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
-		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.Bind(s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
+		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer).MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.duplicates)),
 		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkCorrection)).ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
 		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),
-		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅", rest.Bind(s.readCopy)).MayBePending(),
+		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅", rest.BindCommand(http.StatusOK, s.readCopy)).MayBePending(),
 		rest.Get("/commands/{id}", "command", access.Owns, "操作结果", rest.Bind(s.getCommand)).ForSystems(all...),
 
 		rest.Get("/lists", "lists", access.SignedIn, "清单版本", rest.Bind(s.listLists)),

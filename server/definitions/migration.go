@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -199,14 +198,10 @@ func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record
 	if err != nil {
 		return err
 	}
-	_, err = s.Cases.Send(ctx, stored)
-	if answered, ok := errors.AsType[*rest.Problem](err); ok {
-		c.Refusal = answered.Detail
-		return nil
-	}
+	err = s.Cases.SendAndSettle(ctx, stored)
 	if no := procedure.AsError(err); no != nil {
 		c.Refusal = no.Message
-		return s.Cases.Commands.SettleCommand(context.WithoutCancel(ctx), id, record.Refused(no))
+		return nil
 	}
 	c.Moved = err == nil
 	return err

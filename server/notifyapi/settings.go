@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -183,9 +182,9 @@ func templateProblem(err error) error {
 	if !errors.As(err, &part) {
 		return err
 	}
-	p := rest.NewProblem(http.StatusUnprocessableEntity, part.Refusal.Code, procedure.FullStop(part.Refusal.Message))
-	p.Errors = []rest.ProblemError{{Path: part.Part, Code: part.Refusal.Code, Message: p.Detail}}
-	return p
+	refusal := procedure.Invalidf(part.Refusal.Code, "%s", procedure.FullStop(part.Refusal.Message))
+	refusal.Fields = []procedure.FieldError{{Path: part.Part, Code: refusal.Code, Message: refusal.Message}}
+	return refusal
 }
 
 // previewTemplate fills a template in with samples, and writes nothing.

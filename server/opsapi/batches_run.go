@@ -225,18 +225,12 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	if err != nil {
 		return s.itemOutcome(ctx, order, item, err)
 	}
-	_, err = s.Cases.Send(ctx, stored)
-	var refusal *procedure.Error
-	var answered *rest.Problem
-	switch {
-	case errors.As(err, &answered):
-	case errors.As(err, &refusal):
-		if err := s.Cases.Commands.SettleCommand(context.WithoutCancel(ctx), stored.ID, record.Refused(refusal)); err != nil {
-			return "", "", err
-		}
-	case err != nil:
-		s.Logger.WarnContext(ctx, "a case of a batch is not confirmed yet", "batch", b.ID, "case", item.Number, "error", err)
+	err = s.Cases.SendAndSettle(ctx, *stored)
+	if errors.Is(err, cases.ErrUnconfirmed) {
 		return ops.ItemSent, "已提交，办件还没有答复；会继续询问。", nil
+	}
+	if err != nil && procedure.AsError(err) == nil {
+		return "", "", err
 	}
 	return s.itemOutcome(ctx, order, item, err)
 }
@@ -250,25 +244,21 @@ func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.Ba
 
 // itemCommand is the command of an item: the one that is stored already, whatever the case has come to since, or a new one that has been
 // checked as the person's own request would be.
-func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (record.Command, error) {
+func (s *Service) itemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
 	key := rest.CallOf(ctx).Key
 	old, err := s.Reader.Command(ctx, key)
-	var refusal *procedure.Error
-	if err == nil || !errors.As(err, &refusal) {
-		return old, err
+	if procedure.AsError(err) == nil {
+		return &old, err
 	}
 	a, err := s.prepare(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
 	if err != nil {
-		return record.Command{}, err
+		return nil, err
 	}
 	if item.Task == "" && a.Place != item.Place {
-		return record.Command{}, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
+		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
-	c := a.Command
-	c.ID, c.At, c.Head = key, s.Clock.Now(), a.Case.Seq
-	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, record.Command{Command: c, Opinion: strings.TrimSpace(a.Input.Opinion), Request: key,
-		State: record.CommandPending, Stored: s.Clock.Engine()})
-	return stored, err
+	a.Command.Head = a.Case.Seq
+	return s.Cases.Store(ctx, idempotency.ForKey(key), record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion)})
 }
 
 // itemOutcome says what came of a case. What a fault says is for the log.

@@ -135,9 +135,8 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 
 // remedyCase does what an order says to one case: as an action of the operator, checked and recorded like any other, or in the machine.
 func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
-	c := rest.CallOf(ctx)
-	c.Key = idempotency.SubKey(c.Key, a.Number+a.Task)
-	ctx = rest.WithCall(ctx, c)
+	call := rest.CallOf(ctx).Part(a.Number + a.Task)
+	ctx = rest.WithCall(ctx, call)
 	action, onCase := order.Remedy.Action()
 	if !onCase {
 		return s.repairInEngine(ctx, order, a.Number)
@@ -147,9 +146,9 @@ func (s *Service) remedyCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	case err != nil:
 		return err
 	case onTask != nil:
-		_, err = s.Cases.ActOnTask(ctx, a.Task, *onTask)
+		_, err = s.Cases.ActOnTask(ctx, call, a.Task, *onTask)
 	default:
-		_, err = s.Cases.ActOnCase(ctx, a.Number, *onWhole, s.Auth.RequireProof)
+		_, err = s.Cases.ActOnCase(ctx, call, a.Number, *onWhole, s.Auth.RequireProof)
 	}
 	return err
 }

@@ -3,7 +3,6 @@ package residents
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -244,16 +243,15 @@ func (c *ResidentCorrection) applied(d *flow.Definition, current, sent []byte) (
 
 // censored replaces the findings on fields of the staff, which may quote their values.
 func (c *ResidentCorrection) censored(err error) error {
-	var p *rest.Problem
-	if !errors.As(err, &p) {
+	p := procedure.AsError(err)
+	if p == nil || len(p.Fields) == 0 {
 		return err
 	}
-	all := len(p.Errors)
-	p.Errors = slices.DeleteFunc(p.Errors, func(e rest.ProblemError) bool {
+	p.Fields = slices.DeleteFunc(p.Fields, func(e procedure.FieldError) bool {
 		field, _, _ := strings.Cut(strings.TrimPrefix(e.Path, "form."), ".")
 		return !c.has(field)
 	})
-	if all > 0 && len(p.Errors) == 0 {
+	if len(p.Fields) == 0 {
 		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。", c.Unit)
 	}
 	return p

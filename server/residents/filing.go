@@ -212,7 +212,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	}
 	// A page that has to make its pictures anew after a broken line sends other bytes for the same report.
 	ctx = asResident(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
-	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) {
+	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		return s.storeReport(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
 	})
 	if err != nil {
@@ -258,7 +258,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 	if err := s.Residents.KeepResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
 		return nil, err
 	}
-	return s.Cases.StoreFiling(ctx, intake, in, who, nil)
+	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
 // rateLimit rate-limits an action by client address.

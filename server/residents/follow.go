@@ -241,7 +241,7 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 // sendOnce stores a resident's command unless his key has one, sends it, and returns the case as it is then.
 func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func() (*record.Command, error)) (*rest.Reply[Followed], error) {
 	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.Cases.StoredOnce(ctx, store) // a correction can collide with another form of the same person
+		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store) // a correction can collide with another form of the same person
 	})
 	if err != nil {
 		return nil, err
@@ -301,9 +301,6 @@ func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b Resid
 
 // submit stores a command in the resident's name, whoever has filed the case.
 func (s *Service) submit(ctx context.Context, filed record.Command, c record.Command) (*record.Command, error) {
-	call := rest.CallOf(ctx)
-	c.ID, c.Case, c.Actor, c.At = call.Key, filed.Case, procedure.ResidentOf(filed.Actor.Unit), s.Clock.Now()
-	c.Request, c.State, c.Stored = call.Digest, record.CommandPending, s.Clock.Engine()
-	stored, _, err := s.Cases.Commands.SubmitCommand(ctx, c)
-	return &stored, err
+	c.Case, c.Actor = filed.Case, procedure.ResidentOf(filed.Actor.Unit)
+	return s.Cases.Store(ctx, rest.CallOf(ctx), c)
 }

@@ -156,7 +156,7 @@ func (s *Service) takeObjection(ctx context.Context, in *counterObjectionInput) 
 // raise stores and delivers an objection. Its code is stored first: until the command is, it opens nothing.
 func (s *Service) raise(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
-	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) {
+	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		switch {
 		case !s.Cases.TakesObjections(k, n):
 			return nil, procedure.ObjectionsClosed()
@@ -172,7 +172,7 @@ func (s *Service) raise(ctx context.Context, code string, k record.Case, n recor
 			return nil, err
 		}
 		c := procedure.Command{Case: k.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
-		return s.Cases.StoreObjection(ctx, c, cases.ObjectionWords{Text: o.Text, Who: o.Who, Phone: o.Phone})
+		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), c, cases.ObjectionWords{Text: o.Text, Who: o.Who, Phone: o.Phone})
 	})
 	if err != nil {
 		return nil, err
@@ -190,7 +190,7 @@ func (s *Service) caseObjections(ctx context.Context, in *rest.CasePath) (*rest.
 }
 
 func (s *Service) replyToObjections(ctx context.Context, in *objectionReplyInput) (*rest.Reply[cases.CaseObjections], error) {
-	if err := s.Cases.ReplyToObjections(ctx, in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer); err != nil {
+	if err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer); err != nil {
 		return nil, err
 	}
 	return s.caseObjections(ctx, &in.CasePath)

@@ -85,7 +85,7 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	call := rest.CallOf(ctx)
 	call.Key = reopeningKey(b.Code, b.Task)
 	ctx = rest.WithCall(ctx, call)
-	stored, err := s.Cases.StoredOnce(ctx, func() (*record.Command, error) { return s.storeReopening(ctx, filed, b) })
+	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) { return s.storeReopening(ctx, filed, b) })
 	if errors.Is(err, cases.ErrKeyReused) {
 		return nil, errNotAsked
 	}
@@ -131,7 +131,8 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if i := slices.IndexFunc(check.Findings, cases.IsBlocking); i >= 0 { // its community may have been merged since
 		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。", check.Findings[i].Message)
 	}
-	return s.Cases.StoreFiling(ctx, intake, cases.CaseInput{Kind: filed.Filing.Kind, Form: form}, who, nil)
+	in := cases.CaseInput{Kind: filed.Filing.Kind, Form: form}
+	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
 // following is an intake whose filing follows an earlier case.

@@ -52,11 +52,6 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 // Strict validates the JSON of a form like a request body and returns its canonical form, which is the same for the same values.
 func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonical("", form) }
 
-// Comparable is Strict without the white space around each text. It is for comparing two forms, not for storing one.
-func Comparable(form []byte) ([]byte, error) {
-	return (&parser{root: "form", trim: true}).canonical("", form)
-}
-
 // Read timeouts of request bodies.
 const (
 	bodyTimeout = 20 * time.Second

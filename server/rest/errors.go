@@ -94,10 +94,8 @@ var titles = map[int]string{
 var statuses = map[procedure.Refusal]int{
 	procedure.Invalid: http.StatusUnprocessableEntity, procedure.Conflict: http.StatusConflict,
 	procedure.Forbidden: http.StatusForbidden, procedure.NotFound: http.StatusNotFound,
+	procedure.Unauthenticated: http.StatusUnauthorized,
 }
-
-// StatusOf returns the HTTP status of a kind of refusal, or 0 for an unknown kind.
-func StatusOf(kind procedure.Refusal) int { return statuses[kind] }
 
 // Explain converts any error to the problem that the caller may see. An internal error is logged under a reference
 // number and its cause is hidden.
@@ -113,7 +111,12 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		if !known {
 			return Fault(ctx, log, err)
 		}
-		return NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
+		p = NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
+		p.Kept = refusal.Kept
+		for _, f := range refusal.Fields {
+			p.Errors = append(p.Errors, ProblemError(f))
+		}
+		return p
 	case errors.As(err, new(FileStoreError)) && !diskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "files.unavailable", "附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")

@@ -112,7 +112,6 @@ func malformed(operation string, err error) error {
 type parser struct {
 	body       bool   // the value is a request body, whose member "file" may be the text of a file
 	root       string // the path of the value
-	trim       bool   // texts lose the white space around them
 	normalized bool   // some text differs from what was sent
 
 	d     *json.Decoder
@@ -164,9 +163,6 @@ func (p *parser) value(path string, depth int) (any, error) {
 			return t, nil
 		}
 		text := normalizeField(path, t)
-		if p.trim {
-			text = strings.TrimSpace(text)
-		}
 		p.normalized = p.normalized || text != t
 		return text, cleanText(path, text, true)
 	}

@@ -23,12 +23,6 @@ type Reply[T any] struct {
 	Body T
 }
 
-// StatusReply is an output whose status depends on the result.
-type StatusReply[T any] struct {
-	Status int
-	Body   T
-}
-
 // Done is an empty output (204).
 type Done struct{}
 

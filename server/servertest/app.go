@@ -126,7 +126,7 @@ func (w *World) assemble(c Config) {
 	log := telemetry.RequestLogger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
 	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: k, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
-	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k, Proxies: proxies}
+	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: k}
 	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine,
 		Catalog: catalog, Intakes: c.Intakes, Definitions: f, FormReads: formReads{w.Store}, Clock: k, Logger: log}
 	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: c.Logins, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,

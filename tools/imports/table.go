@@ -137,8 +137,8 @@ var Table = []Rule{
 	// The core of the API, from the bottom up. None of it imports a feature.
 	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
 	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/access/policy", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry"}, Never: []string{temporal, gorm}},
-	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock", "server/rest"}), Never: frameworks},
-	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry", "server/rest"}), Never: frameworks},
+	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock"}), Never: join(frameworks, []string{"net/http"})},
+	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/document", "internal/noticedoc", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry"}), Never: join(frameworks, []string{"net/http"})},
 	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/document"}), Never: join(frameworks, effects)},
 	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/document", "internal/ops", "server/rest"}), Never: frameworks},
 	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.

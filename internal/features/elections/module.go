@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/server/rest"
 	"gongzhi/store"
 )
 
@@ -28,9 +29,10 @@ type Deps struct {
 	Access *access.Directory
 	Cases  *cases.Service
 	// Filed reads cases without checking a scope.
-	Filed  procedure.Cases
-	Clock  clock.Clock
-	Logger *slog.Logger
+	Filed   procedure.Cases
+	Proxies rest.Proxies
+	Clock   clock.Clock
+	Logger  *slog.Logger
 }
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
@@ -38,7 +40,7 @@ func New(d Deps) (module.Module, Reads) {
 	s := electionstore.New(d.Store)
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
-		Readings: roll.Readings{AuditLog: d.Store}, Clock: d.Clock, Logger: d.Logger,
+		Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
 			return secret.People(scope), err

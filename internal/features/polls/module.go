@@ -21,14 +21,16 @@ import (
 	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/server/rest"
 	"gongzhi/store"
 )
 
 // Deps are the module's dependencies. All are required unless they say otherwise.
 type Deps struct {
-	Store  *store.Store
-	Access *access.Directory
-	Cases  *cases.Service
+	Store   *store.Store
+	Access  *access.Directory
+	Cases   *cases.Service
+	Proxies rest.Proxies
 	// Hooks are those of the feature's procedures.
 	Hooks map[procedure.Kind]polling.Hooks
 	Clock clock.Clock
@@ -65,7 +67,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 	}
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
-		Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
 		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
 	}).Module()
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)

@@ -56,7 +56,7 @@ func New(d Deps) (module.Module, Reads) {
 	service := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
 		Committees: s, PublicURL: d.PublicURL,
-		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Access.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Auth.Proxies, Clock: d.Clock, Logger: d.Logger,
 	})
 	m := service.Module()
 	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)

@@ -14,6 +14,15 @@ type Call struct {
 	Digest string // of the request
 }
 
+// ForKey returns the call of a write that the program makes itself, and whose key determines its content.
+func ForKey(key string) Call { return Call{Key: key, Digest: key} }
+
+// Part returns the call of one part of a request that stores several commands.
+func (c Call) Part(part string) Call {
+	c.Key = SubKey(c.Key, part)
+	return c
+}
+
 // Digest hashes the parts of a request, so that a key reused for another request is detected.
 func Digest(parts ...any) string {
 	h := sha256.New()

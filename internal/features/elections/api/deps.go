@@ -31,6 +31,7 @@ type Deps struct {
 	Readings     roll.Readings
 	// PeopleKey returns the digest key by which the people of a scope are matched across rolls.
 	PeopleKey func(ctx context.Context, scope string) (identity.Key, error)
+	Proxies   rest.Proxies
 	Clock     clock.Clock
 	Logger    *slog.Logger
 }
@@ -49,7 +50,7 @@ func New(d Deps) *Service {
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "elections", Routes: s.routes(), Documents: s.documents(),
-		Pages:   []rest.Page{rest.PublicPages(s.Access.Proxies, s.noticeBoard, s.isNoticeBoard)},
+		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.noticeBoard, s.isNoticeBoard)},
 		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
 			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },

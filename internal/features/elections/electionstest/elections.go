@@ -147,7 +147,7 @@ func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a, s := w.App, electionstore.New(w.Store)
 		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s,
-			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Clock: a.Clock, Logger: a.Logger,
+			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger,
 			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
 	})
 }

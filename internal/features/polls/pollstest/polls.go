@@ -38,7 +38,7 @@ func With(c *servertest.Config) {
 		box := &ballot.Box{Store: s, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
 		w.T.Cleanup(box.Wait)
 		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
-			Proxies: a.Access.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
+			Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
 			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now}})
 	})
 }

@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/url"
 	"slices"
 
@@ -126,9 +125,8 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 // openAmendment opens the task in which a case takes up an entry of the book. Where the case refuses that now, as under a remedy,
 // its own steps point to the amendment later. Any other error fails the request, whose repetition writes nothing twice.
 func (s *Service) openAmendment(ctx context.Context, number, stage string) error {
-	_, err := s.Cases.ActOnCase(ctx, number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
-	var refused *rest.Problem
-	if procedure.AsError(err) != nil || errors.As(err, &refused) {
+	_, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
+	if procedure.AsError(err) != nil {
 		return nil
 	}
 	return err

@@ -156,7 +156,7 @@ func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVi
 		return err
 	}
 	act := committee.Act{By: procedure.Actor{User: "@expert-" + v.member.ID, Name: v.member.Name, Unit: v.meeting.kase.Unit}, At: s.Clock.Now()}
-	audited := s.Access.AuditActor(g.Request, nil)
+	audited := s.Access.AuditActor(s.Proxies.Client(g.Request), nil)
 	audited.By, audited.Post, audited.Area = act.By, "评审人员", record.AreaOf(units[act.By.Unit])
 	audited.By.Name = identity.MaskName(act.By.Name)
 	_, err = s.Committees.ChangeMember(record.WithAuditActor(ctx, audited), v.member.Meeting, v.member.Name, func(m *committee.Member) error {

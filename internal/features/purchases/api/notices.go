@@ -235,7 +235,7 @@ func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
-	return out, s.Cases.LogPlacement(ctx, c, by, "《"+p.label(n)+"》"+entry.Text()+out.Body.Notices[at].Late)
+	return out, s.Cases.LogPlacement(ctx, call, c, by, "《"+p.label(n)+"》"+entry.Text()+out.Body.Notices[at].Late)
 }
 
 // placementFiles adds to an archive where each notice appeared, and which lack that record.

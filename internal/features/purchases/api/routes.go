@@ -1,6 +1,8 @@
 package api
 
 import (
+	"net/http"
+
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/policy"
 	"gongzhi/server/rest"
@@ -21,7 +23,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/cases/{number}/lots", "caseLots", access.Sees, "各采购包的进展", rest.Bind(s.caseLots)).
 			Described("不分包的办件没有采购包。每个包是一个办件，金额一律是分。"),
 		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.caseLetters)),
-		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", opens, "登记供应商的来函", rest.Bind(s.registerLetter)),
+		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", opens, "登记供应商的来函", rest.BindCommand(http.StatusCreated, s.registerLetter)),
 		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "按还没有提交的内容生成文书草稿", rest.Bind(s.draftDocument)).WithoutKey().
 			Described("什么也不保存。只有正在等待办理的环节有草稿。"),
 		rest.Get("/cases/{number}/evaluation", "caseEvaluation", access.Sees, "评审结果", rest.Bind(s.caseEvaluation)),

@@ -215,7 +215,7 @@ type LetterJudgement struct {
 
 // registerLetter answers the task with which a timely 质疑 is registered, and tells the case of any letter. It first files a letter that is no
 // case yet. An untimely 质疑 is refused: it is closed by its own task.
-func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*rest.StatusReply[cases.FilingResult], error) {
+func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
 	all, c, may, err := s.addressed(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -240,7 +240,7 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*rest.St
 		return nil, err
 	}
 	reply, err := s.Cases.Begin(ctx, filed, "")
-	if err != nil || reply.Body.Case == nil {
+	if err != nil || reply.Case == nil {
 		return reply, err
 	}
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
@@ -248,7 +248,8 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*rest.St
 		return nil, err
 	}
 	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
-		if _, err := s.Cases.ActOnTask(ctx, desk.Tasks[at].ID, cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}); err != nil {
+		accept := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}
+		if _, err := s.Cases.ActOnTask(ctx, rest.CallOf(ctx), desk.Tasks[at].ID, accept); err != nil {
 			return nil, err
 		}
 		return s.Cases.Begin(ctx, filed, "")

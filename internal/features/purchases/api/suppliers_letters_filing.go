@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"encoding/json"
-	"net/http"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -13,7 +12,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/server/rest"
 )
 
 // letterFiling is the application that a letter amounts to, in the name of its sender.
@@ -53,8 +51,8 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 	if err != nil {
 		return record.Command{}, err
 	}
-	ctx = rest.WithCall(ctx, idempotency.Call{User: f.who.Actor.User, Key: l.Key(), Digest: l.Key()})
-	filed, err := s.Cases.StoreFiling(ctx, f.intake, cases.CaseInput{Kind: f.kind, Form: f.form, Files: ids}, f.who, nil)
+	in := cases.CaseInput{Kind: f.kind, Form: f.form, Files: ids}
+	filed, err := s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: idempotency.ForKey(l.Key()), Intake: f.intake, Filer: f.who})
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -112,10 +110,10 @@ func (s *Service) untimely(ctx context.Context, f letterFiling, number string) e
 	if err != nil {
 		return err
 	}
-	p := rest.NewProblem(http.StatusUnprocessableEntity, "case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 "+number+" 里答复供应商。")
+	p := procedure.Invalidf("case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 %s 里答复供应商。", number)
 	for _, found := range check.Findings {
 		if cases.IsBlocking(found) {
-			p.Errors = append(p.Errors, rest.ProblemError{Path: "form." + found.Field, Code: found.Code, Message: found.Message})
+			p.Fields = append(p.Fields, procedure.FieldError{Path: "form." + found.Field, Code: found.Code, Message: found.Message})
 		}
 	}
 	return p

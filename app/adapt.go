@@ -7,12 +7,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // reads is the reading half of the store, in case time: it has no method that writes.
 type reads struct {
-	*store.Reader
+	*stores.Reader
 	clock *clock
 }
 
@@ -23,7 +23,7 @@ func (r reads) NextDue(ctx context.Context) (time.Time, bool, error) {
 
 // people is the store with what the server asks for in its own words.
 type people struct {
-	*store.Store
+	*stores.Store
 	clock *clock
 	kinds kinds
 }

@@ -19,6 +19,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
@@ -45,7 +46,7 @@ type Demo struct {
 	Tries    map[string]string // whom the login page offers first, and what to try
 	Busy     func() bool       // its past is still being played; nil: it has none
 	// Seed fills an empty database.
-	Seed func(ctx context.Context, s *store.Store) error
+	Seed func(ctx context.Context, s *stores.Store) error
 }
 
 // App is a running program.
@@ -53,7 +54,7 @@ type App struct {
 	Addr    string // of the API, once it runs
 	Base    string // its base path, or ""
 	Metrics string // where its measures are, if it has any
-	Store   *store.Store
+	Store   *stores.Store
 
 	kinds       kinds
 	instruments instruments
@@ -184,12 +185,12 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 }
 
 // openStore opens the database, with the released calendars and what districts have published.
-func (a *App) openStore(ctx context.Context, cfg Config) (*store.Store, error) {
+func (a *App) openStore(ctx context.Context, cfg Config) (*stores.Store, error) {
 	names := map[procedure.Kind]string{}
 	for _, c := range a.kinds.all() {
 		names[c.Kind] = c.Name
 	}
-	s, err := store.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
+	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
 		Catalog: a.kinds.all(), KeepAudit: cfg.keepAudit()})
 	if err != nil {
 		return nil, err

@@ -15,8 +15,8 @@ import (
 	"gocloud.dev/gcerrors"
 
 	"gongzhi/internal/backup"
-	"gongzhi/store"
 	"gongzhi/store/dump"
+	"gongzhi/store/stores"
 )
 
 // The dumps in the backup of a cluster.
@@ -309,7 +309,7 @@ func (c *backupCheck) cluster(ctx context.Context, m *backup.Manifest, engineAt 
 	}
 	defer record.Close()
 	c.counts(ctx, record, m)
-	err = c.withStore(ctx, c.cfg.DatabaseURL, func(s *store.Store) {
+	err = c.withStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
 		if err := VerifyAll(ctx, c.out, s, c.cfg.BlobURL); err != nil {
 			c.fault("记录和附件：%w", err)

@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked or left out, and
@@ -98,7 +98,7 @@ func (c *backupCheck) attachments(ctx context.Context, record backup.Tables, m *
 }
 
 // chains verifies the record of every case and the audit log.
-func (c *backupCheck) chains(ctx context.Context, s *store.Store) {
+func (c *backupCheck) chains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
 	if err := VerifyAll(ctx, &details, s, ""); err != nil {
 		c.fault("记录：%w。是哪些，见命令 verify all", err)
@@ -108,7 +108,7 @@ func (c *backupCheck) chains(ctx context.Context, s *store.Store) {
 }
 
 // ballots compares the ledger of every vote with its signed checkpoints. That needs the key.
-func (c *backupCheck) ballots(ctx context.Context, s *store.Store, unlocked bool) {
+func (c *backupCheck) ballots(ctx context.Context, s *stores.Store, unlocked bool) {
 	if !unlocked {
 		c.say("表决的票：没有核对，要有表决密钥")
 		return

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/backup"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // What a backup has of a data folder. The checkpoints of votes stay out, because they are how an old copy is recognised.
@@ -83,7 +84,7 @@ func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly
 	c := f.check(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.hasKeys
 	c.manifest(m)
-	c.folder(ctx, stage.Dir, m, func(s *store.Store, record backup.Tables) {
+	c.folder(ctx, stage.Dir, m, func(s *stores.Store, record backup.Tables) {
 		c.chains(ctx, s)
 		c.attachments(ctx, record, m)
 	})
@@ -206,7 +207,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	}
 	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.manifest(a.Manifest)
-	c.folder(ctx, f.Dir, a.Manifest, func(s *store.Store, _ backup.Tables) {
+	c.folder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backup.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
 		if err := VerifyAll(ctx, out, s, f.filesURL()); err != nil {
 			c.fault("记录和附件：%w", err)
@@ -268,7 +269,7 @@ func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
 }
 
 // folder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
-func (c *backupCheck) folder(ctx context.Context, dir string, m *backup.Manifest, contents func(*store.Store, backup.Tables)) {
+func (c *backupCheck) folder(ctx context.Context, dir string, m *backup.Manifest, contents func(*stores.Store, backup.Tables)) {
 	record, err := openIntact(ctx, filepath.Join(dir, recordFile))
 	if err != nil {
 		c.fault("%s 已经损坏：%w。请改用另一份备份", recordFile, err)
@@ -278,7 +279,7 @@ func (c *backupCheck) folder(ctx context.Context, dir string, m *backup.Manifest
 	c.say("%s：通过 SQLite 的完整性检查", recordFile)
 	c.counts(ctx, record, m)
 	address := "sqlite:" + filepath.Join(dir, recordFile)
-	if err := c.withStore(ctx, address, func(s *store.Store) { contents(s, record) }); err != nil {
+	if err := c.withStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
 		c.fault("%s 打不开：%w", recordFile, err)
 	}
 	if m != nil && m.RecordOnly {
@@ -296,11 +297,11 @@ func (c *backupCheck) folder(ctx context.Context, dir string, m *backup.Manifest
 }
 
 // withStore migrates a copy of the record, lets verify read it, and tries the keys.
-func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*store.Store)) error {
+func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*stores.Store)) error {
 	if err := store.Migrate(ctx, address); err != nil {
 		return err
 	}
-	s, err := store.Open(ctx, store.Options{URL: address, Catalog: catalog.All()})
+	s, err := stores.Open(ctx, store.Options{URL: address, Catalog: catalog.All()})
 	if err != nil {
 		return err
 	}

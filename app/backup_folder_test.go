@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 
@@ -23,7 +24,7 @@ func stoppedFolder(t *testing.T) string {
 	require.NoError(t, os.Mkdir(filepath.Join(dir, filesFolder), 0o700))
 	address := "sqlite:" + filepath.Join(dir, recordFile)
 	require.NoError(t, store.Migrate(t.Context(), address))
-	s, err := store.Open(t.Context(), store.Options{URL: address})
+	s, err := stores.Open(t.Context(), store.Options{URL: address})
 	require.NoError(t, err)
 	_, err = ballotSecret(t.Context(), Config{BallotKeyFile: filepath.Join(dir, keyFile)}, s)
 	require.NoError(t, err)

@@ -7,13 +7,13 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // tellCalendar has the cases reckon anew whose deadlines are provisional although their years have been loaded since. Whoever was told
 // has none of them any more, so that it may be asked again at any time: after a year was loaded, and when a program starts that may
 // have brought one.
-func tellCalendar(ctx context.Context, s *store.Store, tell teller) error {
+func tellCalendar(ctx context.Context, s *stores.Store, tell teller) error {
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {
 		return err

@@ -13,14 +13,14 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // closing collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
 // workflow would have called.
 type closing struct {
 	ctx      context.Context
-	store    *store.Store
+	store    *stores.Store
 	features []module.Module
 	kase     record.Case
 	at       time.Time
@@ -70,7 +70,7 @@ func (c *closing) Enter(row procedure.Registered) {
 }
 
 // cleanupOf reads from the record what a case leaves behind.
-func cleanupOf(ctx context.Context, s *store.Store, kase record.Case) (u procedure.Cleanup, err error) {
+func cleanupOf(ctx context.Context, s *stores.Store, kase record.Case) (u procedure.Cleanup, err error) {
 	events, err := s.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
 		return u, err

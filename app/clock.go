@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // clockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own time after a restart.
@@ -91,7 +91,7 @@ func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bo
 }
 
 // CaseTime returns the present time of a database's cases, which is virtual in a demo. Commands date what they store by it.
-func CaseTime(ctx context.Context, s *store.Store) (time.Time, error) {
+func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
 	k, _, err := storedClock(ctx, s)
 	return k.Case(time.Now()), err
 }

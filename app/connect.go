@@ -7,11 +7,11 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/engine"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // newEngine returns the sender of commands.
-func newEngine(ctx context.Context, cfg Config, cases client.Client, s *store.Store) (*engine.Engine, error) {
+func newEngine(ctx context.Context, cfg Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
 	eng := engine.New(cases, s)
 	if cfg.TemporalSearch != "yes" {
 		return eng, nil

@@ -18,6 +18,7 @@ import (
 	"gongzhi/app/doctor"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Diagnosis is what the doctor command examines.
@@ -38,7 +39,7 @@ type Diagnosis struct {
 // examination is one run of a Diagnosis. The checks run at once and share two connections, each made by the first that needs it.
 type examination struct {
 	Diagnosis
-	store   func() (*store.Store, error)
+	store   func() (*stores.Store, error)
 	engine  func() (client.Client, error)
 	closers chan func() error
 }
@@ -48,8 +49,8 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	connecting, cancel := context.WithTimeout(ctx, d.Limit)
 	defer cancel()
 	e := &examination{Diagnosis: d, closers: make(chan func() error, 2)}
-	e.store = sync.OnceValues(func() (*store.Store, error) {
-		s, err := store.Open(connecting, store.Options{URL: d.Config.DatabaseURL, Inspect: true})
+	e.store = sync.OnceValues(func() (*stores.Store, error) {
+		s, err := stores.Open(connecting, store.Options{URL: d.Config.DatabaseURL, Inspect: true})
 		if err == nil {
 			e.closers <- s.Close
 		}

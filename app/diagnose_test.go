@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 
@@ -42,7 +43,7 @@ func TestDoctor_SingleMachine(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, "files"), 0o700))
 	address := "sqlite:" + filepath.Join(dir, "gongzhi.db")
 	require.NoError(t, store.Migrate(t.Context(), address))
-	s, err := store.Open(t.Context(), store.Options{URL: address})
+	s, err := stores.Open(t.Context(), store.Options{URL: address})
 	require.NoError(t, err)
 	key := strings.Repeat("0c", 32)
 	_, err = ballotSecret(t.Context(), Config{BallotKeyFile: filepath.Join(dir, "ballot.key")}, s)

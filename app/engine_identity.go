@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // engineSetting keeps the identity of the engine that runs the database's cases.
@@ -42,7 +42,7 @@ const (
 // sampled is how many open cases of each side are looked up on the other.
 const sampled = 20
 
-func relate(ctx context.Context, s *store.Store, m *engine.Inspector) (relation, error) {
+func relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (relation, error) {
 	recorded, err := s.LastChanged(ctx, sampled)
 	if err != nil {
 		return unused, err
@@ -82,7 +82,7 @@ func relate(ctx context.Context, s *store.Store, m *engine.Inspector) (relation,
 }
 
 // checkEngine refuses an engine that is not the database's. It returns the engine's identity, and changes nothing.
-func checkEngine(ctx context.Context, cfg Config, s *store.Store, m *engine.Inspector) (id string, err error) {
+func checkEngine(ctx context.Context, cfg Config, s *stores.Store, m *engine.Inspector) (id string, err error) {
 	if id, err = m.Identity(ctx); err != nil {
 		return "", err
 	}
@@ -98,7 +98,7 @@ func checkEngine(ctx context.Context, cfg Config, s *store.Store, m *engine.Insp
 }
 
 // refuseEngine says why the engine id, which is not the database's, cannot be used.
-func refuseEngine(ctx context.Context, cfg Config, s *store.Store, id string, r relation) error {
+func refuseEngine(ctx context.Context, cfg Config, s *stores.Store, id string, r relation) error {
 	kept, _, err := s.Setting(ctx, engineSetting)
 	recovering, _, err2 := s.Setting(ctx, recoveringSetting)
 	open, err3 := s.CountOpen(ctx)
@@ -113,7 +113,7 @@ func refuseEngine(ctx context.Context, cfg Config, s *store.Store, id string, r 
 }
 
 // bindEngine is checkEngine for a program that starts. A database that has no engine yet gets this one.
-func bindEngine(ctx context.Context, cfg Config, s *store.Store, m *engine.Inspector) error {
+func bindEngine(ctx context.Context, cfg Config, s *stores.Store, m *engine.Inspector) error {
 	id, err := checkEngine(ctx, cfg, s, m)
 	if err != nil {
 		return err
@@ -150,7 +150,7 @@ func wrongEngine(cfg Config, r relation, open int64) error {
 const engineCheckEvery = 10 * time.Second
 
 // watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
-func (a *App) watchEngine(cfg Config, s *store.Store, m *engine.Inspector) {
+func (a *App) watchEngine(cfg Config, s *stores.Store, m *engine.Inspector) {
 	a.background("engine identity", func(ctx context.Context) error {
 		return module.Every(ctx, engineCheckEvery, func(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)

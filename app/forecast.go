@@ -5,26 +5,26 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	pollstore "gongzhi/internal/features/polls/store"
 	"time"
 
 	"gongzhi/activities"
+	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/forecast"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/workflows"
 )
 
 // forecaster plays cases ahead with the workflows of the program, and with the half of the store that cannot write.
 type forecaster struct {
-	store *store.Reader
+	store *stores.Reader
 	clock *clock
 	kinds kinds
 	turn  chan struct{} // one at a time: a play keeps a processor busy
 }
 
-func (a *App) forecaster(s *store.Store, k *clock) forecaster {
+func (a *App) forecaster(s *stores.Store, k *clock) forecaster {
 	return forecaster{s.Reader(), k, a.kinds, make(chan struct{}, 1)}
 }
 
@@ -66,7 +66,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		}
 		c.Procedure, c.Supposer = p.Procedure, p.Definition
 	}
-	poll, err := pollstore.NewReader(f.store).Poll(ctx, filing.Case)
+	poll, err := pollstore.NewReader(f.store.Reader).Poll(ctx, filing.Case)
 	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {
 		return out, err
 	}

@@ -11,12 +11,12 @@ import (
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // applying implements catalog.Reads, the read access of intakes.
 type applying struct {
-	*store.Reader
+	*stores.Reader
 	numbers map[string]string // of notices
 
 	// Each feature sets its parts when it is built.
@@ -27,7 +27,7 @@ type applying struct {
 }
 
 // judging is what the judges of applications read. The setting was checked when the program started.
-func judging(cfg Config, r *store.Reader) *applying {
+func judging(cfg Config, r *stores.Reader) *applying {
 	numbers, _ := catalog.NoticeNumbers(cfg.NoticeNumbers)
 	return &applying{Reader: r, numbers: numbers}
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // retired begins the fingerprint of a key that programs no longer need and that must not write again. After that of a ballot key comes the
@@ -40,7 +40,7 @@ type keyNeed struct{ name, why string }
 // retirement is one run of RetireKeys.
 type retirement struct {
 	cfg    Config
-	store  *store.Store
+	store  *stores.Store
 	out    io.Writer
 	dry    bool
 	kind   keyKind
@@ -53,7 +53,7 @@ type retirement struct {
 // RetireKeys lets programs start without the former keys of a kind, ballot or payload. It encrypts again what the database holds under them,
 // or rebuilds the cases whose histories have them, and retires each that no running case needs; the error says if one is left.
 // It can run beside the programs, and be repeated at any time. A dry run changes nothing.
-func RetireKeys(ctx context.Context, out io.Writer, cfg Config, s *store.Store, name string, dry bool) error {
+func RetireKeys(ctx context.Context, out io.Writer, cfg Config, s *stores.Store, name string, dry bool) error {
 	kind, err := keyKindNamed(name)
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -32,7 +33,7 @@ func TestRetiringBallotKeys(t *testing.T) {
 	ctx := record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{Name: "运维"}, Area: record.Everywhere, At: storetest.Now})
 	url := "sqlite:" + filepath.Join(t.TempDir(), "gongzhi.db")
 	require.NoError(t, store.Migrate(ctx, url))
-	s, err := store.Open(ctx, store.Options{URL: url})
+	s, err := stores.Open(ctx, store.Options{URL: url})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()
 	start := func(keys string) error {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/workflows"
 )
 
@@ -25,7 +25,7 @@ type Procedure struct {
 // kinds are the procedures of a program: those of the catalogue, its own, and once its store is open those that districts have published.
 type kinds struct {
 	own   []Procedure
-	store *store.Reader
+	store *stores.Reader
 }
 
 // all are the procedures of the program, those of the catalogue first.
@@ -88,7 +88,7 @@ func (k kinds) carry(w sdkworker.Worker) {
 const publishedEvery = 2 * time.Second
 
 // followPublished reads what districts publish as long as the program runs.
-func (a *App) followPublished(s *store.Store) {
+func (a *App) followPublished(s *stores.Store) {
 	following, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {

@@ -12,13 +12,13 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/recovery"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // repairer sets going again what stands still in the machine.
 type repairer struct {
 	*engine.Inspector
-	store    *store.Store
+	store    *stores.Store
 	tell     func(ctx context.Context, numbers []string, signal string, payload any) error
 	features []module.Module // set by assemble
 	recovery *recovery.Service

@@ -25,7 +25,7 @@ import (
 	"gongzhi/server/residents"
 	"gongzhi/server/systems"
 	"gongzhi/server/workplaceapi"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // features is the one list of the program's features. Server and worker both build it, so that a worker judges a request exactly as the
@@ -132,7 +132,7 @@ func (c *services) assemble(list []feature) error {
 
 // Document returns the OpenAPI document of the API. It needs neither a database nor an engine.
 func Document() ([]byte, error) {
-	c := &services{store: store.Unopened(), judges: &applying{}}
+	c := &services{store: stores.Unopened(), judges: &applying{}}
 	if err := c.assemble(features); err != nil {
 		return nil, err
 	}

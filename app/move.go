@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/features/polls"
 	"gongzhi/internal/record"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // moveSetting holds the id of the move that has filled a database. It is committed with the rows.
@@ -115,7 +116,7 @@ func (m *move) isCopied(ctx context.Context) (bool, error) {
 	if m.mark.ID == "" {
 		return false, nil
 	}
-	s, err := store.Open(ctx, store.Options{URL: m.cfg.DatabaseURL})
+	s, err := stores.Open(ctx, store.Options{URL: m.cfg.DatabaseURL})
 	if err != nil { // the mark is written after the migration, so this is another database or none
 		return false, fmt.Errorf("%w\n集群的数据库：%w", m.mark.refusal(m.Dir), m.cfg.explained(err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
@@ -126,7 +127,7 @@ func (m *move) isCopied(ctx context.Context) (bool, error) {
 // source is a checked copy of the folder's database, and what lies beside it.
 type source struct {
 	url     string
-	store   *store.Store
+	store   *stores.Store
 	files   []string
 	ledgers polls.Ledgers
 	whole   bool
@@ -241,7 +242,7 @@ func (m *move) read(ctx context.Context, a *App, file string) (from source, err 
 }
 
 // seal encrypts what earlier releases stored in plain text, so that it never reaches the cluster's disks and logs.
-func (m *move) seal(ctx context.Context, s *store.Store) error {
+func (m *move) seal(ctx context.Context, s *stores.Store) error {
 	c := &services{store: s, judges: &applying{}}
 	if err := c.assemble(features); err != nil { // the features' stores say what has to be encrypted
 		return err

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // checkSettings refuses what can be judged without a connection.
@@ -72,7 +73,7 @@ func (m *move) errKey(cause string) error {
 }
 
 // checkKeys refuses keys that are not the folder's, and notes the cluster's in s.
-func (m *move) checkKeys(ctx context.Context, s *store.Store) error {
+func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	kept, err := readPrints(ctx, s, ballotSetting)
 	if err != nil {
 		return err
@@ -99,7 +100,7 @@ func (m *move) checkKeys(ctx context.Context, s *store.Store) error {
 }
 
 // checkClock refuses a demonstration or a training district, whose cases have virtual time.
-func (m *move) checkClock(ctx context.Context, s *store.Store) error {
+func (m *move) checkClock(ctx context.Context, s *stores.Store) error {
 	_, demo, err := s.Setting(ctx, clockSetting)
 	switch {
 	case err != nil:
@@ -132,7 +133,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 }
 
 // verify checks the hash chains, the files that cases name, and the ledgers of the votes. It prints what is wrong; only the error is fatal.
-func (m *move) verify(ctx context.Context, s *store.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
+func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
 	broken := VerifyAll(ctx, m.out, s, filesAt)
 	if broken != nil {
 		m.say("%v", broken)
@@ -154,7 +155,7 @@ func (m *move) verify(ctx context.Context, s *store.Store, filesAt string, check
 }
 
 // checkRunning asks the engine for every case that is open in the record, and returns their number.
-func (m *move) checkRunning(ctx context.Context, s *store.Store) (int, error) {
+func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 	var open, missing []string
 	if err := s.EachOpenCase(ctx, func(o record.Opened) { open = append(open, o.Case) }); err != nil {
 		return 0, err

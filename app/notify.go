@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/ops"
 	"gongzhi/server/notifyapi"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // tellEvery is how often what was recorded is told to people.
@@ -58,7 +58,7 @@ func (c Config) mailConfig(log *slog.Logger) channel.MailConfig {
 func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
 // notifier tells people what was recorded.
-func (a *App) notifier(cfg Config, s *store.Store, k *clock) (*activities.Notifier, error) {
+func (a *App) notifier(cfg Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
 	senders, _, err := cfg.senders(a.log)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func (a *App) notifier(cfg Config, s *store.Store, k *clock) (*activities.Notifi
 }
 
 // notifying is what the routes of messages stand on.
-func notifying(cfg Config, s *store.Store, log *slog.Logger) (notifyapi.Notifying, error) {
+func notifying(cfg Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
 	for _, c := range notify.Outside() {
@@ -100,7 +100,7 @@ func notifying(cfg Config, s *store.Store, log *slog.Logger) (notifyapi.Notifyin
 }
 
 // failures are what did not arrive, for the list of what does not move.
-type failures struct{ *store.Reader }
+type failures struct{ *stores.Reader }
 
 // maxFailures bounds one sweep; the causes are few: an address, a server.
 const maxFailures = 5000

@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/worker"
 )
 
@@ -45,7 +45,7 @@ func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
 }
 
 // detectors are the detectors of the core, each with what it reads.
-func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kinds) []ops.Detector {
+func detectors(s *stores.Store, k *clock, m repairer, shown ops.Displays, own kinds) []ops.Detector {
 	r := s.Reader()
 	queues := func(ctx context.Context) ([]record.Queue, error) {
 		q, err := m.Queue(ctx, engine.TaskQueue, "办件")
@@ -70,7 +70,7 @@ func detectors(s *store.Store, k *clock, m repairer, shown ops.Displays, own kin
 }
 
 // unconfirmed are the cases whose applications have been sent in vain for a while.
-func unconfirmed(r *store.Reader) func(context.Context) ([]record.Opened, error) {
+func unconfirmed(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)
 		var list []record.Opened

@@ -6,12 +6,12 @@ import (
 
 	"gongzhi/internal/backup"
 	"gongzhi/internal/module"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // recordRestore skips in a restored database what may have been given out since the backup, and says so. m is nil for a backup without a
 // manifest.
-func (c *backupCheck) recordRestore(ctx context.Context, s *store.Store, m *backup.Manifest) {
+func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *backup.Manifest) {
 	var backedUp time.Time
 	if m != nil {
 		backedUp = m.Time
@@ -31,7 +31,7 @@ const restoreCheckEvery = 10 * time.Second
 
 // watchRestores does what the command restore does for a database that was restored with PostgreSQL's own tools. The first check ends
 // before the program gives out anything.
-func (a *App) watchRestores(ctx context.Context, s *store.Store) {
+func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	check := func(ctx context.Context) error {
 		restore, err := s.DetectRestore(ctx, time.Now())
 		if restore != nil {

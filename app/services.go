@@ -26,7 +26,7 @@ import (
 	"gongzhi/server/notifyapi"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/web"
 )
 
@@ -41,7 +41,7 @@ type services struct {
 	proxies  rest.Proxies
 	site     rest.Site
 
-	store     *store.Store
+	store     *stores.Store
 	reader    reads
 	writer    people
 	sessions  auth.Sessions

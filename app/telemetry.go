@@ -20,7 +20,7 @@ import (
 	"gongzhi/internal/telemetry"
 	"gongzhi/internal/telemetry/temporal"
 	"gongzhi/server"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/worker"
 )
 
@@ -79,7 +79,7 @@ func (t instruments) measure() func(server.Answered) {
 }
 
 // watched serves the measures and whether the program is ready, on a listener of its own: neither is for the public.
-func (a *App) watched(cfg Config, p Parts, s *store.Store, c clients, k *clock) error {
+func (a *App) watched(cfg Config, p Parts, s *stores.Store, c clients, k *clock) error {
 	m := a.instruments.measures
 	if m == nil {
 		return nil
@@ -123,7 +123,7 @@ func (a *App) watched(cfg Config, p Parts, s *store.Store, c clients, k *clock) 
 }
 
 // databaseSource reads what the database knows.
-func databaseSource(s *store.Store, k *clock) telemetry.Source {
+func databaseSource(s *stores.Store, k *clock) telemetry.Source {
 	return telemetry.Source{Name: "database", Gauges: []telemetry.Gauge{
 		{Name: "gongzhi_commands_pending", Help: "Commands stored and not confirmed yet."},
 		{Name: "gongzhi_commands_oldest_seconds", Help: "Age of the oldest command that is not confirmed; 0 without one."},
@@ -153,7 +153,7 @@ func databaseSource(s *store.Store, k *clock) telemetry.Source {
 	}}
 }
 
-func sayRuns(ctx context.Context, s *store.Store, k *clock, say func(name, label string, value float64)) error {
+func sayRuns(ctx context.Context, s *stores.Store, k *clock, say func(name, label string, value float64)) error {
 	runs, err := s.Runs(ctx)
 	for _, r := range runs {
 		failed := 0.0
@@ -169,7 +169,7 @@ func sayRuns(ctx context.Context, s *store.Store, k *clock, say func(name, label
 	return err
 }
 
-func sayMail(ctx context.Context, s *store.Store, k *clock, now time.Time, say func(name, label string, value float64)) error {
+func sayMail(ctx context.Context, s *stores.Store, k *clock, now time.Time, say func(name, label string, value float64)) error {
 	b, err := s.NotifyBacklog(ctx, notify.Tick{Engine: now, Case: k.Now()})
 	if err != nil {
 		return err

@@ -10,12 +10,12 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // VerifyAll verifies the event log of every case, the audit log, and the files at filesAt, if given. It reports every fault, not only the
 // first.
-func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt string) error {
+func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string) error {
 	wrong := 0
 	say := func(format string, args ...any) {
 		wrong++
@@ -60,7 +60,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *store.Store, filesAt strin
 	return nil
 }
 
-func verifyFiles(ctx context.Context, s *store.Store, at string, say func(string, ...any)) (int, error) {
+func verifyFiles(ctx context.Context, s *stores.Store, at string, say func(string, ...any)) (int, error) {
 	files, err := s.CaseFiles(ctx)
 	if err != nil || len(files) == 0 {
 		return 0, err

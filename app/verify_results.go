@@ -17,6 +17,7 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // WrongResults is the number of cases and contracts whose event log is intact but whose result breaks a rule.
@@ -28,12 +29,12 @@ func (n WrongResults) Error() string {
 
 // VerifyResults names the cases whose result breaks a rule that can be read from the record. It writes nothing to the store. The error is
 // WrongResults if it has named any.
-func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Config) error {
+func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, cfg Config) error {
 	numbers, err := s.Recorded(ctx)
 	if err != nil {
 		return err
 	}
-	r := resultReader{store: s, purchases: purchasestore.NewReader(s.Reader()), procedures: map[procedure.Kind]procedure.Procedure{}}
+	r := resultReader{store: s, purchases: purchasestore.NewReader(s.Core.Reader()), procedures: map[procedure.Kind]procedure.Procedure{}}
 	for _, p := range catalog.All() {
 		r.procedures[p.Kind] = p
 	}
@@ -84,7 +85,7 @@ func VerifyResults(ctx context.Context, out io.Writer, s *store.Store, cfg Confi
 }
 
 // Unlock gives a store the installation's keys, if the configuration has them. It writes nothing.
-func Unlock(ctx context.Context, s *store.Store, cfg Config) (unlocked bool, _ error) {
+func Unlock(ctx context.Context, s *stores.Store, cfg Config) (unlocked bool, _ error) {
 	ring, err := readBallotKeys(ctx, cfg, s)
 	if err != nil || len(ring.Keys) == 0 {
 		return false, err
@@ -94,7 +95,7 @@ func Unlock(ctx context.Context, s *store.Store, cfg Config) (unlocked bool, _ e
 }
 
 // readBallotKeys is ballotSecret for a reader: it creates and notes nothing. Without the installation's keys the ring is empty.
-func readBallotKeys(ctx context.Context, cfg Config, s *store.Store) (seal.Ring, error) {
+func readBallotKeys(ctx context.Context, cfg Config, s *stores.Store) (seal.Ring, error) {
 	keys, publics, err := givenBallotKeys(cfg)
 	if err != nil {
 		return seal.Ring{}, err
@@ -105,7 +106,7 @@ func readBallotKeys(ctx context.Context, cfg Config, s *store.Store) (seal.Ring,
 
 // resultReader gathers what resultcheck needs of a case.
 type resultReader struct {
-	store      *store.Store
+	store      *stores.Store
 	purchases  *purchasestore.Reader
 	procedures map[procedure.Kind]procedure.Procedure
 	unlocked   bool // offers and letters can be read

@@ -7,13 +7,13 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/worker"
 )
 
 // vitals are how the machine is: its queues, its database and its engine.
 type vitals struct {
-	store         *store.Store
+	store         *stores.Store
 	clock         *clock
 	cases, sweeps *engine.Inspector
 }

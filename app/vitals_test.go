@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -56,7 +57,7 @@ func TestVitals_Lag(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
 	require.NoError(t, store.Migrate(t.Context(), url))
-	s, err := store.Open(t.Context(), store.Options{URL: url, Now: func() time.Time { return time.Now().Add(-90 * time.Second) }})
+	s, err := stores.Open(t.Context(), store.Options{URL: url, Now: func() time.Time { return time.Now().Add(-90 * time.Second) }})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	v := vitals{store: s, clock: &clock{mapping: procedure.RealClock()}}

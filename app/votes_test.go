@@ -25,6 +25,7 @@ import (
 	"gongzhi/server/auth"
 	"gongzhi/server/servertest"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/filetest"
 )
 
@@ -58,13 +59,13 @@ func (noEngine) StartBatch(context.Context, string) error { return context.Cance
 
 // votes is what a test uses of the module of polls.
 type votes struct {
-	core  *store.Store
+	core  *stores.Store
 	store *pollstore.Store
 	acts  *ballot.Activities
 }
 
 // startVotes starts the modules on a store, without an engine.
-func startVotes(t *testing.T, s *store.Store, cfg Config) (*App, *services, *votes) {
+func startVotes(t *testing.T, s *stores.Store, cfg Config) (*App, *services, *votes) {
 	t.Helper()
 	a := &App{Store: s, log: slog.New(slog.DiscardHandler)}
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
@@ -74,7 +75,7 @@ func startVotes(t *testing.T, s *store.Store, cfg Config) (*App, *services, *vot
 	require.NoError(t, a.forHTTP(t.Context(), c))
 	c.engine, c.tell = noEngine{}, nil
 	require.NoError(t, a.startModules(t.Context(), c, features))
-	return a, c, &votes{s, pollstore.New(s), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
+	return a, c, &votes{s, pollstore.New(s.Core), c.feature(catalog.Polls).Activities[0].(*ballot.Activities)}
 }
 
 // newVoting returns the API over a real store, box and ledger, and the file of its database.
@@ -83,7 +84,7 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	ctx, database := t.Context(), filepath.Join(t.TempDir(), "gongzhi.db")
 	url := "sqlite:" + database
 	require.NoError(t, store.Migrate(ctx, url))
-	s, err := store.Open(ctx, store.Options{URL: url, Now: time.Now, Kinds: map[procedure.Kind]string{"consent": "表决"}})
+	s, err := stores.Open(ctx, store.Options{URL: url, Now: time.Now, Kinds: map[procedure.Kind]string{"consent": "表决"}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
@@ -193,7 +194,7 @@ func TestOlderCopy(t *testing.T) {
 	ctx, folder := t.Context(), t.TempDir()
 	cfg := Config{BallotKey: strings.Repeat("0d", 32), CheckpointDir: filepath.Join(folder, "elsewhere")}
 	open := func(file string) *votes {
-		s, err := store.Open(ctx, store.Options{URL: "sqlite:" + filepath.Join(folder, file), Now: time.Now})
+		s, err := stores.Open(ctx, store.Options{URL: "sqlite:" + filepath.Join(folder, file), Now: time.Now})
 		require.NoError(t, err)
 		t.Cleanup(func() { require.NoError(t, s.Close()) })
 		_, _, v := startVotes(t, s, cfg)

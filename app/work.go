@@ -17,7 +17,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure/catalog"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/worker"
 	"gongzhi/workflows"
 )
@@ -112,7 +112,7 @@ const Pollers = 32
 const rarely = 10 * time.Minute
 
 // choresDue tells when housekeeping cannot wait: for a command that nobody has confirmed, a batch, or the reminders of a new day.
-func choresDue(s *store.Store, k *clock) func(context.Context) (bool, error) {
+func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	day := calendar.DateOf(k.Now())
 	return func(ctx context.Context) (bool, error) {
 		before := day

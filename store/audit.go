@@ -67,7 +67,7 @@ func (auditChainRow) TableName() string { return "deed_chain" }
 
 // WriteAudit appends an audit entry for an action that changes no data, such as a sign-in or a refusal.
 func (s *Store) WriteAudit(ctx context.Context, d record.AuditEntry) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return audit(tx, d) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return Audit(tx, d) })
 }
 
 // WriteDailyAudit appends an audit entry unless the same person did the same to the same object on that day.
@@ -96,7 +96,7 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 		if already, err := noted(tx); already || err != nil {
 			return err
 		}
-		return audit(tx, d)
+		return Audit(tx, d)
 	})
 }
 
@@ -108,9 +108,8 @@ func lockAuditLog(tx *gorm.DB, chain *auditChainRow) error {
 	return nil
 }
 
-// audit writes a line in the transaction that does what it says: both are there, or neither. It comes last in a transaction, for it lines
-// all of them up. What the program does by itself has no doer, and no line.
-func audit(tx *gorm.DB, d record.AuditEntry) error {
+// Audit appends an entry to the audit log in the caller's transaction, unless the context has no actor. It locks the log, so call it last.
+func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {
 		return nil
@@ -151,26 +150,26 @@ func chainAudit(tx *gorm.DB, d record.AuditEntry) error {
 	return nil
 }
 
-// differing adds what is otherwise than before.
-func differing(list []record.AuditChange, name, before, after string) []record.AuditChange {
+// AppendChange adds a change to a list, unless before and after are equal.
+func AppendChange(list []record.AuditChange, name, before, after string) []record.AuditChange {
 	if before == after {
 		return list
 	}
 	return append(list, record.AuditChange{Name: name, Before: before, After: after})
 }
 
-// areaOf is where a unit stands in the tree, for the deeds that concern it.
-func areaOf(tx *gorm.DB, unit string) (string, error) {
-	var row unitRow
+// AreaOfUnit returns the path of a unit, under which audit entries about it are filed.
+func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
+	var row UnitRow
 	if err := tx.Where("code = ?", unit).Limit(1).Find(&row).Error; err != nil {
 		return "", fmt.Errorf("read the unit: %w", err)
 	}
 	return row.Path, nil
 }
 
-// clearOldAuditEntries removes the months of the record that are over for longer than it is kept. What is left verifies from the hash of the last
+// ClearOldAuditEntries removes the months of the record that are over for longer than it is kept. What is left verifies from the hash of the last
 // line that went. A line says so.
-func (s *Store) clearOldAuditEntries(ctx context.Context) error {
+func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if s.keepAudit == 0 {
 		return nil
 	}
@@ -196,7 +195,7 @@ func (s *Store) clearOldAuditEntries(ctx context.Context) error {
 		}
 		d := record.AuditEntry{
 			At: now, By: procedure.SystemSchedule, Kind: record.AuditLog, What: "删除期满的管理记录", Area: record.Everywhere,
-			Name: fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq), Changes: differing(nil, "末条的摘要", last.Hash, ""),
+			Name: fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq), Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
 		}
 		if err := chainAudit(tx, d); err != nil {
 			return err

@@ -31,7 +31,7 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 
 // OverdueAt implements ops.AwaitedItems. The card is named so that the index of open tasks is a range for each.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
-	tasks, err := gatherRows(ctx, r, "due tasks", scanFiledTask, selectFiledTasks+`
+	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
 	if err != nil || len(tasks) == 0 {
 		return nil, err
@@ -49,7 +49,7 @@ func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, e
 // PastExpectedAt implements ops.AwaitedItems.
 func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
-	tasks, err := gatherRows(ctx, r, "tasks without a deadline", scanFiledTask, selectFiledTasks+`
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanFiledTask, selectFiledTasks+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = ? OR body LIKE '%"lapsed":%')`,
 		db.Micros(by), db.Never)
 	if err != nil {
@@ -194,7 +194,7 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
-	waits, err := gatherRows(ctx, l.reader, "waits", scanOfCase[record.Wait], `SELECT waits.body, cases.body FROM waits
+	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanOfCase[record.Wait], `SELECT waits.body, cases.body FROM waits
 		JOIN cases ON cases.number = waits.case_number
 		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%'`)
 	if err != nil {
@@ -214,7 +214,7 @@ func (l *itemList) addWaits(ctx context.Context) error {
 }
 
 func (l *itemList) addPauses(ctx context.Context) error {
-	clocks, err := gatherRows(ctx, l.reader, "paused clocks", scanOfCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
+	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanOfCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
 		JOIN cases ON cases.number = deadlines.case_number WHERE deadlines.paused AND cases.open = TRUE`)
 	if err != nil {
 		return err
@@ -248,7 +248,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 }
 
 func (l *itemList) addSuspensions(ctx context.Context) error {
-	cases, err := gatherRows(ctx, l.reader, "suspended cases", scanBody[record.Case],
+	cases, err := db.Gather(l.reader.db.Read(ctx), "suspended cases", db.ScanBody[record.Case],
 		`SELECT body FROM cases WHERE cases.open = TRUE AND `+suspendedCase)
 	if err != nil {
 		return err
@@ -277,7 +277,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 		return h, err
 	}
 	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, stuckKinds[record.FocusFault]...)
-	rows, err := gatherRows(ctx, l.reader, "the cases of incidents", scan, `SELECT incidents.kind, held.case_number, held.task FROM incidents
+	rows, err := db.Gather(l.reader.db.Read(ctx), "the cases of incidents", scan, `SELECT incidents.kind, held.case_number, held.task FROM incidents
 		JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`, kinds)
 	if err != nil {
 		return nil, err
@@ -321,7 +321,7 @@ func (r *Reader) heldPosts(ctx context.Context, day string) (awaited.Posts, erro
 		err = rows.Scan(&h.Unit, &h.Role)
 		return h, err
 	}
-	held, err := gatherRows(ctx, r, "held posts", scan, `SELECT DISTINCT posts.unit, posts.role FROM posts
+	held, err := db.Gather(r.db.Read(ctx), "held posts", scan, `SELECT DISTINCT posts.unit, posts.role FROM posts
 		JOIN users ON users.id = posts.user_id
 		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, day, day)
 	return awaited.NewPosts(units, held), err

@@ -83,8 +83,8 @@ func (s *Store) saveCalendar(ctx context.Context, what string, change func(*cale
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("save the calendar: %w", err)
 		}
-		return audit(tx, record.AuditEntry{Kind: record.AuditCalendar, What: "载入工作日历", Thing: what, Name: what + " 年", Area: record.Everywhere,
-			Changes: differing(nil, "日历版本", current.Version(), saved.Version())})
+		return Audit(tx, record.AuditEntry{Kind: record.AuditCalendar, What: "载入工作日历", Thing: what, Name: what + " 年", Area: record.Everywhere,
+			Changes: AppendChange(nil, "日历版本", current.Version(), saved.Version())})
 	})
 	return saved, err
 }

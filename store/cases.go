@@ -17,7 +17,7 @@ import (
 // Case finds a case that the scope sees; CodeCase for a foreign one as for an unknown one.
 func (r *Reader) Case(ctx context.Context, s record.Scope, number string) (record.Case, error) {
 	var body string
-	var unit unitRow
+	var unit UnitRow
 	c := seen(s, casesTable, "number")
 	err := r.db.Read(ctx).Raw("SELECT body, "+filingUnit+" FROM cases WHERE number = ? AND "+c.sql,
 		append([]any{number}, c.args...)...).Row().Scan(&body, &unit.Name, &unit.Former)
@@ -56,7 +56,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
 		var seq int64
-		var unit unitRow
+		var unit UnitRow
 		err := rows.Scan(&what, &seq, &id, &body, &unit.Name, &unit.Former)
 		switch {
 		case err != nil:
@@ -107,7 +107,7 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 	for _, row := range rows {
 		units = append(units, row.Unit)
 	}
-	names, err := unitsByCode(r.db.Read(ctx), units)
+	names, err := UnitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (r *Reader) caseList(ctx context.Context, rows []caseRow) ([]record.Case, e
 }
 
 // named decodes a case and names its procedure and its unit.
-func (r *Reader) named(body string, unit unitRow) (record.Case, error) {
+func (r *Reader) named(body string, unit UnitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
 	if err != nil {
 		return c, err

@@ -42,7 +42,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	for _, h := range holders {
 		codes = append(codes, h.Unit)
 	}
-	units, err := unitsByCode(tx, codes)
+	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err
 	}

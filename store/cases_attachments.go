@@ -34,7 +34,7 @@ func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 	if err := db.CheckText(a.ID, a.Name, a.Type, a.ByName); err != nil {
 		return err
 	}
-	a.ID = newID(a.ID)
+	a.ID = db.NewID(a.ID)
 	row := attachmentRow{
 		ID: a.ID, Name: a.Name, Type: a.Type, Size: a.Size, SHA256: a.SHA256, ByUser: a.By, ByName: a.ByName,
 		Unit: a.Unit, At: db.Micros(a.At),
@@ -52,8 +52,8 @@ func (r attachmentRow) attachment() record.Attachment {
 	}
 }
 
-// attach makes files part of a case. A file of another case is refused: it would open that file to strangers.
-func attach(tx *gorm.DB, number string, ids []string) error {
+// Attach makes files part of a case. A file of another case is refused: it would open that file to strangers.
+func Attach(tx *gorm.DB, number string, ids []string) error {
 	for _, id := range ids {
 		result := tx.Model(&attachmentRow{}).Where("id = ? AND case_number IN ?", id, []string{"", number}).
 			Update("case_number", number)
@@ -78,7 +78,7 @@ func attach(tx *gorm.DB, number string, ids []string) error {
 // attachAll makes the files of a command part of its case, and gives each paper its field. A paper of another field is refused: it
 // would get other readers.
 func attachAll(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {
-	if err := attach(tx, number, ids); err != nil {
+	if err := Attach(tx, number, ids); err != nil {
 		return err
 	}
 	for _, p := range papers {

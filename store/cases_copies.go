@@ -52,7 +52,7 @@ func (s *Store) ReadCopy(ctx context.Context, c record.Command) (stored record.C
 			return fmt.Errorf("settle the command: %w", err)
 		}
 		// Not in the record, but news to the pages that show the copy.
-		return announce(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
+		return Announce(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
 	})
 	return stored, fresh, err
 }

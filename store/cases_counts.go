@@ -110,7 +110,7 @@ func storedCount(owners []owner, table string, counted condition) condition {
 	var kept []string
 	for _, o := range owners {
 		for _, x := range o.grant.KeptFrom {
-			kept = append(kept, keptFrom(x.Unit))
+			kept = append(kept, KeptFromRole(x.Unit))
 		}
 		all = append(all, owner{o.is, record.Grant{Kinds: o.grant.Kinds}})
 	}

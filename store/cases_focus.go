@@ -71,7 +71,7 @@ func concerning(unit string) condition {
 
 // HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.
 func (r *Reader) HaltedSince(ctx context.Context, number string) (*time.Time, error) {
-	list, err := gatherRows(ctx, r, "the incidents of the case", scanBody[ops.Incident], `SELECT incidents.body FROM incident_cases
+	list, err := db.Gather(r.db.Read(ctx), "the incidents of the case", db.ScanBody[ops.Incident], `SELECT incidents.body FROM incident_cases
 		JOIN incidents ON incidents.id = incident_cases.incident
 		WHERE incident_cases.case_number = ? AND (incidents.live OR incidents.quiet) AND incidents.kind IN ?`, number, stuckKinds[record.FocusFault])
 	var since *time.Time

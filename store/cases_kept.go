@@ -8,9 +8,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// keptFrom is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
+// KeptFromRole is the role of the holder row that marks a case as kept from a unit. The row names no unit and no user, so it shows the case
 // to nobody.
-func keptFrom(unit string) string { return "kept_from:" + unit }
+func KeptFromRole(unit string) string { return "kept_from:" + unit }
 
 // assignedToKept holds if the community of the row «kept», or its successor, has held the case.
 const assignedToKept = `EXISTS (SELECT 1 FROM units AS about
@@ -23,7 +23,7 @@ func notKept(exclusions []record.Exclusion, column string) condition {
 	var terms []record.Exclusion // without units
 	var roles [][]string
 	for _, x := range exclusions {
-		role := keptFrom(x.Unit)
+		role := KeptFromRole(x.Unit)
 		x.Unit = ""
 		i := slices.Index(terms, x)
 		if i < 0 {

@@ -49,11 +49,11 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	c := seen(s, casesTable, "number").and(concerning(f.Area)).and(focus)
 	var rows []caseRow
 	err = r.db.Planned(ctx, func(tx *gorm.DB) error {
-		keys, err := o.After(fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
+		keys, err := o.After(db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
 		if err != nil {
 			return err
 		}
-		matching := o.keys.Sorted(r.filterCases(fresh(tx).Where(c.sql, c.args...), s, f))
+		matching := o.keys.Sorted(r.filterCases(db.Fresh(tx).Where(c.sql, c.args...), s, f))
 		rows, err = r.firstCases(matching, keys, limit+1, func() ([]condition, error) { return r.candidates(tx, s, f) })
 		return err
 	})
@@ -110,7 +110,7 @@ func intersectSmall(tx *gorm.DB, sets []condition, most int) (_ condition, found
 	var small []condition
 	for _, set := range sets {
 		var n int
-		err := fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.sql+") AS candidates LIMIT ?) AS some_of_them",
+		err := db.Fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.sql+") AS candidates LIMIT ?) AS some_of_them",
 			append(slices.Clip(set.args), most+1)...).Row().Scan(&n)
 		if err != nil {
 			return condition{}, false, fmt.Errorf("count the candidates of a list: %w", err)
@@ -164,7 +164,7 @@ func (r *Reader) candidates(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([
 		add(anyOf(filersOf(s), casesTable))
 	}
 	if f.Unit != "" {
-		add(where("unit IN (?)", below(tx, f.Unit)))
+		add(where("unit IN (?)", UnitsBelow(tx, f.Unit)))
 	}
 	texts := searchWords(f.Text)
 	if strings.TrimSpace(f.Phrase) != "" {
@@ -221,18 +221,18 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	}
 	if f.Unit != "" {
 		// CASE keeps it a filter. As a join, PostgreSQL expects one unit, and walks the cases once for each.
-		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", below(q, f.Unit))
+		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", UnitsBelow(q, f.Unit))
 	}
 	if f.Phrase != "" {
-		q = q.Where(containingPhrase(fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
+		q = q.Where(ContainingPhrase(db.Fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
 	}
 	return searchCases(q, f.Text)
 }
 
-// below chooses the codes of a unit and of all units below it.
-func below(q *gorm.DB, unit string) *gorm.DB {
-	root := fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
-	return fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(maxRune))
+// UnitsBelow chooses the codes of a unit and of all units below it.
+func UnitsBelow(q *gorm.DB, unit string) *gorm.DB {
+	root := db.Fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
+	return db.Fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
 }
 
 // unitsNamed chooses the codes of the units whose present or former names contain a text.
@@ -241,5 +241,5 @@ func unitsNamed(q *gorm.DB, text string) *gorm.DB {
 	if !strings.ContainsFunc(text, func(c rune) bool { return c < utf8.RuneSelf }) { // the rest of the JSON is ASCII
 		names = "name || ' ' || former"
 	}
-	return containing(fresh(q).Table("units").Select("code"), names, text)
+	return Containing(db.Fresh(q).Table("units").Select("code"), names, text)
 }

@@ -7,7 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
@@ -33,7 +35,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if err != nil {
 		return p, err
 	}
-	if body, err = s.vault.seal(body, preparationOwner(p.ID)); err != nil {
+	if body, err = s.vault.Seal(body, preparationOwner(p.ID)); err != nil {
 		return p, err
 	}
 	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}
@@ -71,4 +73,19 @@ func (r *Reader) Preparations(ctx context.Context, units []string, since time.Ti
 		return nil, fmt.Errorf("read preparations: %w", err)
 	}
 	return db.Convert(rows, r.vault.openPreparation)
+}
+
+// tellOfPreparation tells the signer of a preparation that waits, and the author of one that was returned. The message has no title: that
+// of a filing belongs to no case yet, and could not be erased with one.
+func tellOfPreparation(tx *gorm.DB, p record.Preparation) error {
+	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}
+	switch p.State {
+	case record.PreparationWaiting:
+		m.Kind, m.From, m.To = notify.Prepared, p.ByName, procedure.Holder{Unit: p.Unit, Role: p.Role}
+	case record.PreparationReturned:
+		m.Kind, m.From, m.To = notify.Returned, p.Signer, procedure.Holder{Unit: p.Unit, User: p.By}
+	default:
+		return nil
+	}
+	return EnqueueOne(tx, m)
 }

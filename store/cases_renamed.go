@@ -23,7 +23,7 @@ const holderNames = `CASE WHEN tasks.open THEN ` + holderName + ` ELSE coalesce(
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
 // nameAtClosing gives a closed task the name that its unit had then.
-func nameAtClosing(t *record.Task, unit unitRow) error {
+func nameAtClosing(t *record.Task, unit UnitRow) error {
 	if t.ClosedAt == nil || unit.Former == "" {
 		return nil
 	}
@@ -83,7 +83,7 @@ func (r *Reader) renameAwaited(ctx context.Context, cases []record.Case) error {
 		return nil
 	}
 	var changed []string
-	if err := r.db.Read(ctx).Model(&unitRow{}).Where("former <> ''").Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
+	if err := r.db.Read(ctx).Model(&UnitRow{}).Where("former <> ''").Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
 		return err
 	}
 	var rows []struct{ CaseNumber, Holder, Name string }

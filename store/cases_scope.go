@@ -13,15 +13,11 @@ import (
 	"gongzhi/store/db"
 )
 
-// subtree chooses the codes of the units whose path begins with prefix. The path is compared as a range, which an index
+// UnitsUnderPath chooses the codes of the units whose path begins with prefix. The path is compared as a range, which an index
 // serves and which has no wildcards.
-func subtree(tx *gorm.DB, prefix string) *gorm.DB {
-	return fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(maxRune))
+func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
+	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
-
-const maxRune = '\U0010FFFF'
-
-func fresh(tx *gorm.DB) *gorm.DB { return tx.Session(&gorm.Session{NewDB: true}) }
 
 // condition is a piece of SQL with its arguments: a scope is asked about in every request, and text is put together much
 // faster than GORM's own clauses.
@@ -282,7 +278,7 @@ func rowsOfEach(columns, table string, list []condition) condition {
 func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
 	if len(list) == 0 || len(list) > maxParts {
 		c := either(list)
-		return fresh(page).Table("(?) AS parts", page.Where(c.sql, c.args...))
+		return db.Fresh(page).Table("(?) AS parts", page.Where(c.sql, c.args...))
 	}
 	page = page.Session(&gorm.Session{})
 	parts := make([]condition, len(list))
@@ -290,20 +286,20 @@ func firstOfEach(page *gorm.DB, list []condition) *gorm.DB {
 		parts[i] = where("SELECT * FROM (?) AS part", page.Where(c.sql, c.args...))
 	}
 	all := joined(" UNION ", parts)
-	return fresh(page).Table("("+all.sql+") AS parts", all.args...)
+	return db.Fresh(page).Table("("+all.sql+") AS parts", all.args...)
 }
 
-// containing limits a query to rows whose search column contains every word of a text.
-func containing(q *gorm.DB, column, text string) *gorm.DB {
+// Containing limits a query to rows whose search column contains every word of a text.
+func Containing(q *gorm.DB, column, text string) *gorm.DB {
 	for _, word := range searchWords(text) {
-		q = containingPhrase(q, column, word)
+		q = ContainingPhrase(q, column, word)
 	}
 	return q
 }
 
-// containingPhrase limits a query to rows whose search column contains a text. It is looked for as it was typed, too: names, and rows from
+// ContainingPhrase limits a query to rows whose search column contains a text. It is looked for as it was typed, too: names, and rows from
 // before an upgrade, are kept in the width in which they were written.
-func containingPhrase(q *gorm.DB, column, text string) *gorm.DB {
+func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
 	return db.Containing(q, column, record.Searched(text), text)
 }
 

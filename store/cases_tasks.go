@@ -135,7 +135,7 @@ func (r *Reader) nameApplicants(ctx context.Context, tasks []record.Task) error 
 		if !row.Open {
 			closed = ptr(db.Moment(row.ChangedAt))
 		}
-		if units[row.Number], err = (unitRow{Name: row.Name, Former: row.Former}).nameIn(closed); err != nil {
+		if units[row.Number], err = (UnitRow{Name: row.Name, Former: row.Former}).nameIn(closed); err != nil {
 			return err
 		}
 	}
@@ -183,7 +183,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 		q = q.Where("case_number = ?", f.Case)
 	}
 	if f.Text != "" {
-		q = containing(q, "search", f.Text)
+		q = Containing(q, "search", f.Text)
 	}
 	if f.Kind != "" {
 		q = q.Where("EXISTS (SELECT 1 FROM cases WHERE number = case_number AND kind = ?)", string(f.Kind))

@@ -46,9 +46,9 @@ func searchWords(text string) []string {
 // searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant, unit, procedure or form.
 func searchCases(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range searchWords(text) {
-		inForm := containing(fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"), "words", word)
-		naming := fresh(q).Table(formUnitsTable).Select("1").Where("case_number = cases.number AND case_form_units.unit IN (?)", unitsNamed(q, word))
-		q = q.Where(containing(fresh(q), "search", word).Or("unit IN (?)", unitsNamed(q, word)).Or("EXISTS (?)", inForm).Or("EXISTS (?)", naming))
+		inForm := Containing(db.Fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"), "words", word)
+		naming := db.Fresh(q).Table(formUnitsTable).Select("1").Where("case_number = cases.number AND case_form_units.unit IN (?)", unitsNamed(q, word))
+		q = q.Where(Containing(db.Fresh(q), "search", word).Or("unit IN (?)", unitsNamed(q, word)).Or("EXISTS (?)", inForm).Or("EXISTS (?)", naming))
 	}
 	return q
 }
@@ -92,7 +92,7 @@ const indexBatch = 256
 func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index func(*gorm.DB, []string) error) error) error {
 	pass := func(missing string, index func(*gorm.DB, []string) error) error {
 		var numbers []string
-		if err := fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error; err != nil {
+		if err := db.Fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error; err != nil {
 			return fmt.Errorf("look for cases that are not indexed: %w", err)
 		}
 		for part := range slices.Chunk(numbers, indexBatch) {
@@ -170,9 +170,9 @@ func (r *Reader) index(tx *gorm.DB, forms []searchForm) error {
 			named = append(named, formUnitRow{f.of.Number, strings.ReplaceAll(code, "\x00", "")})
 		}
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
-		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(folded(append(found.texts, p.Name)...), "\x00", "")})
+		rows = append(rows, wordsRow{f.of.Number, strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", "")})
 	}
-	if err := upsert(tx, rows, "case_number"); err != nil {
+	if err := db.Upsert(tx, rows, "case_number"); err != nil {
 		return fmt.Errorf("index the forms: %w", err)
 	}
 	if err := tx.Where("case_number IN ?", numbers).Delete(&formUnitRow{}).Error; err != nil {

@@ -38,7 +38,7 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	all := make([]record.Connection, 0, len(rows))
 	for _, row := range rows {
 		c := record.Connection{ID: row.ID, District: row.District, Name: row.Name, Account: row.Account, Disabled: row.Disabled, Revision: row.Revision}
-		if text, ok := r.vault.open(row.Endpoint, connectionOwner(row.ID)); !ok {
+		if text, ok := r.vault.Open(row.Endpoint, connectionOwner(row.ID)); !ok {
 			c.Lost = true
 		} else if c.Endpoint, err = db.Decode[record.Endpoint](text); err != nil {
 			return nil, err
@@ -59,7 +59,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 		return err
 	}
 	row := connectionRow{ID: c.ID, District: c.District, Name: c.Name, Account: c.Account, Disabled: c.Disabled, Revision: c.Revision + 1}
-	if row.Endpoint, err = s.vault.seal(text, connectionOwner(c.ID)); err != nil {
+	if row.Endpoint, err = s.vault.Seal(text, connectionOwner(c.ID)); err != nil {
 		return err
 	}
 	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
@@ -86,6 +86,6 @@ func (s *Store) changeConnection(ctx context.Context, entry record.AuditEntry, c
 		if changed.RowsAffected == 0 {
 			return record.ErrConnectionMoved()
 		}
-		return audit(tx, entry)
+		return Audit(tx, entry)
 	})
 }

@@ -113,7 +113,7 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 		if entry.What == "" {
 			return nil
 		}
-		return audit(tx, entry)
+		return Audit(tx, entry)
 	})
 	if err != nil {
 		return err

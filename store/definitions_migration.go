@@ -64,7 +64,7 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 		case entry.What == "":
 			return nil
 		}
-		return audit(tx, entry)
+		return Audit(tx, entry)
 	})
 }
 

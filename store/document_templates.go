@@ -58,16 +58,16 @@ func (s *Store) AddDocumentTemplate(ctx context.Context, t document.TemplateVers
 		if made.RowsAffected == 0 {
 			return db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
 		}
-		return audit(tx, entry)
+		return Audit(tx, entry)
 	})
 }
 
-// joinDocumentTemplates says what becomes of the templates of a street that joins a district.
-func (o *reorganiser) joinDocumentTemplates() error {
+// JoinDocumentTemplates says what becomes of the templates of a street that joins a district.
+func JoinDocumentTemplates(o *Reorganiser) error {
 	var own int64
-	err := o.tx.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
+	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
 	if own > 0 {
-		o.say("以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。")
+		o.Say("以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。")
 	}
 	return err
 }

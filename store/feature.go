@@ -3,18 +3,18 @@ package store
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
 
-// This file is what the store of a feature (internal/features/*/store) builds on.
+// This file is what the stores below this package and those of the features (internal/features/*/store) build on.
 
 // ReadDB returns the read-only connections.
 func (r *Reader) ReadDB() *db.Reader { return r.db }
@@ -31,30 +31,15 @@ func (r *Reader) Intakes() map[procedure.Kind]procedure.Intake { return r.intake
 // EngineTime returns the time of Options.Now.
 func (s *Store) EngineTime() time.Time { return s.now() }
 
-// Attach links uploaded files to a case in the caller's transaction. It refuses a file that is missing or belongs to another case.
-func Attach(tx *gorm.DB, number string, ids []string) error { return attach(tx, number, ids) }
-
-// Audit appends an entry to the audit log, unless the context has no actor. It locks the log, so call it last in the transaction.
-func Audit(tx *gorm.DB, e record.AuditEntry) error { return audit(tx, e) }
-
-// Enqueue writes messages to the outbox in the caller's transaction. It skips those whose source and holder are there already.
-func Enqueue(c *db.Script, list []notify.Message) error {
-	rows, err := db.Convert(list, newOutboxRow)
-	if err != nil {
-		return err
-	}
-	return (&outbox{rows: rows}).write(c)
-}
-
 // FilterCases limits a query to the rows whose cases a scope may see. The table has the case number in "number" and the unit in "unit".
 // A unit, if given, selects that unit and those below it; a text is searched in the case and in the unit's name.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = within(q, s, table, "number")
 	if unit != "" {
-		q = q.Where("unit IN (?)", below(q, unit))
+		q = q.Where("unit IN (?)", UnitsBelow(q, unit))
 	}
 	if text != "" {
-		q = q.Where("EXISTS (?)", searchCases(fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
+		q = q.Where("EXISTS (?)", searchCases(db.Fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
 	}
 	return q
 }
@@ -74,4 +59,28 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 		cases[c.Number] = c
 	}
 	return cases, err
+}
+
+// Vault returns what encrypts single values. It is nil before Unlock.
+func (r *Reader) Vault() *Vault { return r.vault }
+
+// VisibleCases returns the SQL condition that a scope sees the case whose number is in a column of a table.
+func VisibleCases(s record.Scope, table, column string) (sql string, args []any) {
+	c := seen(s, table, column)
+	return c.sql, c.args
+}
+
+// ReadCases returns some cases as their rows store them, by number. It checks no scope, and leaves out unknown cases.
+func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
+	all := make(map[string]record.Case, len(numbers))
+	for part := range slices.Chunk(numbers, 512) {
+		cases, err := db.Gather(db.Fresh(tx), "cases", db.ScanBody[record.Case], "SELECT body FROM cases WHERE number IN ?", db.Padded(part))
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range cases {
+			all[c.Number] = c
+		}
+	}
+	return all, nil
 }

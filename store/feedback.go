@@ -48,10 +48,10 @@ func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
 	}
 	opened := true
 	if row.Body != "" {
-		f.Text, opened = r.vault.open(row.Body, feedbackOwner(row.ID))
+		f.Text, opened = r.vault.Open(row.Body, feedbackOwner(row.ID))
 	}
 	if row.Answer != "" && opened {
-		f.Answer, opened = r.vault.open(row.Answer, feedbackAnswerOwner(row.ID))
+		f.Answer, opened = r.vault.Open(row.Answer, feedbackAnswerOwner(row.ID))
 	}
 	if !opened {
 		return f, fmt.Errorf("feedback %s cannot be decrypted", row.ID)
@@ -62,9 +62,9 @@ func (r *Reader) feedbackOf(row feedbackRow) (record.Feedback, error) {
 func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *gorm.DB {
 	q := r.db.Read(ctx).Model(&feedbackRow{})
 	if f.Received {
-		granted := fresh(q).Where("1 = 0")
+		granted := db.Fresh(q).Where("1 = 0")
 		for _, g := range f.Grants {
-			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), below(q, g.Unit))
+			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), UnitsBelow(q, g.Unit))
 		}
 		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?", f.User, f.User, string(record.FeedbackWithdrawn))
 	} else {
@@ -124,7 +124,7 @@ func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n 
 
 // AddFeedback stores a complaint or suggestion with its messages. It refuses one beyond the limits.
 func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error {
-	body, err := s.vault.seal(f.Text, feedbackOwner(f.ID))
+	body, err := s.vault.Seal(f.Text, feedbackOwner(f.ID))
 	if err != nil {
 		return err
 	}
@@ -156,16 +156,16 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 // may be an auditor.
 func finishFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
 	for _, m := range tell {
-		if err := enqueueIn(tx, m); err != nil {
+		if err := EnqueueOne(tx, m); err != nil {
 			return err
 		}
 	}
-	return audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
+	return Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
 }
 
 // AnswerFeedback stores the answer to waiting feedback, with its messages.
 func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error {
-	sealed, err := s.vault.seal(answer, feedbackAnswerOwner(id))
+	sealed, err := s.vault.Seal(answer, feedbackAnswerOwner(id))
 	if err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (s *Store) RemindOfFeedback(ctx context.Context, id string, at time.Time, t
 		err := told.Error
 		for _, m := range tell {
 			if err == nil && told.RowsAffected > 0 {
-				err = enqueueIn(tx, m)
+				err = EnqueueOne(tx, m)
 			}
 		}
 		return err

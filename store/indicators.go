@@ -160,14 +160,14 @@ func itemsOf(tx *gorm.DB, s record.Scope, way indicators.Way, found []lookedAt) 
 		}
 		return items, err
 	case way == indicators.Cases:
-		cases, err := casesByNumber(fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
+		cases, err := casesByNumber(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
 			items[i].Title, items[i].Note = cases[id].Title, cases[id].State.Ending()
 		}
 		return items, err
 	}
 	var bodies []string
-	if err := fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)).Pluck("body", &bodies).Error; err != nil {
+	if err := db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)).Pluck("body", &bodies).Error; err != nil {
 		return nil, fmt.Errorf("read the tasks: %w", err)
 	}
 	list, err := db.Convert(bodies, db.Decode[record.Task])

@@ -53,7 +53,7 @@ func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sh
 		if written.RowsAffected == 0 {
 			return db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。")
 		}
-		return audit(tx, record.AuditEntry{
+		return Audit(tx, record.AuditEntry{
 			Kind: record.AuditIndicators, What: "修改指标", Thing: district.Code, Name: district.Name, Area: district.Path, Changes: changes,
 		})
 	})

@@ -164,7 +164,7 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 
 // ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a street has joined.
 func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
-	var u unitRow
+	var u UnitRow
 	if err := r.db.Read(ctx).Where("code = ? AND joined = ?", district, true).Limit(1).Find(&u).Error; err != nil {
 		return "", fmt.Errorf("read the district of the list: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
@@ -48,7 +49,7 @@ func TestMigrateFromARelease(t *testing.T) {
 			t.Parallel()
 			old, fresh := url(t), url(t)
 			require.NoError(t, db.Migrate(t.Context(), old, storetest.Through(t, "0011")))
-			_, err := store.Open(t.Context(), store.Options{URL: old})
+			_, err := stores.Open(t.Context(), store.Options{URL: old})
 			storetest.Refused(t, err, db.CodeOlder)
 			storetest.OpenURL(t, old)
 			storetest.OpenURL(t, fresh)

@@ -33,7 +33,7 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 	body, err := db.Encode(n)
 	return noticeRow{
 		CaseNumber: number, ID: id, Seq: seq, District: n.District, Version: n.Version, Published: db.Micros(n.From),
-		UntilDay: n.Until, ObjectionsDay: n.Objections, Search: folded(n.Title, n.Text), Body: body,
+		UntilDay: n.Until, ObjectionsDay: n.Objections, Search: SearchText(n.Title, n.Text), Body: body,
 	}, err
 }
 
@@ -94,7 +94,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		q = q.Where("(district = ? OR version = '' AND "+c.sql+")", append([]any{f.District}, c.args...)...) // of lists only its own
 	}
 	if f.Text != "" {
-		q = containing(q, "search", f.Text)
+		q = Containing(q, "search", f.Text)
 	}
 	if f.Open && f.Today == "" {
 		return page, db.Invalid(CodeFilter, "只看仍有效的公告时须写明日期")

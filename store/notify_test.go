@@ -44,7 +44,7 @@ func TestTenThousandReminders(t *testing.T) {
 			require.NoError(t, s.Tell(ctx, list))
 
 			tick := notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.Outside()}
-			statements := store.CountStatements(ctx, s)
+			statements := store.CountStatements(ctx, s.Core)
 			began := time.Now()
 			runs, deliveries := 0, 0
 			for more := true; more; runs++ {

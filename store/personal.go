@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"slices"
@@ -20,6 +21,8 @@ type Personal struct {
 	Rolls clause.Expr
 	// SealFormer encrypts a roll that an early release stored in plain text.
 	SealFormer func(tx *gorm.DB, roll string) error
+	// SealPlain encrypts other rows that an early release stored in plain text. It may be nil.
+	SealPlain func(ctx context.Context) error
 	// Sealed are the columns that are encrypted again when a key is retired.
 	Sealed []rolls.Column
 	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part that the rolls have.
@@ -52,6 +55,11 @@ func (r *registry) hooks() (list []Personal) {
 	return list
 }
 
+// withRolls returns the hooks of the features that have rolls.
+func (r *registry) withRolls() []Personal {
+	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.SealFormer == nil })
+}
+
 // withPart returns the hooks of the features whose rolls have a part.
 func (r *registry) withPart(part personal.Part) []Personal {
 	return slices.DeleteFunc(r.hooks(), func(p Personal) bool { return p.Erase[part] == nil })
@@ -67,7 +75,7 @@ func rollsOf(hooks []Personal) clause.Expr {
 }
 
 func (r *registry) sealFormer(tx *gorm.DB, roll string) (err error) {
-	for _, p := range r.hooks() {
+	for _, p := range r.withRolls() {
 		err = errors.Join(err, p.SealFormer(tx, roll))
 	}
 	return err

@@ -43,7 +43,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 			return err
 		}, `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, `^SCAN (cases|tasks|waits|case_areas|case_holders)\b`},
 	} {
-		steps := store.QueryPlans(t, s, func() { require.NoError(t, c.read(), name) })
+		steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, c.read(), name) })
 		wanted := false
 		for _, step := range steps {
 			require.NotRegexp(t, c.forbidden, step, name)

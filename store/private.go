@@ -76,7 +76,7 @@ func (s *Store) newPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*
 	var secret seal.Key
 	_, _ = rand.Read(secret[:]) // never fails
 	row := privateKeyRow{CaseNumber: number, Retained: retained}
-	if row.Secret, err = s.vault.seal(string(secret[:]), privateOwner(number)); err != nil {
+	if row.Secret, err = s.vault.Seal(string(secret[:]), privateOwner(number)); err != nil {
 		return nil, err
 	}
 	if row.Fields, err = db.Encode(fields); err != nil {
@@ -109,7 +109,7 @@ func (r *Reader) privateKey(tx *gorm.DB, number string) (*privateKey, error) {
 	}
 	k := &privateKey{row: *row}
 	if row.Secret != "" {
-		secret, ok := r.vault.open(row.Secret, privateOwner(number))
+		secret, ok := r.vault.Open(row.Secret, privateOwner(number))
 		if !ok || len(secret) != len(seal.Key{}) {
 			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
 		}
@@ -243,25 +243,25 @@ func preparationOwner(id string) string { return "preparation " + id }
 const sealedPrefix = "v1."
 
 // openText decrypts a column that an earlier release wrote in plain text.
-func (v *vault) openText(stored, owner string) (string, error) {
+func (v *Vault) openText(stored, owner string) (string, error) {
 	if !strings.HasPrefix(stored, sealedPrefix) {
 		return stored, nil
 	}
-	text, ok := v.open(stored, owner)
+	text, ok := v.Open(stored, owner)
 	if !ok {
 		return "", fmt.Errorf("%s: %w", owner, ErrPrivateLocked)
 	}
 	return text, nil
 }
 
-func (v *vault) sealDraft(row draftRow) (_ draftRow, err error) {
-	if row.Title, err = v.seal(row.Title, draftOwner(row.UserID, row.ID)); err == nil {
-		row.Form, err = v.seal(row.Form, draftOwner(row.UserID, row.ID))
+func (v *Vault) sealDraft(row draftRow) (_ draftRow, err error) {
+	if row.Title, err = v.Seal(row.Title, draftOwner(row.UserID, row.ID)); err == nil {
+		row.Form, err = v.Seal(row.Form, draftOwner(row.UserID, row.ID))
 	}
 	return row, err
 }
 
-func (v *vault) openDraft(row draftRow) (_ record.Draft, err error) {
+func (v *Vault) openDraft(row draftRow) (_ record.Draft, err error) {
 	if strings.HasPrefix(row.Form, sealedPrefix) {
 		var title error
 		row.Title, title = v.openText(row.Title, draftOwner(row.UserID, row.ID))
@@ -273,7 +273,7 @@ func (v *vault) openDraft(row draftRow) (_ record.Draft, err error) {
 	return row.draft()
 }
 
-func (v *vault) openPreparation(row preparationRow) (record.Preparation, error) {
+func (v *Vault) openPreparation(row preparationRow) (record.Preparation, error) {
 	body, err := v.openText(row.Body, preparationOwner(row.ID))
 	if err != nil {
 		return record.Preparation{}, err

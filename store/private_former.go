@@ -78,8 +78,8 @@ func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	if string(form) != filing.Form && hash([]byte(filing.Form)) == filing.FormHash {
-		former[0] = hash(form)
+	if string(form) != filing.Form && db.Hash([]byte(filing.Form)) == filing.FormHash {
+		former[0] = db.Hash(form)
 	}
 	if err := tx.Model(&filing).Update("form", string(form)).Error; err != nil {
 		return err
@@ -93,7 +93,7 @@ func (s *Store) sealFormerCase(tx *gorm.DB, number string) error {
 	if k.row.Former, err = db.Encode(former); err != nil {
 		return err
 	}
-	if k.row.FormerSeal, err = s.vault.seal(k.row.Former, formerOwner(number)); err != nil {
+	if k.row.FormerSeal, err = s.vault.Seal(k.row.Former, formerOwner(number)); err != nil {
 		return err
 	}
 	if err := tx.Model(&k.row).Select("former", "former_seal").Updates(k.row).Error; err != nil {
@@ -170,7 +170,7 @@ func (s *Store) sealFormerDrafts(tx *gorm.DB) error {
 		}
 	}
 	for _, row := range preparations {
-		body, err := s.vault.seal(row.Body, preparationOwner(row.ID))
+		body, err := s.vault.Seal(row.Body, preparationOwner(row.ID))
 		if err != nil {
 			return err
 		}
@@ -194,7 +194,7 @@ func (r *Reader) formerCheck(tx *gorm.DB, number string) (c formerCheck, _ error
 		return c, err
 	}
 	if r.vault != nil {
-		if text, _ := r.vault.open(row.FormerSeal, formerOwner(number)); text != row.Former {
+		if text, _ := r.vault.Open(row.FormerSeal, formerOwner(number)); text != row.Former {
 			return c, nil
 		}
 		if row.Secret != "" {
@@ -217,9 +217,9 @@ func (c formerCheck) event(e procedure.Event) bool {
 }
 
 func (c formerCheck) form(f filingRow) bool {
-	if c.hashes[0] != hash([]byte(f.Form)) {
+	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false
 	}
 	form, err := c.key.open([]byte(f.Form))
-	return c.key == nil || err == nil && hash(form) == f.FormHash
+	return c.key == nil || err == nil && db.Hash(form) == f.FormHash
 }

@@ -298,7 +298,7 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	if err := db.Insert(c, upsertChains, chains, chainRow.values); err != nil {
 		return fmt.Errorf("advance the records: %w", err)
 	}
-	return announce(c, all) // last: it lines all commits up
+	return Announce(c, all) // last: it lines all commits up
 }
 
 // afterClosing indexes cases that have closed, and marks the messages about their tasks as obsolete.

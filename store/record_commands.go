@@ -202,3 +202,17 @@ func findCommand(tx *gorm.DB, id string) (commandRow, error) {
 		&r.Reason, &r.Refusal, &r.Kept, &r.Stored, &r.Attempts)
 	return r, err
 }
+
+// CommandBacklog counts the commands that are stored and not settled. oldest is when the first of them was stored, in engine time;
+// zero when there is none.
+func (r *Reader) CommandBacklog(ctx context.Context) (n int64, oldest time.Time, err error) {
+	var first sql.NullInt64
+	err = r.db.Read(ctx).Raw("SELECT count(*), min(stored) FROM commands WHERE state = 'pending'").Row().Scan(&n, &first)
+	if err != nil {
+		return 0, time.Time{}, fmt.Errorf("count pending commands: %w", err)
+	}
+	if first.Valid {
+		oldest = db.Moment(first.Int64)
+	}
+	return n, oldest, nil
+}

@@ -31,8 +31,8 @@ func (r changeRow) change() (record.Change, error) {
 // tagLength gives a tag 50 random bits. It only has to tell apart events with the same case number and sequence number.
 const tagLength = 10
 
-// announce adds events to the feed. The row of feed stays locked until the commit, so ids become visible in order.
-func announce(c *db.Script, list []procedure.Event) error {
+// Announce adds events to the feed. The row of feed stays locked until the commit, so ids become visible in order.
+func Announce(c *db.Script, list []procedure.Event) error {
 	rows := make(db.Tuples, len(list)) // as texts, see join
 	for i, e := range list {
 		rows[i] = []any{
@@ -74,4 +74,19 @@ func (r *Reader) LastChange(ctx context.Context) (int64, error) {
 		return 0, fmt.Errorf("read the feed: %w", err)
 	}
 	return last, nil
+}
+
+// VisibleChanges returns, oldest first, the changes of some types that a scope sees, with ids in (after, upTo]. number may name one case.
+func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
+) ([]record.Change, error) {
+	visible := seen(scope, "changes", "case_number")
+	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.sql, visible.args...)
+	if number != "" {
+		q = q.Where("case_number = ?", number)
+	}
+	var rows []changeRow
+	if err := q.Order("id").Limit(limit).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the feed: %w", err)
+	}
+	return db.Convert(rows, changeRow.change)
 }

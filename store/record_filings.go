@@ -31,11 +31,12 @@ func (filingRow) TableName() string { return "filings" }
 // CaseUID returns the random id that a case got when it was stored. Unlike its number, no other case has it after any restore. It is empty
 // for a case that an earlier release stored, and for an unknown number.
 func (r *Reader) CaseUID(ctx context.Context, number string) (string, error) {
-	uids, err := readCaseUIDs(r.db.Read(ctx), []string{number})
+	uids, err := ReadCaseUIDs(r.db.Read(ctx), []string{number})
 	return uids[number], err
 }
 
-func readCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
+// ReadCaseUIDs returns the random ids of some cases, by number.
+func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 	var rows []filingRow
 	if err := tx.Select("case_number", "uid").Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the random ids of cases: %w", err)
@@ -109,7 +110,7 @@ func (r *Reader) asOf(ctx context.Context, f *record.Filing) error {
 		c.Fields = c.Amended.Part.Apply(f.Form, c.Fields)
 	}
 	if f.Form, err = compact(c.Fields); err == nil {
-		f.FormHash = hash(f.Form)
+		f.FormHash = db.Hash(f.Form)
 	}
 	return err
 }
@@ -151,7 +152,7 @@ func (r *Reader) corrections(ctx context.Context, f *record.Filing, all bool) er
 		if err := json.Unmarshal(e.Data, &answer); err != nil {
 			return fmt.Errorf("read the correction: %w", err)
 		}
-		f.Form, f.FormHash = form, hash(form)
+		f.Form, f.FormHash = form, db.Hash(form)
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
 			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: e.Actor.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,

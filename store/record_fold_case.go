@@ -29,7 +29,7 @@ func caseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		f.c.Parent = p.Filing.Parent.Case
 	}
 	if unit := p.Filing.KeptFrom; unit != "" {
-		f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
+		f.hold(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
 		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
 			by.Unit = p.Filing.District // whoever has entered it sees it, his unit does not
 		}

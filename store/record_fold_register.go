@@ -2,8 +2,6 @@ package store
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -145,7 +143,7 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 		}
 	}
 	e.Register, e.State, e.Name = p.Register, p.State, typedValue(values[p.Columns[0].Field])
-	e.RowKey, e.Readers, e.NameID = rowKey(p, source, values), readersColumn(p), registerKey(p.Register, e.Name)
+	e.RowKey, e.Readers, e.NameID = rowKey(p, source, values), readersColumn(p), db.KeyOf(p.Register, e.Name)
 	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.Typed(label)), "\n")
 	if e.Heads, err = db.Encode(heads); err != nil {
 		return err
@@ -155,7 +153,7 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 }
 
 func (e registerEntryRow) rowID() string {
-	return registerKey(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
+	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
 // saveEntries writes entries under the district in which their unit lies today, and those of a merged unit under its successor.
@@ -164,7 +162,7 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	for i, e := range entries {
 		codes[i] = e.Unit
 	}
-	units, err := unitsByCode(tx, codes)
+	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err
 	}
@@ -174,13 +172,8 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 			e.RowID = e.rowID()
 		}
 	}
-	return upsert(tx, entries, "case_number", "seq")
+	return db.Upsert(tx, entries, "case_number", "seq")
 }
 
 // coded are the types whose values people never see as they are kept: a search would find what is not on the screen.
 var coded = []procedure.FieldType{procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits}
-
-func registerKey(parts ...string) string {
-	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
-	return hex.EncodeToString(sum[:16])
-}

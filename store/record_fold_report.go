@@ -52,7 +52,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 // keepFrom hides a case that has turned out to be a complaint from all who have held it, as if it had been filed as one.
 func (f *fold) keepFrom(unit string) {
 	f.holders, f.holdersReset = nil, true
-	f.hold(procedure.Holder{Role: procedure.Role(keptFrom(unit))})
+	f.hold(procedure.Holder{Role: procedure.Role(KeptFromRole(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
 	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {

@@ -3,8 +3,6 @@ package store
 import (
 	"fmt"
 
-	"gorm.io/gorm"
-
 	"gongzhi/store/db"
 )
 
@@ -37,10 +35,10 @@ func (w *rowset) write(c *db.Script) error {
 		func() error { return db.Insert(c, upsertSpells, w.spells, durationRow.values) },
 		func() error { return w.before(c) },
 		func() error { return saveAreas(c.TX, w.holders) },
-		func() error { return upsert(c.TX, w.copies, "case_number", "id") },
-		func() error { return upsert(c.TX, w.waits, "case_number", "id") },
-		func() error { return upsert(c.TX, w.notices, "case_number", "id") },
-		func() error { return upsert(c.TX, w.lists, "district", "year", "n") },
+		func() error { return db.Upsert(c.TX, w.copies, "case_number", "id") },
+		func() error { return db.Upsert(c.TX, w.waits, "case_number", "id") },
+		func() error { return db.Upsert(c.TX, w.notices, "case_number", "id") },
+		func() error { return db.Upsert(c.TX, w.lists, "district", "year", "n") },
 		func() error { return saveEntries(c.TX, w.entries) },
 	} {
 		if err := write(); err != nil {
@@ -57,11 +55,4 @@ func (w *rowset) before(c *db.Script) error {
 		return nil
 	}
 	return c.Run()
-}
-
-func upsert[R any](tx *gorm.DB, rows []R, key ...string) error {
-	if len(rows) == 0 {
-		return nil
-	}
-	return db.Replace(tx, key...).CreateInBatches(rows, 100).Error
 }

@@ -88,7 +88,7 @@ func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	if table == tasksTable {
 		columns = "id, opened_seq AS seq, body"
 	}
-	q := fresh(tx).Table(table).Select(columns).Where("case_number = ?", number)
+	q := db.Fresh(tx).Table(table).Select(columns).Where("case_number = ?", number)
 	if key != "" {
 		q = q.Where("id = ?", key)
 	}

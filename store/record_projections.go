@@ -166,8 +166,8 @@ const (
 	formUnitsTable = "case_form_units"
 )
 
-// folded lets a search ignore case and width.
-func folded(parts ...string) string { return record.Searched(strings.Join(parts, "\n")) }
+// SearchText lets a search ignore case and width.
+func SearchText(parts ...string) string { return record.Searched(strings.Join(parts, "\n")) }
 
 // caseDoc is a case with what its page does not show.
 type caseDoc struct {
@@ -197,7 +197,7 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
 		District: c.District, Unit: c.Unit, Initiator: c.Initiator, InitiatorRole: string(c.InitiatorRole), Card: c.Card,
 		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
-		Returned: c.maxReturned(), Search: folded(words...), Body: body,
+		Returned: c.maxReturned(), Search: SearchText(words...), Body: body,
 	}, err
 }
 
@@ -225,7 +225,7 @@ func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
 		HolderUnit: t.Holder.Unit, HolderRole: string(t.Holder.Role), HolderUser: t.Holder.User,
 		Due: db.MicrosOr(t.Due, db.Never), Day: t.Day, Card: t.Card, Paused: t.Paused, ClosedAt: db.MicrosOr(t.ClosedAt, db.Never),
 		ActorUser: t.ActorUser, ActorFor: t.ActorFor,
-		Search: folded(t.Case, t.CaseTitle, t.Title, t.Subject), Body: body, OpenedAt: db.Micros(t.OpenedAt), Superseded: t.Superseded,
+		Search: SearchText(t.Case, t.CaseTitle, t.Title, t.Subject), Body: body, OpenedAt: db.Micros(t.OpenedAt), Superseded: t.Superseded,
 	}, err
 }
 

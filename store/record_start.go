@@ -3,8 +3,6 @@ package store
 import (
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -110,14 +108,9 @@ func (s *Store) sealFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, 
 func newFilingRow(c record.Command, title string, form []byte) (filingRow, error) {
 	files, err := db.Encode(append([]string{}, c.Files...))
 	return filingRow{
-		CaseNumber: c.Case, Command: c.ID, Title: title, Form: string(form), FormHash: hash(form),
+		CaseNumber: c.Case, Command: c.ID, Title: title, Form: string(form), FormHash: db.Hash(form),
 		Reapplies: c.Filing.Follows, Files: files, At: db.Micros(c.At), UID: rand.Text(),
 	}, err
-}
-
-func hash(b []byte) string {
-	sum := sha256.Sum256(b)
-	return hex.EncodeToString(sum[:])
 }
 
 // compact sorts keys and drops white space, so that the hash of a form does not depend on how it was typed.

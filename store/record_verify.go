@@ -95,7 +95,7 @@ func verifyForm(tx *gorm.DB, v *record.Verification, former formerCheck) error {
 	if err != nil {
 		return fmt.Errorf("read the filing: %w", err)
 	}
-	if hash([]byte(filing.Form)) != filing.FormHash && !former.form(filing) {
+	if db.Hash([]byte(filing.Form)) != filing.FormHash && !former.form(filing) {
 		v.Broken = append(v.Broken, record.Break{Why: "申报表与其摘要不符，申报内容被改动过"})
 	}
 	return nil

@@ -210,7 +210,7 @@ func nameCases(tx *gorm.DB, s record.Scope, ids []string, rows []record.Register
 	if len(ids) == 0 {
 		return nil
 	}
-	q := fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
+	q := db.Fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
 	cases, err := casesByNumber(within(q, s, casesTable, "number"))
 	if err != nil {
 		return err
@@ -290,7 +290,7 @@ func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, name
 func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
 	reader := record.RegisterReader{Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}}}
 	tx := r.db.Read(ctx)
-	e, err := newestEntry(tx, reader, district, by.Unit, registerKey(register, record.Typed(name)))
+	e, err := newestEntry(tx, reader, district, by.Unit, db.KeyOf(register, record.Typed(name)))
 	if err != nil || e.RowID == "" {
 		return nil, err
 	}

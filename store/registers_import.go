@@ -56,7 +56,7 @@ func readableImports(s record.Scope, table string) condition {
 			areas = append(areas, where("1 = 1"))
 		}
 		for _, path := range g.Paths {
-			areas = append(areas, where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(maxRune)))
+			areas = append(areas, where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
 		}
 		c := either(areas)
 		if len(g.Kinds) > 0 {
@@ -118,7 +118,7 @@ func (r *Reader) RegisterImports(ctx context.Context, register string, units []s
 func (s *Store) ImportRegister(ctx context.Context, district string, p procedure.Registered, i record.RegisterImport, earlier int,
 	rows []record.ImportedRow) (record.RegisterImport, error) {
 	head := registerImportRow{
-		ID: fmt.Sprintf("import-%s-%05d", registerKey(i.Unit, p.Register)[:16], earlier+1), Register: p.Register, Kind: string(i.Kind), Unit: i.Unit,
+		ID: fmt.Sprintf("import-%s-%05d", db.KeyOf(i.Unit, p.Register)[:16], earlier+1), Register: p.Register, Kind: string(i.Kind), Unit: i.Unit,
 		File: i.File, Entries: len(rows), ByName: i.By, At: db.Micros(i.At),
 	}
 	return head.record(), s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -144,7 +144,7 @@ func (s *Store) ImportRegister(ctx context.Context, district string, p procedure
 		if err := saveEntries(tx, entries); err != nil {
 			return err
 		}
-		return head.audit(tx, "导入台账", differing(nil, "条数", "", strconv.Itoa(head.Entries)))
+		return head.audit(tx, "导入台账", AppendChange(nil, "条数", "", strconv.Itoa(head.Entries)))
 	})
 }
 
@@ -162,14 +162,14 @@ func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at ti
 		if err := tx.Where("case_number = ?", id).Delete(&registerEntryRow{}).Error; err != nil {
 			return fmt.Errorf("delete the imported entries: %w", err)
 		}
-		return head.audit(tx, "撤回台账导入", differing(nil, "条数", strconv.Itoa(head.Entries), ""))
+		return head.audit(tx, "撤回台账导入", AppendChange(nil, "条数", strconv.Itoa(head.Entries), ""))
 	})
 }
 
 func (r registerImportRow) audit(tx *gorm.DB, what string, changes []record.AuditChange) error {
-	area, err := areaOf(tx, r.Unit)
+	area, err := AreaOfUnit(tx, r.Unit)
 	if err != nil {
 		return err
 	}
-	return audit(tx, record.AuditEntry{Kind: record.AuditRegister, What: what, Thing: r.ID, Name: r.Register, Area: area, Changes: changes})
+	return Audit(tx, record.AuditEntry{Kind: record.AuditRegister, What: what, Thing: r.ID, Name: r.Register, Area: area, Changes: changes})
 }

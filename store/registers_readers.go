@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store/db"
 )
 
 // Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's row is made of
@@ -28,7 +29,7 @@ func readableEntries(r record.RegisterReader, table string) condition {
 	}
 	for _, p := range r.Posts {
 		named := where("replace("+table+".readers, ?, '') <> "+table+".readers", ","+string(p.Role)+",")
-		list = append(list, named.and(where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(maxRune))))
+		list = append(list, named.and(where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(db.MaxRune))))
 	}
 	return either(list)
 }
@@ -36,7 +37,7 @@ func readableEntries(r record.RegisterReader, table string) condition {
 // entriesFor starts a query of the entries that a reader may read.
 func entriesFor(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	c := readableEntries(r, entriesTable)
-	return fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
+	return db.Fresh(tx).Table(entriesTable).Where(c.sql, c.args...)
 }
 
 // readersColumn is district, case, or the roles of the named posts, each between commas.

@@ -24,7 +24,7 @@ func courts(s record.Scope, column string) condition {
 			return where("1 = 1")
 		default:
 			for _, path := range g.Paths {
-				list = append(list, where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(maxRune)))
+				list = append(list, where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
 			}
 		}
 	}
@@ -38,7 +38,7 @@ func belowUnit(column, unit string) condition {
 	}
 	return where(column+` IN (SELECT u.code FROM units u
 		JOIN units root ON root.code = ? AND u.path >= root.path AND u.path < root.path || ?)`,
-		unit, string(maxRune))
+		unit, string(db.MaxRune))
 }
 
 func overseen(s record.Scope, column, unit string) condition {

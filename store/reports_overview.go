@@ -58,7 +58,7 @@ func countOpen(q *gorm.DB, groups condition, focuses []record.Focus, now time.Ti
 
 func (r *Reader) countSegments(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	focuses := append(record.StuckCauses(), record.FocusLate, record.FocusStuck, record.FocusSoon)
-	return countOpen(fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segment()), focuses, f.Now,
+	return countOpen(db.Fresh(tx).Table(casesTable).Where(c.sql, c.args...), where("cases.kind, ?", r.segment()), focuses, f.Now,
 		func(kind, segment string, n record.CaseCount) {
 			o.Segments = append(o.Segments, record.SegmentCount{Kind: procedure.Kind(kind), Segment: segment, CaseCount: n})
 		})
@@ -69,7 +69,7 @@ func countParts(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Ove
 		return nil
 	}
 	c = where("part.code IN ?", f.Parts).and(exists(where("case_areas WHERE path = part.path AND case_number = cases.number"))).and(c)
-	q := fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part").Where(c.sql, c.args...)
+	q := db.Fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part").Where(c.sql, c.args...)
 	return countOpen(q, where("part.code, part.name"), []record.Focus{record.FocusLate, record.FocusStuck, record.FocusSoon}, f.Now,
 		func(code, _ string, n record.CaseCount) { o.Parts[code] = n })
 }
@@ -84,7 +84,7 @@ func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o
 		Kind procedure.Kind
 		N    int
 	}
-	err := fresh(tx).Table(r.closedByKind()).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
+	err := db.Fresh(tx).Table(r.closedByKind()).Select("kind, count(*) AS n").Where(c.sql, c.args...).Group("kind").Scan(&rows).Error
 	for _, row := range rows {
 		o.Ended[row.Kind] = row.N
 	}
@@ -94,12 +94,12 @@ func (r *Reader) countEnded(tx *gorm.DB, c condition, f record.OverviewFilter, o
 // agenda reads the nearest deadlines and ends of waits. Tasks of one stage that fall due together are one line.
 func (r *Reader) agenda(tx *gorm.DB, c condition, f record.OverviewFilter, o *record.Overview) error {
 	from, to := soon(f.Now)
-	visible := fresh(tx).Table(casesTable).Select("?", r.member("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)
+	visible := db.Fresh(tx).Table(casesTable).Select("?", r.member("title")).Where("cases.number = coming.case_number AND cases.open = TRUE").Where(c.sql, c.args...)
 	var rows []struct {
 		CaseNumber, What, Title string
 		At                      int64
 	}
-	err := fresh(tx).Raw(`SELECT * FROM (SELECT coming.*, (?) AS title FROM (
+	err := db.Fresh(tx).Raw(`SELECT * FROM (SELECT coming.*, (?) AS title FROM (
 			SELECT case_number, due AS at, ? AS what FROM tasks WHERE open AND due > ? AND due <= ?
 			UNION SELECT case_number, until, ? FROM waits WHERE open = TRUE AND until > ? AND until <= ?) AS coming) AS titled
 		WHERE title IS NOT NULL ORDER BY at, case_number, what LIMIT ?`,

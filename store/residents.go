@@ -37,7 +37,7 @@ func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string,
 		if err := tx.Model(&residentCodeRow{}).Where("command = ? AND digest <> ?", command, digest).Update("command", "").Error; err != nil {
 			return err
 		}
-		return audit(tx, entry)
+		return Audit(tx, entry)
 	})
 	if err != nil {
 		return fmt.Errorf("replace the code of a resident: %w", err)

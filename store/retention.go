@@ -118,8 +118,8 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		if err := tx.Where("roll = ? AND erased = 0", number).Delete(&erasureRow{}).Error; err != nil {
 			return fmt.Errorf("take an announcement back: %w", err)
 		}
-		entry.Changes = differing(nil, "原因", "", h.Why)
-		return audit(tx, entry)
+		entry.Changes = AppendChange(nil, "原因", "", h.Why)
+		return Audit(tx, entry)
 	})
 }
 
@@ -133,6 +133,6 @@ func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 	if err != nil {
 		return record.AuditEntry{}, err
 	}
-	area, err := areaOf(tx, row.Unit)
+	area, err := AreaOfUnit(tx, row.Unit)
 	return record.AuditEntry{Kind: record.AuditRetention, Thing: number, Name: kase.Title, Area: area}, err
 }

@@ -51,8 +51,8 @@ func (r *Reader) DistrictRules(ctx context.Context, district string) (rules.Dist
 	return newest[0].Rules, nil
 }
 
-// addRuleVersion puts in force the version of a confirmed proposal. It refuses if another proposal has taken its number.
-func addRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
+// AddRuleVersion puts in force the version of a confirmed proposal. It refuses if another proposal has taken its number.
+func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	body, err := db.Encode(v.Rules)
 	if err != nil {
 		return err
@@ -66,56 +66,4 @@ func addRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 		return db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出")
 	}
 	return nil
-}
-
-// RuleProposal returns the proposal for a version of a district's rules, with that version: the pending one, or else the last one that was
-// decided. It is nil if there is none.
-func (r *Reader) RuleProposal(ctx context.Context, district string, version int) (*ops.Proposal, rules.District, error) {
-	var rows []proposalRow
-	// "pending" is the last state in the alphabet.
-	err := r.db.Read(ctx).Where("incident IS NULL AND request LIKE ?", `{"rules":%`).Order("state DESC, at DESC, id DESC").Find(&rows).Error
-	if err != nil {
-		return nil, rules.District{}, fmt.Errorf("read the proposals of rules: %w", err)
-	}
-	for _, row := range rows {
-		w, err := db.Decode[record.Watched](row.Request)
-		if err != nil {
-			return nil, rules.District{}, err
-		}
-		if w.Rules.District == district && w.Rules.Version == version {
-			p, err := row.proposal()
-			return &p, w.Rules.Rules, err
-		}
-	}
-	return nil, rules.District{}, nil
-}
-
-// WithdrawProposal declines a pending proposal without a second person. name is who withdraws it.
-func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), "", id)
-		if err != nil {
-			return err
-		}
-		return s.withdraw(tx, row, name)
-	})
-}
-
-func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
-	p, err := row.proposal()
-	if err != nil {
-		return err
-	}
-	if p.State != ops.Pending {
-		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
-	}
-	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.now()))
-	body, err := db.Encode(kept{p, p.Post})
-	if err != nil {
-		return err
-	}
-	if err := tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
-		return fmt.Errorf("withdraw the proposal: %w", err)
-	}
-	return audit(tx, proposalAudit("撤回", p))
 }

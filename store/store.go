@@ -53,7 +53,7 @@ type Reader struct {
 	safe     *rolls.Safe
 	personal registry
 	kinds    map[procedure.Kind]string
-	vault    *vault // see SealWith
+	vault    *Vault // see SealWith
 
 	intakes   map[procedure.Kind]procedure.Intake
 	published *published

@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
@@ -44,13 +45,13 @@ func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 	t.Parallel()
 	dsn := pgtest.Schema(t)
 	require.NoError(t, store.Migrate(t.Context(), dsn))
-	_, err := store.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off")})
+	_, err := stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off")})
 	storetest.Refused(t, err, db.CodeUnsafe)
-	s, err := store.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off"), AllowUnsafe: true})
+	s, err := stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off"), AllowUnsafe: true})
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
 	for _, value := range []string{"local", "remote_write", "on", "remote_apply"} {
-		s, err = store.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", value)})
+		s, err = stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", value)})
 		require.NoError(t, err, "%s waits for the disk", value)
 		require.NoError(t, s.Close())
 	}
@@ -58,17 +59,17 @@ func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 
 func TestOpenRefusesAnEmptyDatabase(t *testing.T) {
 	t.Parallel()
-	_, err := store.Open(t.Context(), store.Options{URL: pgtest.Schema(t)})
+	_, err := stores.Open(t.Context(), store.Options{URL: pgtest.Schema(t)})
 	storetest.Refused(t, err, db.CodeUnmigrated)
 	path := filepath.Join(t.TempDir(), "none.db")
-	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
+	_, err = stores.Open(t.Context(), store.Options{URL: "sqlite:" + path})
 	storetest.Refused(t, err, db.CodeUnmigrated)
 	require.NoFileExists(t, path, "looking creates nothing")
 	require.NoError(t, os.WriteFile(path, nil, 0o600))
-	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
+	_, err = stores.Open(t.Context(), store.Options{URL: "sqlite:" + path})
 	storetest.Refused(t, err, db.CodeUnmigrated)
 	require.NoError(t, os.WriteFile(path, []byte("this is no database, but it is long enough to be read"), 0o600))
-	_, err = store.Open(t.Context(), store.Options{URL: "sqlite:" + path})
+	_, err = stores.Open(t.Context(), store.Options{URL: "sqlite:" + path})
 	require.Error(t, err)
 }
 
@@ -78,7 +79,7 @@ func TestSQLiteFilesAreTheOwners(t *testing.T) {
 	dir := t.TempDir()
 	url := "sqlite:" + filepath.Join(dir, "gongzhi.db")
 	require.NoError(t, store.Migrate(t.Context(), url))
-	s, err := store.Open(t.Context(), store.Options{URL: url})
+	s, err := stores.Open(t.Context(), store.Options{URL: url})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()
 	require.NoError(t, s.SaveSetting(t.Context(), "a", "b"))

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/opsstore"
 	"gongzhi/store/storetest"
 )
 
@@ -161,7 +162,7 @@ func testWatched(t *testing.T, b storetest.Bundle) {
 	old := hash()
 	declined, confirmed := propose(record.Watched{User: "li", Password: "$one"}), propose(record.Watched{User: "li", Password: "$two"})
 	require.NoError(t, decide(declined, "sun", ops.Declined))
-	storetest.Refused(t, decide(confirmed, "admin", ops.Confirmed), store.CodeSame)
+	storetest.Refused(t, decide(confirmed, "admin", ops.Confirmed), opsstore.CodeSame)
 	require.Equal(t, old, hash())
 	require.NoError(t, decide(confirmed, "sun", ops.Confirmed))
 	require.Equal(t, "$two", hash())

@@ -13,13 +13,14 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
 var director = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 
 // openAwaited returns a reader that knows the stages of these tests. The street and the admission office have a person each.
-func openAwaited(t *testing.T, b storetest.Bundle) *store.Reader {
+func openAwaited(t *testing.T, b storetest.Bundle) *stores.Reader {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "zhao")
@@ -28,7 +29,7 @@ func openAwaited(t *testing.T, b storetest.Bundle) *store.Reader {
 	p := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{
 		{Name: "review"}, {Name: "plain"}, {Name: "handover", NoLaterThan: "review"}, {Name: "change", OptionalDuring: "offers"},
 	}}
-	s, err := store.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{p}})
+	s, err := stores.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{p}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s.Reader()
@@ -46,7 +47,7 @@ func september(day int) calendar.Date {
 	return calendar.Date{Year: 2026, Month: time.September, Day: day}
 }
 
-func awaitedBy(t *testing.T, r *store.Reader, day calendar.Date) []awaited.Item {
+func awaitedBy(t *testing.T, r *stores.Reader, day calendar.Date) []awaited.Item {
 	t.Helper()
 	items, err := r.AwaitedBy(t.Context(), day)
 	require.NoError(t, err)

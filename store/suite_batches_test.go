@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/opsstore"
 	"gongzhi/store/storetest"
 )
 
@@ -41,9 +41,9 @@ func testBatches(t *testing.T, b storetest.Bundle) {
 	require.JSONEq(t, `{"remedy":"urge"}`, string(got.Order))
 	require.Equal(t, "/T/XW/", got.Area)
 	_, err = b.Batch(ctx, "/T/LH/", "b1")
-	storetest.Refused(t, err, store.CodeBatch)
+	storetest.Refused(t, err, opsstore.CodeBatch)
 	_, err = b.Batch(ctx, "?", "b1")
-	storetest.Refused(t, err, store.CodeBatch)
+	storetest.Refused(t, err, opsstore.CodeBatch)
 
 	page, err := b.Batches(ctx, "/T/", "", 1)
 	require.NoError(t, err)
@@ -110,7 +110,7 @@ func testBatchActs(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "post-"+got.Runner, got.Post)
 	require.Len(t, got.History, 2)
 	_, err = b.ActOnBatch(ctx, "/T/LH/", "b1", ops.BatchAct{What: ops.BatchStop, Version: 2, By: "x", At: storetest.Now})
-	storetest.Refused(t, err, store.CodeBatch)
+	storetest.Refused(t, err, opsstore.CodeBatch)
 	got, err = b.ActOnBatch(ctx, "", "b1", ops.BatchAct{What: ops.BatchStop, Text: "执行人已不在原岗位。", At: storetest.Now})
 	require.NoError(t, err)
 	require.Equal(t, "执行人已不在原岗位。", got.Why)

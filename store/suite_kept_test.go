@@ -18,6 +18,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -166,12 +167,12 @@ func testOwnSessions(t *testing.T, b storetest.Bundle) {
 func testLockout(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	const limit, within = 5, 15 * time.Minute
-	other, err := store.Open(ctx, store.Options{URL: b.URL})
+	other, err := stores.Open(ctx, store.Options{URL: b.URL})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, other.Close()) }()
 	numbers := make([]int, 50)
 	storetest.RunConcurrently(t, len(numbers), func(i int) (err error) {
-		process := []*store.Store{b.Store, other}[i%2]
+		process := []*stores.Store{b.Store, other}[i%2]
 		numbers[i], _, err = process.LoginAttempt(ctx, "key", storetest.Now, within, limit)
 		return err
 	})
@@ -236,8 +237,8 @@ func testOnces(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.True(t, fresh)
 
-	later := func(d time.Duration) *store.Store {
-		s, err := store.Open(ctx, store.Options{URL: b.URL, Now: func() time.Time { return storetest.Now.Add(d) }})
+	later := func(d time.Duration) *stores.Store {
+		s, err := stores.Open(ctx, store.Options{URL: b.URL, Now: func() time.Time { return storetest.Now.Add(d) }})
 		require.NoError(t, err)
 		require.NoError(t, s.SealWith(ctx, storetest.SealKey))
 		t.Cleanup(func() { require.NoError(t, s.Close()) })
@@ -315,7 +316,7 @@ func testMigrateRefusals(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, store.Migrate(ctx, b.URL), "migrating twice is harmless")
 	open := func(want string) {
 		t.Helper()
-		s, err := store.Open(ctx, store.Options{URL: b.URL})
+		s, err := stores.Open(ctx, store.Options{URL: b.URL})
 		if want == "" {
 			require.NoError(t, err)
 			require.NoError(t, s.Close())
@@ -335,7 +336,7 @@ func testMigrateRefusals(t *testing.T, b storetest.Bundle) {
 	storetest.Exec(t, b, "DROP TABLE gongzhi_schema")
 	open(db.CodeUnmigrated)
 	for _, url := range []string{"", "sqlite:", "mysql://x", "/tmp/x.db"} {
-		_, err := store.Open(ctx, store.Options{URL: url})
+		_, err := stores.Open(ctx, store.Options{URL: url})
 		storetest.Refused(t, err, db.CodeURL)
 		storetest.Refused(t, store.Migrate(ctx, url), db.CodeURL)
 	}

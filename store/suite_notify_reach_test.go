@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/peoplestore"
 	"gongzhi/store/storetest"
 )
 
@@ -44,7 +44,7 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 		"li": {Phone: "13800000001", Mail: "li@example.cn", Workplace: "LiSi"}, "wang": {Phone: "13800000002"},
 	}}))
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b, "contacts")), "1380000000")
-	storetest.Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), store.CodeWorkplaceTaken)
+	storetest.Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), peoplestore.CodeWorkplaceTaken)
 	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.Outside()...))
 	require.Equal(t, []string{"li@example.cn"}, urge(notify.Mail))
 	require.NoError(t, b.NoteWorkplaceMember(ctx, "li", false))

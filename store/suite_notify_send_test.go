@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/notifystore"
 	"gongzhi/store/storetest"
 )
 
@@ -212,11 +212,11 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	require.Equal(t, []string{"XW-ZR-2026-003"}, cases(), "it is done")
 	id := notify.ID("XW-ZR-2026-003.2", "li", notify.Mail)
-	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-001", id, storetest.Now), store.CodeDelivery)
+	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-001", id, storetest.Now), notifystore.CodeDelivery)
 	require.NoError(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now))
 	require.Empty(t, cases())
 	require.Equal(t, notify.Queued, deliveryOf(t, b, "XW-ZR-2026-003", id).State)
-	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now), store.CodeDelivery)
+	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now), notifystore.CodeDelivery)
 	again := claim(t, b, tick())
 	require.Len(t, again, 1)
 	require.Equal(t, 1, again[0].Attempts, "it begins anew")

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/notifystore"
 	"gongzhi/store/storetest"
 )
 
@@ -283,14 +283,14 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	at := storetest.Now.Add(time.Minute)
 	require.NoError(t, b.ReadMessage(ctx, "li", first.Items[0].ID, at))
 	require.NoError(t, b.ReadMessage(ctx, "li", first.Items[0].ID, at.Add(time.Hour)), "again")
-	storetest.Refused(t, b.ReadMessage(ctx, "wang", first.Items[1].ID, at), store.CodeMessage)
-	storetest.Refused(t, b.ReadMessage(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.Mail), at), store.CodeMessage)
+	storetest.Refused(t, b.ReadMessage(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
+	storetest.Refused(t, b.ReadMessage(ctx, "li", notify.ID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
 	all, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)
 	require.Equal(t, at.UTC(), *all.Items[0].ReadAt, "when it was first read")
 	require.Equal(t, 4, countUnread(t, b, "li"))
-	storetest.Refused(t, b.ReadMessages(ctx, "wang", second.Items[0].ID, at), store.CodeMessage)
+	storetest.Refused(t, b.ReadMessages(ctx, "wang", second.Items[0].ID, at), notifystore.CodeMessage)
 	require.NoError(t, b.ReadMessages(ctx, "li", second.Items[0].ID, at))
 	require.Equal(t, 1, countUnread(t, b, "li"), "what came in after the one that was seen stays unread")
 	require.Equal(t, 5, countUnread(t, b, "wang"), "another's stay as they are")

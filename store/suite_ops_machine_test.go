@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/store"
+	"gongzhi/store/opsstore"
 	"gongzhi/store/storetest"
 )
 
@@ -70,23 +71,23 @@ func testProposals(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Empty(t, list)
 	_, err = b.Proposal(ctx, elsewhere, "p1")
-	storetest.Refused(t, err, store.CodeProposal)
+	storetest.Refused(t, err, opsstore.CodeProposal)
 	_, err = b.DecideProposal(ctx, elsewhere, "p1", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
-	storetest.Refused(t, err, store.CodeProposal)
+	storetest.Refused(t, err, opsstore.CodeProposal)
 	known, err := b.Proposal(ctx, district, "p1")
 	require.NoError(t, err)
 	require.Equal(t, ops.Pending, known.State)
 
 	_, err = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "bai", "示例-白", "", storetest.Now)
-	storetest.Refused(t, err, store.CodeSame)
+	storetest.Refused(t, err, opsstore.CodeSame)
 	_, err = b.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
-	storetest.Refused(t, err, store.CodeProposal)
+	storetest.Refused(t, err, opsstore.CodeProposal)
 
 	errs := storetest.Race(6, func(n int) error {
 		_, err := b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "", storetest.Now)
 		return err
 	})
-	require.Len(t, storetest.Winners(t, errs, store.CodeDecided), 1)
+	require.Len(t, storetest.Winners(t, errs, opsstore.CodeDecided), 1)
 	list, err = b.Proposals(ctx, district, ops.Confirmed, "", 200)
 	require.NoError(t, err)
 	require.Len(t, list, 1)
@@ -132,7 +133,7 @@ func testProposalPages(t *testing.T, b storetest.Bundle, p ops.Proposal) {
 	}
 	require.Equal(t, []string{"q4", "q3", "q2", "q1"}, pages(ops.Declined, func(string) {}))
 	_, err := b.Proposals(ctx, "/T/HC/", ops.Pending, "q1", 2)
-	storetest.Refused(t, err, store.CodeProposal)
+	storetest.Refused(t, err, opsstore.CodeProposal)
 }
 
 // testRefold: what one case shows is as a rebuild of all makes it, whatever was lost or wrong before; others stay as they are.

@@ -12,13 +12,13 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
 
 // fileWithPrefix stores a filing in a year, and returns its number.
-func fileWithPrefix(t *testing.T, s *store.Store, id, prefix string, year int) string {
+func fileWithPrefix(t *testing.T, s *stores.Store, id, prefix string, year int) string {
 	t.Helper()
 	in := storetest.Filing(id)
 	in.Prefix = prefix
@@ -97,7 +97,7 @@ func TestARestoreWithPostgresToolsIsDetected(t *testing.T) {
 	server, err := filepath.EvalSymlinks(filepath.Join(tools, "postgres")) // the tools of its own version lie beside it
 	require.NoError(t, err)
 	tools = filepath.Dir(server)
-	detects := func(s *store.Store) bool {
+	detects := func(s *stores.Store) bool {
 		restore, err := s.DetectRestore(ctx, time.Now())
 		require.NoError(t, err)
 		return restore != nil

@@ -148,7 +148,7 @@ func testManyPosts(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "many")
 	appoint(t, b, "many", "XW-01", procedure.StreetOffice)
 	complaint := fileComplaint(t, b, storetest.Initiator, "C0")
-	arguments := store.CountArguments(ctx, b.Store)
+	arguments := store.CountArguments(ctx, b.Core)
 	posts := 0
 	argumentsWith := func(n int) int64 {
 		for ; posts < n; posts++ {

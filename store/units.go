@@ -16,8 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// unitRow is a record.Unit. Name is qualified where the district has a namesake, so every query that reads it tells them apart.
-type unitRow struct {
+// UnitRow is a record.Unit. Name is qualified where the district has a namesake, so every query that reads it tells them apart.
+type UnitRow struct {
 	Code       string `gorm:"primaryKey"`
 	Name       string
 	OwnName    string
@@ -31,10 +31,10 @@ type unitRow struct {
 	Joined     bool
 }
 
-func (unitRow) TableName() string { return "units" }
+func (UnitRow) TableName() string { return "units" }
 
-func newUnitRow(u record.Unit) (row unitRow, err error) {
-	row = unitRow{Code: u.Code, Name: u.Name, OwnName: u.OwnName, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
+func newUnitRow(u record.Unit) (row UnitRow, err error) {
+	row = UnitRow{Code: u.Code, Name: u.Name, OwnName: u.OwnName, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
 		Disabled: u.Disabled, MergedInto: u.MergedInto, Joined: u.Joined}
 	if len(u.Former) > 0 {
 		row.Former, err = db.Encode(u.Former)
@@ -42,7 +42,7 @@ func newUnitRow(u record.Unit) (row unitRow, err error) {
 	return row, err
 }
 
-func (r unitRow) unit() (u record.Unit, err error) {
+func (r UnitRow) unit() (u record.Unit, err error) {
 	u = record.Unit{Code: r.Code, Name: r.Name, OwnName: r.OwnName, Level: procedure.Level(r.Level), Parent: r.Parent, Path: r.Path,
 		District: r.District, Disabled: r.Disabled, MergedInto: r.MergedInto, Joined: r.Joined}
 	if r.Former != "" {
@@ -51,10 +51,10 @@ func (r unitRow) unit() (u record.Unit, err error) {
 	return u, err
 }
 
-func (r unitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
+func (r UnitRow) plainName() string { return cmp.Or(r.OwnName, r.Name) }
 
 // nameIn returns the unit's name in a case: its present name, or the one that it had when the case was closed.
-func (r unitRow) nameIn(closed *time.Time) (string, error) {
+func (r UnitRow) nameIn(closed *time.Time) (string, error) {
 	if closed == nil || r.Former == "" {
 		return r.Name, nil
 	}
@@ -64,15 +64,16 @@ func (r unitRow) nameIn(closed *time.Time) (string, error) {
 
 // SaveUnit adds or changes a unit of the tree.
 func (s *Store) SaveUnit(ctx context.Context, u record.Unit) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, false) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, false) })
 }
 
 // AddUnit adds a unit to the tree; CodeUnitExists when its code is taken, also by somebody who was faster by a moment.
 func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.putUnit(tx, u, true) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, true) })
 }
 
-func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
+// PutUnit is SaveUnit, or with once AddUnit, in the caller's transaction.
+func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !validPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
 	}
@@ -80,7 +81,7 @@ func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err != nil {
 		return err
 	}
-	var old unitRow
+	var old UnitRow
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
@@ -110,7 +111,7 @@ func (s *Store) putUnit(tx *gorm.DB, u record.Unit, once bool) error {
 		}
 	}
 	var namesakes int64
-	err = tx.Model(&unitRow{}).Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).Count(&namesakes).Error
+	err = tx.Model(&UnitRow{}).Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).Count(&namesakes).Error
 	if err != nil {
 		return fmt.Errorf("look for namesakes: %w", err)
 	}
@@ -167,7 +168,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	if err := s.stopAppends(tx); err != nil {
 		return nil, nil, err
 	}
-	units, err := readUnits(fresh(tx))
+	units, err := readUnits(db.Fresh(tx))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -181,7 +182,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	for _, old := range units {
 		u := after[old.Code]
 		if u.Name != old.Name || u.Path != old.Path {
-			u.Former = append(slices.Clip(u.Former), record.FormerUnit{Name: old.Name, Path: old.Path, Until: db.Clean(s.caseTime(tx))})
+			u.Former = append(slices.Clip(u.Former), record.FormerUnit{Name: old.Name, Path: old.Path, Until: db.Clean(s.CaseTime(tx))})
 		}
 		if u.Path != old.Path {
 			moved = append(moved, u.Code)
@@ -201,8 +202,8 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	return before, after, moveAreas(tx, moved...)
 }
 
-// caseTime returns the case time of the request that a transaction serves.
-func (s *Store) caseTime(tx *gorm.DB) time.Time {
+// CaseTime returns the case time of the request that a transaction serves.
+func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		return by.At
 	}
@@ -213,16 +214,16 @@ func (s *Store) caseTime(tx *gorm.DB) time.Time {
 func (r *Reader) Units(ctx context.Context) ([]record.Unit, error) { return readUnits(r.db.Read(ctx)) }
 
 func readUnits(q *gorm.DB) ([]record.Unit, error) {
-	var rows []unitRow
+	var rows []UnitRow
 	if err := q.Order("path").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read units: %w", err)
 	}
-	return db.Convert(rows, unitRow.unit)
+	return db.Convert(rows, UnitRow.unit)
 }
 
 // Unit finds a unit by its code; CodeUnit when there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
-	var row unitRow
+	var row UnitRow
 	err := r.db.Read(ctx).Where("code = ?", code).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		return record.Unit{}, db.NotFound(CodeUnit, "单位 %.40q 不存在", code)
@@ -233,12 +234,12 @@ func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
 	return row.unit()
 }
 
-// unitsByCode reads some units; unknown ones are left out.
-func unitsByCode(tx *gorm.DB, codes []string) (map[string]unitRow, error) {
-	units := map[string]unitRow{}
+// UnitsByCode reads some units; unknown ones are left out.
+func UnitsByCode(tx *gorm.DB, codes []string) (map[string]UnitRow, error) {
+	units := map[string]UnitRow{}
 	for part := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(codes))), 500) {
-		var rows []unitRow
-		if err := fresh(tx).Where("code IN ?", part).Find(&rows).Error; err != nil {
+		var rows []UnitRow
+		if err := db.Fresh(tx).Where("code IN ?", part).Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read units: %w", err)
 		}
 		for _, row := range rows {
@@ -253,4 +254,38 @@ func unitsByCode(tx *gorm.DB, codes []string) (map[string]unitRow, error) {
 func inDistrict(column, district string) condition {
 	return where("("+column+" = ? OR "+column+" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
 		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
+}
+
+func auditUnit(tx *gorm.DB, old, now UnitRow) error {
+	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
+	if old.Code == "" {
+		d.What = "新建单位"
+	}
+	d.Changes = AppendChange(d.Changes, "名称", old.plainName(), now.plainName())
+	d.Changes = AppendChange(d.Changes, "层级", old.Level, now.Level)
+	d.Changes = AppendChange(d.Changes, "上级单位", old.Parent, now.Parent)
+	d.Changes = AppendChange(d.Changes, "状态", DescribeUse(old.Disabled), DescribeUse(now.Disabled))
+	if len(d.Changes) == 0 {
+		return nil
+	}
+	return Audit(tx, d)
+}
+
+// DescribeUse returns the word of the audit log for an enabled or disabled unit or account.
+func DescribeUse(disabled bool) string {
+	if disabled {
+		return "停用"
+	}
+	return "在用"
+}
+
+// formerPaths returns the paths that the units of a subtree had before they were moved.
+func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
+	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", UnitsUnderPath(tx, area)))
+	for _, u := range units {
+		for _, f := range u.Former {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths, err
 }

@@ -11,13 +11,13 @@ import (
 	"gongzhi/store/db"
 )
 
-// joinList makes the street's list the first list of a district that has none, and otherwise adds the work that the street has admitted to
+// JoinList makes the street's list the first list of a district that has none, and otherwise adds the work that the street has admitted to
 // the district's list. From then on the street's running cases publish there: see ListOwner.
-func (o *reorganiser) joinList() error {
+func JoinList(o *Reorganiser) error {
 	var own, theirs []listRow
-	err := o.tx.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error
+	err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error
 	if err == nil {
-		err = o.tx.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error
+		err = o.TX.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error
 	}
 	if err == nil && len(theirs) > 0 {
 		err = o.requireNoRevision()
@@ -25,7 +25,7 @@ func (o *reorganiser) joinList() error {
 	if err != nil || len(own) == 0 {
 		return err
 	}
-	items, err := listItems(o.tx, own)
+	items, err := listItems(o.TX, own)
 	if err != nil {
 		return err
 	}
@@ -34,15 +34,15 @@ func (o *reorganiser) joinList() error {
 	} else {
 		err = o.addAdmitted(theirs, items)
 	}
-	o.say("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
+	o.Say("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
 	return err
 }
 
 // requireNoRevision refuses the join while the street revises its list. A revision names items by their numbers, which mean other items
 // in the district's list.
-func (o *reorganiser) requireNoRevision() error {
+func (o *Reorganiser) requireNoRevision() error {
 	var numbers []string
-	err := o.tx.Table(casesTable).Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.moved).Order("number").Pluck("number", &numbers).Error
+	err := o.TX.Table(casesTable).Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).Order("number").Pluck("number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the revisions of the list: %w", err)
 	}
@@ -54,31 +54,31 @@ func (o *reorganiser) requireNoRevision() error {
 
 // adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the street's newest, so
 // that no later item gets one of those numbers.
-func (o *reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
-	v, err := o.nextList(newest, "沿用"+o.before[o.Unit].Name+"的清单")
+func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
+	v, err := o.nextList(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
 		return err
 	}
 	v.Items = items
-	o.say("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
-	return importList(o.tx, v)
+	o.Say("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
+	return importList(o.TX, v)
 }
 
 // addAdmitted publishes a version of the district's list that has the street's admitted work too, under new numbers.
-func (o *reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) error {
-	o.say("以后用区里的清单。")
+func (o *Reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) error {
+	o.Say("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
-		return it.Case == "" || it.ValidUntil != "" && it.ValidUntil < o.day.String()
+		return it.Case == "" || it.ValidUntil != "" && it.ValidUntil < o.Day.String()
 	})
 	if len(items) == 0 {
 		return nil
 	}
 	newest := theirs[len(theirs)-1]
-	v, err := o.nextList(newest, "列入"+o.before[o.Unit].Name+"已经准入的事项")
+	v, err := o.nextList(newest, "列入"+o.Before[o.Unit].Name+"已经准入的事项")
 	if err != nil {
 		return err
 	}
-	if v.Items, err = listItems(o.tx, theirs); err != nil {
+	if v.Items, err = listItems(o.TX, theirs); err != nil {
 		return err
 	}
 	var titles []string
@@ -87,18 +87,18 @@ func (o *reorganiser) addAdmitted(theirs []listRow, items []procedure.ListItem) 
 		v.Items, titles = append(v.Items, it), append(titles, it.Title)
 	}
 	v.Base = newest.Version
-	o.say("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
-	return importList(o.tx, v)
+	o.Say("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
+	return importList(o.TX, v)
 }
 
 // nextList returns a new version of the district's list, without items, whose number is higher than that of after.
-func (o *reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
-	now := o.store.caseTime(o.tx)
+func (o *Reorganiser) nextList(after listRow, why string) (record.ListVersion, error) {
+	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
-	n, err := next(o.tx, o.To, listCounter, year)
+	n, err := next(o.TX, o.To, listCounter, year)
 	if year == after.Year {
 		n = max(n, int64(after.N)+1) // importList advances the counter
 	}
-	by, _ := record.AuditActorOf(o.tx.Statement.Context)
+	by, _ := record.AuditActorOf(o.TX.Statement.Context)
 	return record.ListVersion{District: o.To, Version: listVersion(year, int(n)), Why: why, By: by.By.Name, Published: now}, err
 }

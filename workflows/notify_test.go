@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -50,7 +50,7 @@ func newRobot(t *testing.T, now func() time.Time, down time.Time) *robot {
 
 // town is a store with one task at an office whose person wants to be told by webhook, and a schedule in virtual time.
 type town struct {
-	*store.Store
+	*stores.Store
 	env   *testsuite.TestWorkflowEnvironment
 	robot *robot
 }

@@ -18,7 +18,7 @@ import (
 	standstill "gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -33,7 +33,7 @@ func (e eye) Detect(context.Context, time.Time) ([]standstill.Finding, error) { 
 
 // lookout is a store, a schedule in virtual time, and two detectors.
 type lookout struct {
-	*store.Store
+	*stores.Store
 	env           *testsuite.TestWorkflowEnvironment
 	late, silent  func() ([]standstill.Finding, error)
 	broken        error // of what the sweep needs before any detector looks

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/demo"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // parseStart reads --now: a moment, or a day, which begins at 9:00.
@@ -31,7 +32,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	if err != nil {
 		return nil, err
 	}
-	s, err := store.Open(ctx, store.Options{URL: databaseURL})
+	s, err := stores.Open(ctx, store.Options{URL: databaseURL})
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +49,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 		return &app.Demo{Now: at, Speed: u.speed}, nil
 	}
 	u.playing.Store(u.past)
-	seed := func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
+	seed := func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
 	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.Tries(), Busy: u.playing.Load, Seed: seed}, nil
 }
 
@@ -85,7 +86,7 @@ func (u *up) announceAccounts(out io.Writer) {
 }
 
 // announceTraining says what a training district is, and how to set up one that is still empty.
-func (u *up) announceTraining(ctx context.Context, out io.Writer, s *store.Store) {
+func (u *up) announceTraining(ctx context.Context, out io.Writer, s *stores.Store) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
 	if now, err := app.CaseTime(ctx, s); err == nil {
 		fmt.Fprintf(out, "培训的时间是 %s（--now 只在第一次启动时起作用）\n", now.In(calendar.Zone).Format("2006-01-02 15:04"))

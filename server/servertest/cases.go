@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // fixturePrefix begins the id of every command that a builder stores.
@@ -36,7 +36,7 @@ func (w *World) FileCase(c Case) string {
 	return number
 }
 
-func fileCase(ctx context.Context, s *store.Store, c Case) (string, error) {
+func fileCase(ctx context.Context, s *stores.Store, c Case) (string, error) {
 	command := record.Command{Request: "digest", Command: procedure.Command{
 		ID: fixturePrefix + NewKey(), Action: procedure.ActStart, Actor: c.Filing.Initiator, At: c.At,
 	}}

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Rehearsing is a fake definitions.Rehearser. Real simulations are tested with
@@ -23,7 +23,7 @@ func (r *Rehearsing) Rehearse(_ context.Context, _ string, _ *flow.Definition, w
 }
 
 // formReads is what forms are judged by in the town.
-type formReads struct{ *store.Store }
+type formReads struct{ *stores.Store }
 
 func (formReads) UnitsAt(_ context.Context, district string, _ procedure.Level) ([]string, error) {
 	return map[string][]string{"XW": {"0101"}}[district], nil

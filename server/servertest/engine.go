@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Engine is a fake cases.Engine that runs no workflow. It starts the case of a filing, and completes any other command without an event.
@@ -21,7 +21,7 @@ type Engine struct {
 	OnSend func(c record.Command) error
 
 	mu    sync.Mutex
-	store *store.Store
+	store *stores.Store
 }
 
 // Send implements cases.Engine.
@@ -52,7 +52,7 @@ func (*Engine) Position(context.Context, string) (flow.Position, error) {
 }
 
 // recordStart appends the first event of the case that a stored command has filed.
-func recordStart(ctx context.Context, s *store.Store, c record.Command) error {
+func recordStart(ctx context.Context, s *stores.Store, c record.Command) error {
 	started := procedure.NewEvent(procedure.CaseStarted, c.At, c.Actor, c.ID, procedure.Started{Filing: *c.Filing})
 	started.Seq = 1
 	_, err := s.Append(ctx, c.Case, []procedure.Event{started})

@@ -12,7 +12,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -58,7 +58,7 @@ func FiledBy(login string) func(*Config) {
 }
 
 // fileSample records the sample case an hour ago: the clerk's answered task, a notice, and the open task.
-func fileSample(ctx context.Context, s *store.Store, c Config) error {
+func fileSample(ctx context.Context, s *stores.Store, c Config) error {
 	c.Case.At = Monday.Add(-time.Hour)
 	c.Task.Task = sampleTaskID
 	if err := s.SetCounter(ctx, "XW", "ZR", 2026, 13); err != nil {
@@ -97,7 +97,7 @@ func fileSample(ctx context.Context, s *store.Store, c Config) error {
 }
 
 // sampleTown is the town with the unchanged sample case, which most tests copy.
-var sampleTown = storetest.Template{Fill: func(ctx context.Context, s *store.Store) error {
+var sampleTown = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) error {
 	if err := town.Fill(ctx, s); err != nil {
 		return err
 	}

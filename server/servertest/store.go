@@ -7,12 +7,12 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // reader is the store's Reader in case time, with the fault of World.Broken.
 type reader struct {
-	*store.Reader
+	*stores.Reader
 	w *World
 }
 
@@ -39,7 +39,7 @@ func (r *reader) NextDue(ctx context.Context) (time.Time, bool, error) {
 
 // writer adapts the store to the two interfaces whose signatures differ from its own, as package app does.
 type writer struct {
-	*store.Store
+	*stores.Store
 	w *World
 }
 

@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -43,7 +43,7 @@ func Actor(login string) procedure.Actor {
 }
 
 // town is a database with the units and people of the world. Every test has a copy.
-var town = storetest.Template{Fill: func(ctx context.Context, s *store.Store) error {
+var town = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) error {
 	for _, u := range []record.Unit{
 		{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
 		{Code: "XW", Name: "星梧区", Level: procedure.District, Parent: "YT", Path: "/YT/XW/", District: "XW"},

@@ -28,6 +28,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -39,7 +40,7 @@ var Monday = time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
 
 // World is a small district with one case in it, and a server in front of it.
 type World struct {
-	*store.Store
+	*stores.Store
 	Engine
 	T         *testing.T
 	App       *App

@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Everything sees every case.
@@ -65,7 +65,7 @@ func PartnersRow(state string) procedure.Registered {
 }
 
 // File files a case of a unit with a form, and begins its record at a moment.
-func File(tb testing.TB, s *store.Store, kind procedure.Kind, district, unit string, at time.Time, form string) *Script {
+func File(tb testing.TB, s *stores.Store, kind procedure.Kind, district, unit string, at time.Time, form string) *Script {
 	tb.Helper()
 	by := procedure.Actor{User: "u-" + unit, Name: "示例-经办", Unit: unit, Role: procedure.CommunityDirector}
 	start := Filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))

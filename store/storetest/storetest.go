@@ -20,6 +20,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Now is the engine's time in tests.
@@ -74,7 +75,7 @@ func buildOptions(change []Option) store.Options {
 }
 
 // Open returns a migrated store on SQLite for a test.
-func Open(tb testing.TB, change ...Option) *store.Store {
+func Open(tb testing.TB, change ...Option) *stores.Store {
 	tb.Helper()
 	s := empty.Copy(tb, buildOptions(change))
 	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
@@ -82,17 +83,17 @@ func Open(tb testing.TB, change ...Option) *store.Store {
 }
 
 // OpenURL migrates and opens a database for a test.
-func OpenURL(tb testing.TB, url string, change ...Option) *store.Store {
+func OpenURL(tb testing.TB, url string, change ...Option) *stores.Store {
 	tb.Helper()
 	require.NoError(tb, store.Migrate(tb.Context(), url))
 	return openMigrated(tb, url, change)
 }
 
-func openMigrated(tb testing.TB, url string, change []Option) *store.Store {
+func openMigrated(tb testing.TB, url string, change []Option) *stores.Store {
 	tb.Helper()
 	o := buildOptions(change)
 	o.URL = url
-	s, err := store.Open(tb.Context(), o)
+	s, err := stores.Open(tb.Context(), o)
 	require.NoError(tb, err)
 	tb.Cleanup(func() { require.NoError(tb, s.Close()) })
 	require.NoError(tb, s.SealWith(tb.Context(), SealKey))
@@ -104,7 +105,7 @@ var SealKey = [32]byte{1, 2, 3}
 
 // Bundle is what one test of a suite works with.
 type Bundle struct {
-	*store.Store
+	*stores.Store
 	URL string
 }
 

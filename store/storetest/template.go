@@ -11,12 +11,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Template is a database on SQLite that is made once in a process. Each test works on a copy, which takes a few milliseconds.
 type Template struct {
 	// Fill puts in what every copy has; nil: nothing but the schema.
-	Fill func(ctx context.Context, s *store.Store) error
+	Fill func(ctx context.Context, s *stores.Store) error
 
 	once sync.Once
 	file []byte
@@ -24,14 +25,14 @@ type Template struct {
 }
 
 // Copy opens a copy for a test. Everything but the URL of the options is the caller's.
-func (m *Template) Copy(tb testing.TB, o store.Options) *store.Store {
+func (m *Template) Copy(tb testing.TB, o store.Options) *stores.Store {
 	tb.Helper()
 	m.once.Do(func() { m.file, m.err = m.make(o) })
 	require.NoError(tb, m.err)
 	path := filepath.Join(tb.TempDir(), "gongzhi.db")
 	require.NoError(tb, os.WriteFile(path, m.file, 0o600))
 	o.URL = "sqlite:" + path
-	s, err := store.Open(tb.Context(), o)
+	s, err := stores.Open(tb.Context(), o)
 	require.NoError(tb, err)
 	tb.Cleanup(func() { require.NoError(tb, s.Close()) })
 	return s
@@ -49,7 +50,7 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 	if err := store.Migrate(ctx, o.URL); err != nil {
 		return nil, err
 	}
-	s, err := store.Open(ctx, o)
+	s, err := stores.Open(ctx, o)
 	if err != nil {
 		return nil, err
 	}

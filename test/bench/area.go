@@ -10,7 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // area is one district with the posts that act in its cases.
@@ -47,7 +47,7 @@ func (a *area) put(h procedure.Holder, user, name string) {
 }
 
 // demoArea is 星梧区, which has accounts.
-func demoArea(ctx context.Context, s *store.Store) (*area, error) {
+func demoArea(ctx context.Context, s *stores.Store) (*area, error) {
 	units, err := s.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ const second = "LH"
 const quiet = "LH-0410"
 
 // newArea makes the second district with 8 departments, 4 streets and 40 communities. Two of its people have an account.
-func newArea(ctx context.Context, s *store.Store) (*area, error) {
+func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 	a := &area{code: second, actors: map[procedure.Holder]procedure.Actor{}}
 	var failed error
 	unit := func(code, name string, level procedure.Level, parents ...string) {
@@ -118,7 +118,7 @@ func newArea(ctx context.Context, s *store.Store) (*area, error) {
 }
 
 // man gives the holders of some posts an account.
-func (a *area) man(ctx context.Context, s *store.Store, which func(h procedure.Holder) bool) error {
+func (a *area) man(ctx context.Context, s *stores.Store, which func(h procedure.Holder) bool) error {
 	hash, err := auth.HashPublished(demo.Password)
 	if err != nil {
 		return err
@@ -139,7 +139,7 @@ func (a *area) man(ctx context.Context, s *store.Store, which func(h procedure.H
 }
 
 // manRest gives those an account who have none yet.
-func (a *area) manRest(ctx context.Context, s *store.Store) error {
+func (a *area) manRest(ctx context.Context, s *stores.Store) error {
 	return a.man(ctx, s, func(h procedure.Holder) bool { return h.Role != procedure.AdmissionOffice && h.Unit != quiet })
 }
 

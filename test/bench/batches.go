@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxRehearsal is how long somebody may wait to read what would happen to as many cases as a batch may have.
@@ -55,7 +55,7 @@ func batches(ctx context.Context, b *bench) error {
 
 // rehearsed loads more open cases, so that there are all of them, and rehearses each order.
 func (p *place) rehearsed(ctx context.Context, more, all int) (took []sample, err error) {
-	if err := p.stored(ctx, func(s *store.Store) error { return p.loadReviews(ctx, s, more, all-more) }); err != nil {
+	if err := p.stored(ctx, func(s *stores.Store) error { return p.loadReviews(ctx, s, more, all-more) }); err != nil {
 		return nil, err
 	}
 	err = p.runningAs(ctx, "ops.bai", func(u *user) error {
@@ -72,7 +72,7 @@ func (p *place) rehearsed(ctx context.Context, more, all int) (took []sample, er
 }
 
 // loadReviews puts open cases into 星梧区, beside those that are there.
-func (p *place) loadReviews(ctx context.Context, s *store.Store, n, there int) (err error) {
+func (p *place) loadReviews(ctx context.Context, s *stores.Store, n, there int) (err error) {
 	first, err := demoArea(ctx, s)
 	if err != nil {
 		return err

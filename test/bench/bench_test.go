@@ -160,7 +160,7 @@ func TestMissingBallotsAreNoticed(t *testing.T) {
 	secret, file := ballot.Secret{1}, filepath.Join(t.TempDir(), "export.ndjson")
 	require.NoError(t, tally(ctx, s, secret, "A", newLaps()))
 	var export bytes.Buffer
-	require.NoError(t, ballot.Export(ctx, &export, pollstore.New(s), secret, "A"))
+	require.NoError(t, ballot.Export(ctx, &export, pollstore.New(s.Core), secret, "A"))
 	require.NoError(t, os.WriteFile(file, export.Bytes(), 0o600))
 	_, err = recount(file, 50)
 	require.NoError(t, err)

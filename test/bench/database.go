@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // place is a fresh database with the units and people of 星梧区, and a folder beside it.
@@ -90,8 +91,8 @@ func (p *place) runningAs(ctx context.Context, login string, work func(u *user) 
 }
 
 // stored does work with the store alone.
-func (p *place) stored(ctx context.Context, work func(s *store.Store) error) (err error) {
-	s, err := store.Open(ctx, store.Options{URL: p.address, Catalog: catalog.All()})
+func (p *place) stored(ctx context.Context, work func(s *stores.Store) error) (err error) {
+	s, err := stores.Open(ctx, store.Options{URL: p.address, Catalog: catalog.All()})
 	if err != nil {
 		return err
 	}

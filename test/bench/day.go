@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"gongzhi/procedure/refusal"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // The targets of a district at work.
@@ -87,7 +87,7 @@ func (w *workday) seed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = w.stored(ctx, func(s *store.Store) error { return openPoll(ctx, s, w.secret, w.poll, w.voters(), newLaps()) })
+	err = w.stored(ctx, func(s *stores.Store) error { return openPoll(ctx, s, w.secret, w.poll, w.voters(), newLaps()) })
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gongzhi/procedure/consent"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // The targets, at the 95th percentile.
@@ -74,7 +74,7 @@ other, for five people who see much or little; every list also one page further.
 }
 
 // readDistrict starts the product and has five people look at their pages.
-func (p *place) readDistrict(ctx context.Context, st *store.Store) (measured []look, err error) {
+func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []look, err error) {
 	staff := append(slices.Clone(districtLists), districtSearch)
 	leaders := slices.Concat(staff, leaderPages)
 	began := time.Now()

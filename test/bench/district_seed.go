@@ -19,7 +19,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/refusal"
 	"gongzhi/server/auth"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // The shape of a real district.
@@ -36,7 +36,7 @@ var districtKinds = slices.Concat(slices.Repeat([]procedure.Kind{admission.Kind}
 	[]procedure.Kind{consent.Kind, election.Kind, purchase.Kind})
 
 // districtLoader creates the district's units and accounts, and returns a loader for its cases.
-func districtLoader(ctx context.Context, s *store.Store, raw *rawDB) (*loader, error) {
+func districtLoader(ctx context.Context, s *stores.Store, raw *rawDB) (*loader, error) {
 	a, err := realDistrict(ctx, s)
 	if err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func (r *rawDB) copyRows(ctx context.Context, table string) (string, error) {
 
 // inDistrict does work with a loader for a new district of real size.
 func (p *place) inDistrict(ctx context.Context, work func(l *loader) error) error {
-	return p.stored(ctx, func(s *store.Store) (err error) {
+	return p.stored(ctx, func(s *stores.Store) (err error) {
 		raw, err := openRaw(p.address, 4)
 		if err != nil {
 			return err
@@ -156,7 +156,7 @@ func (s *script) atCommunity() {
 }
 
 // realDistrict makes the units and accounts. Every community's director is also its Party secretary (一肩挑).
-func realDistrict(ctx context.Context, s *store.Store) (a *area, err error) {
+func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 	a = &area{code: "DJ", actors: map[procedure.Holder]procedure.Actor{}}
 	hash, err := auth.HashPublished(demo.Password)
 	unit := func(code, name string, level procedure.Level, above record.Unit) record.Unit {

@@ -15,7 +15,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxElections is what the board of elections may take with as many communities as a district has.
@@ -38,7 +38,7 @@ func elections(ctx context.Context, b *bench) error {
 	}
 	fmt.Fprintf(b.out, "GET /elections over %d communities that elect at the same time, for an office that sees all of them. The first request after a\nstart reckons every day; later ones reckon what has changed.\nThen a voters' roll of %d people is checked, and stored.\n", n, voters)
 	return b.onEach(ctx, "elections", func(ctx context.Context, p *place) error {
-		if err := p.stored(ctx, func(s *store.Store) error { return loadElections(ctx, s, n) }); err != nil {
+		if err := p.stored(ctx, func(s *stores.Store) error { return loadElections(ctx, s, n) }); err != nil {
 			return err
 		}
 		if err := analyse(ctx, p.address); err != nil {
@@ -105,7 +105,7 @@ func bringRoll(ctx context.Context, base, number string, n int) (checked, stored
 }
 
 // loadElections puts elections into 梧桐里街道 whose committees have been chosen.
-func loadElections(ctx context.Context, s *store.Store, n int) error {
+func loadElections(ctx context.Context, s *stores.Store, n int) error {
 	pack, err := rules.Load(election.PackID)
 	if err != nil {
 		return err

@@ -19,14 +19,14 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // loader fills a database with very many cases. What was filed is inserted many at once, as StartCase would have left it; the records
 // go through the store, where those of up to 64 cases share a transaction.
 type loader struct {
 	*maker
-	store *store.Store
+	store *stores.Store
 	raw   *rawDB
 	areas []*area
 	last  map[series]int

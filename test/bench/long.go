@@ -20,7 +20,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxRebuild is how long a rebuild may take, until the new run waits for its next command.
@@ -89,7 +89,7 @@ func long(ctx context.Context, b *bench) (err error) {
 type longCase struct {
 	*bench
 	cfg      app.Config
-	store    *store.Store
+	store    *stores.Store
 	engine   *devServer
 	number   string
 	operator *user

@@ -25,7 +25,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 //go:embed long.yaml
@@ -37,7 +37,7 @@ const longNamespace = "gongzhi"
 
 // seedMonthly adds a street with its communities to the demo's district, and publishes the monthly report. It returns the codes of the
 // communities, and the login of the person who answers for each unit.
-func seedMonthly(ctx context.Context, s *store.Store, communities, months int) (codes []string, logins map[string]string, _ error) {
+func seedMonthly(ctx context.Context, s *stores.Store, communities, months int) (codes []string, logins map[string]string, _ error) {
 	a := &area{code: demo.District, actors: map[procedure.Holder]procedure.Actor{}}
 	logins = map[string]string{}
 	paths := map[string]string{demo.District: "/YT/" + demo.District + "/"}
@@ -60,7 +60,7 @@ func seedMonthly(ctx context.Context, s *store.Store, communities, months int) (
 	return codes, logins, errors.Join(append(errs, publishMonthly(ctx, s, months))...)
 }
 
-func publishMonthly(ctx context.Context, s *store.Store, months int) error {
+func publishMonthly(ctx context.Context, s *stores.Store, months int) error {
 	d, err := flow.Read(monthlyFile)
 	if err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxPage is what a page of the console may take.
@@ -59,7 +59,7 @@ func pages(ctx context.Context, b *bench) error {
 
 func (p *place) pages(ctx context.Context) error {
 	var in seeded
-	err := p.stored(ctx, func(s *store.Store) (err error) {
+	err := p.stored(ctx, func(s *stores.Store) (err error) {
 		in, err = p.seedCases(ctx, s)
 		return err
 	})

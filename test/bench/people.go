@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxFound is what finding a person among accounts may take.
@@ -25,7 +25,7 @@ func people(ctx context.Context, b *bench) error {
 	}
 	fmt.Fprintf(b.out, "GET /people among %d accounts, for what a clerk types: nothing, a part of a name, a unit, a unit and a post, what nobody is called.\nThen all of GET /users, page by page, as the administrator's list asks for them.\n", n)
 	return b.onEach(ctx, "people", func(ctx context.Context, p *place) error {
-		if err := p.stored(ctx, func(s *store.Store) error { return loadAccounts(ctx, s, n) }); err != nil {
+		if err := p.stored(ctx, func(s *stores.Store) error { return loadAccounts(ctx, s, n) }); err != nil {
 			return err
 		}
 		if err := analyse(ctx, p.address); err != nil {
@@ -72,7 +72,7 @@ func people(ctx context.Context, b *bench) error {
 }
 
 // loadAccounts puts people into the streets and departments of 星梧区, each with a post.
-func loadAccounts(ctx context.Context, s *store.Store, n int) error {
+func loadAccounts(ctx context.Context, s *stores.Store, n int) error {
 	units, err := s.Units(ctx)
 	if err != nil {
 		return err

@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/embedded"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 
@@ -84,11 +85,11 @@ func (s *shape) close() error {
 }
 
 // prepare makes a database with the units, people and lists of 星梧区. It is not a demonstration: time is real.
-func prepare(ctx context.Context, database string) (*store.Store, error) {
+func prepare(ctx context.Context, database string) (*stores.Store, error) {
 	if err := store.Migrate(ctx, database); err != nil {
 		return nil, err
 	}
-	s, err := store.Open(ctx, store.Options{URL: database})
+	s, err := stores.Open(ctx, store.Options{URL: database})
 	if err != nil {
 		return nil, err
 	}

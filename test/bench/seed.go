@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // eventsEach is the average number of events of a case.
@@ -25,7 +25,7 @@ type seeded struct {
 
 // seedCases fills a database through the store's own way in: StartCase for the filing, Append for the whole record of a case in
 // one transaction. Six of ten cases are in 星梧区, one of seven is open.
-func (b *bench) seedCases(ctx context.Context, s *store.Store) (seeded, error) {
+func (b *bench) seedCases(ctx context.Context, s *stores.Store) (seeded, error) {
 	began := time.Now()
 	m, areas, err := b.world(ctx, s)
 	if err != nil {
@@ -42,7 +42,7 @@ func (b *bench) seedCases(ctx context.Context, s *store.Store) (seeded, error) {
 }
 
 // world makes the districts.
-func (b *bench) world(ctx context.Context, s *store.Store) (*maker, []*area, error) {
+func (b *bench) world(ctx context.Context, s *stores.Store) (*maker, []*area, error) {
 	first, err := demoArea(ctx, s)
 	if err != nil {
 		return nil, nil, err
@@ -63,7 +63,7 @@ func (b *bench) world(ctx context.Context, s *store.Store) (*maker, []*area, err
 }
 
 // publish gives the district a year of list versions.
-func publish(ctx context.Context, s *store.Store) error {
+func publish(ctx context.Context, s *stores.Store) error {
 	list, err := s.List(ctx, demo.District, "")
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (b *bench) plan(m *maker, areas []*area) ([]invented, seeded, error) {
 	return plan, out, nil
 }
 
-func (m *maker) write(ctx context.Context, s *store.Store, c invented) error {
+func (m *maker) write(ctx context.Context, s *stores.Store, c invented) error {
 	sc := m.script(c)
 	in, err := sc.filing()
 	if err != nil {

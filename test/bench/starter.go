@@ -15,7 +15,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // starter starts cases of 社区工作准入 as the API does, without the API in front: what is filed is stored, sent to the engine, and what
@@ -23,7 +23,7 @@ import (
 type starter struct {
 	maker  *maker
 	area   *area
-	store  *store.Store
+	store  *stores.Store
 	client client.Client
 	engine *engine.Engine
 	seed   uint64
@@ -33,7 +33,7 @@ type starter struct {
 // starting does work with a starter while the product runs.
 func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) error) error {
 	return p.running(ctx, func(s *shape) error {
-		return p.stored(ctx, func(st *store.Store) (err error) {
+		return p.stored(ctx, func(st *stores.Store) (err error) {
 			f := &starter{store: st, seed: p.seed}
 			if f.area, err = demoArea(ctx, st); err != nil {
 				return err

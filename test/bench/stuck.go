@@ -9,7 +9,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // What is required over 100,000 open cases.
@@ -43,7 +43,7 @@ not exist. Messages of the invented events are not sent, but for 500.
 type standstill struct {
 	*place
 	open, closed int
-	store        *store.Store
+	store        *stores.Store
 	raw          *rawDB
 	loader       *loader
 	numbers      []string // of the open cases
@@ -56,7 +56,7 @@ type standstill struct {
 }
 
 func (x *standstill) measure(ctx context.Context) error {
-	return x.place.stored(ctx, func(s *store.Store) (err error) {
+	return x.place.stored(ctx, func(s *stores.Store) (err error) {
 		x.store = s
 		if x.raw, err = openRaw(x.address, 4); err != nil {
 			return err

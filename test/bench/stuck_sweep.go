@@ -12,14 +12,14 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/ops"
 	"gongzhi/server/opsapi"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // sweepsEach is how often a sweep is measured.
 const sweepsEach = 5
 
 // firstSweep waits for the end of the first sweep since a moment and says how long it took.
-func firstSweep(ctx context.Context, s *store.Store, since time.Time) (took time.Duration, err error) {
+func firstSweep(ctx context.Context, s *stores.Store, since time.Time) (took time.Duration, err error) {
 	err = eventually(ctx, 2*time.Minute, func() (bool, error) {
 		runs, err := s.Runs(ctx)
 		for _, r := range runs {

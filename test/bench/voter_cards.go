@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // maxCards is what the voter cards of the largest roll may take.
@@ -26,7 +26,7 @@ func voterCards(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out, "The voter cards of a roll of %d people in groups of 60, from the request to the last byte.\nThe time that Word or a browser takes to lay the pages out is not included.\n", voters)
 	return b.onEach(ctx, "cards", func(ctx context.Context, p *place) error {
 		var number string
-		if err := p.stored(ctx, func(s *store.Store) (err error) {
+		if err := p.stored(ctx, func(s *stores.Store) (err error) {
 			number, err = loadArrangedElection(ctx, s, voters)
 			return err
 		}); err != nil {
@@ -56,7 +56,7 @@ func voterCards(ctx context.Context, b *bench) error {
 }
 
 // loadArrangedElection stores an election whose roll is settled and whose stations are published, and returns its number.
-func loadArrangedElection(ctx context.Context, s *store.Store, voters int) (string, error) {
+func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (string, error) {
 	if err := loadElections(ctx, s, 1); err != nil {
 		return "", err
 	}
@@ -81,7 +81,7 @@ func loadArrangedElection(ctx context.Context, s *store.Store, voters int) (stri
 			Kind: electorate.Local, Prints: electorate.Prints{Shown: fmt.Sprint(i)}}
 	}
 	electorate.Number(roll)
-	rolls := electionstore.New(s)
+	rolls := electionstore.New(s.Core)
 	if _, err := rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll, electorate.Edition{Why: "bench", At: now}); err != nil {
 		return "", err
 	}

@@ -12,7 +12,7 @@ import (
 	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/procedure/refusal"
 	"gongzhi/rules"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // voteClients is how many people cast at the same time, and how many connections the bare side has.
@@ -112,9 +112,9 @@ func (l *laps) lap(name string) {
 }
 
 // acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
-func acts(s *store.Store, secret ballot.Secret, l *laps) *ballot.Activities {
-	checkpointer := &ballot.Checkpointer{Store: pollstore.New(s), Secret: secret, Now: time.Now}
-	return &ballot.Activities{Store: pollstore.New(s), Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
+func acts(s *stores.Store, secret ballot.Secret, l *laps) *ballot.Activities {
+	checkpointer := &ballot.Checkpointer{Store: pollstore.New(s.Core), Secret: secret, Now: time.Now}
+	return &ballot.Activities{Store: pollstore.New(s.Core), Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
 		l.lap("close")
 		_, err := checkpointer.Checkpoint(ctx, number)
 		l.lap("checkpoint")
@@ -128,7 +128,7 @@ func same(t time.Time) time.Time { return t }
 const window = 24 * time.Hour
 
 // openPoll makes a vote of n owners and opens it, as the workflow does: the roll comes in, is frozen, the window is opened.
-func openPoll(ctx context.Context, s *store.Store, secret ballot.Secret, number string, n int, l *laps) error {
+func openPoll(ctx context.Context, s *stores.Store, secret ballot.Secret, number string, n int, l *laps) error {
 	rule, err := rules.FindConsentRule("cc278.special")
 	if err != nil {
 		return err
@@ -156,9 +156,9 @@ func openPoll(ctx context.Context, s *store.Store, secret ballot.Secret, number 
 	return c.OpenPoll(ctx, ballot.Window{Number: number, Opens: now.Add(-time.Hour), Closes: now.Add(window)})
 }
 
-func addRoll(ctx context.Context, s *store.Store, number string, n int) error {
+func addRoll(ctx context.Context, s *stores.Store, number string, n int) error {
 	lines := estate(n)
-	_, err := pollstore.New(s).AddRoll(ctx, number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
+	_, err := pollstore.New(s.Core).AddRoll(ctx, number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
 		Total: rules.Weight{Heads: int64(n), Area: int64(n) * homeArea}, Why: "导入", By: "示例-度量", At: time.Now()})
 	return err
 }
@@ -185,8 +185,8 @@ func expected(n int, all int) rules.Totals {
 }
 
 // counted makes sure that every ballot that was accepted is in the count, and no other.
-func counted(ctx context.Context, s *store.Store, number string, n, all int) error {
-	t, err := pollstore.New(s).CountBallots(ctx, number)
+func counted(ctx context.Context, s *stores.Store, number string, n, all int) error {
+	t, err := pollstore.New(s.Core).CountBallots(ctx, number)
 	if err != nil {
 		return err
 	}

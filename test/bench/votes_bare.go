@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/rules"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/pgtest"
 )
 
@@ -54,7 +55,7 @@ func (v *voting) bareVotes(ctx context.Context, total int) (_ *bareVotes, err er
 		return nil, err
 	}
 	own := &place{bench: v.bench, address: address, secret: v.secret}
-	err = own.stored(ctx, func(s *store.Store) error { return openPoll(ctx, s, v.secret, bareNumber, p.voters, newLaps()) })
+	err = own.stored(ctx, func(s *stores.Store) error { return openPoll(ctx, s, v.secret, bareNumber, p.voters, newLaps()) })
 	if err = errors.Join(err, analyse(ctx, address)); err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/verify"
 )
 
@@ -36,7 +36,7 @@ const (
 func (v *voting) million(ctx context.Context) error {
 	n, number, l := v.ballots, v.numbers[1], newLaps()
 	forget := resetPeak()
-	err := v.stored(ctx, func(s *store.Store) error {
+	err := v.stored(ctx, func(s *stores.Store) error {
 		if err := openPoll(ctx, s, v.secret, number, n, l); err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ func (v *voting) million(ctx context.Context) error {
 		if boards, err = v.boards(ctx, s.base, number, n); err != nil {
 			return err
 		}
-		err := v.stored(ctx, func(st *store.Store) error { return tally(ctx, st, v.secret, number, l) })
+		err := v.stored(ctx, func(st *stores.Store) error { return tally(ctx, st, v.secret, number, l) })
 		if err != nil {
 			return err
 		}
@@ -117,7 +117,7 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 
 // castAll loads one ballot for each voter, building after building, but within a transaction not in the order of the roll. After the
 // first ones it lets PostgreSQL look at the ledger, as a server in use would.
-func castAll(ctx context.Context, s *store.Store, address, number string, n int) error {
+func castAll(ctx context.Context, s *stores.Store, address, number string, n int) error {
 	const stride = 7919 // a prime above ballotsAtOnce, so that every voter comes once
 	for first := 0; first < n; first += ballotsAtOnce {
 		batch := make([]ballot.Cast, min(ballotsAtOnce, n-first))
@@ -126,7 +126,7 @@ func castAll(ctx context.Context, s *store.Store, address, number string, n int)
 			batch[i] = ballot.Cast{Number: number, Voter: voterNo(voter, n), Choice: choice(voter), Channel: ballot.Web,
 				Request: "bench-" + strconv.Itoa(voter)}
 		}
-		for _, end := range pollstore.New(s).Cast(ctx, batch, same) {
+		for _, end := range pollstore.New(s.Core).Cast(ctx, batch, same) {
 			if end.Err != nil {
 				return end.Err
 			}
@@ -171,7 +171,7 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 }
 
 // tally closes the vote, signs its ledger and counts it, as the workflow asks for it.
-func tally(ctx context.Context, s *store.Store, secret ballot.Secret, number string, l *laps) error {
+func tally(ctx context.Context, s *stores.Store, secret ballot.Secret, number string, l *laps) error {
 	c := acts(s, secret, l)
 	c.Clock = func(t time.Time) time.Time { return t.Add(2 * window) }
 	c.Now = func() time.Time { return time.Now().Add(2 * window) }

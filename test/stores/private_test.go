@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 )
 
@@ -24,15 +25,15 @@ const (
 )
 
 // openWith opens the database again, with one procedure whose form has the given layout.
-func openWith(t *testing.T, b bundle, ui string) *store.Store {
+func openWith(t *testing.T, b bundle, ui string) *stores.Store {
 	t.Helper()
-	s, err := store.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{{Kind: storetest.Kind, UI: []byte(ui)}}})
+	s, err := stores.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{{Kind: storetest.Kind, UI: []byte(ui)}}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
 }
 
-func unlockedWith(t *testing.T, b bundle, ui string) *store.Store {
+func unlockedWith(t *testing.T, b bundle, ui string) *stores.Store {
 	t.Helper()
 	s := openWith(t, b, ui)
 	require.NoError(t, s.SealWith(t.Context(), storetest.SealKey))
@@ -40,7 +41,7 @@ func unlockedWith(t *testing.T, b bundle, ui string) *store.Store {
 }
 
 // correctedCase files, corrects and closes a case, and leaves a kept answer and a preparation behind.
-func correctedCase(t *testing.T, b bundle, s *store.Store) string {
+func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	t.Helper()
 	ctx, start := t.Context(), storetest.Filing("start")
 	storetest.SaveTree(t, b.Bundle)
@@ -72,7 +73,7 @@ func correctedCase(t *testing.T, b bundle, s *store.Store) string {
 }
 
 // readable is all that the store gives out of a case.
-func readable(t *testing.T, s *store.Store, number string) string {
+func readable(t *testing.T, s *stores.Store, number string) string {
 	t.Helper()
 	ctx := t.Context()
 	filing, err1 := s.CaseFiling(ctx, number)
@@ -90,14 +91,14 @@ func rawRows(t *testing.T, b bundle) string {
 	return fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "commands", "events", "drafts", "preparations", "cases", "tasks", "case_words", "outbox"))
 }
 
-func verifies(t *testing.T, s *store.Store, number string) bool {
+func verifies(t *testing.T, s *stores.Store, number string) bool {
 	t.Helper()
 	v, err := s.VerifyCase(t.Context(), number)
 	require.NoError(t, err)
 	return v.Whole()
 }
 
-func eraseOn(t *testing.T, s *store.Store, days ...int) {
+func eraseOn(t *testing.T, s *stores.Store, days ...int) {
 	t.Helper()
 	for _, day := range days {
 		require.NoError(t, s.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, day)))
@@ -156,7 +157,7 @@ func testPrivateFormer(t *testing.T, b bundle) {
 	s, locked := unlockedWith(t, b, privateUI), openWith(t, b, privateUI)
 	for _, days := range [][]int{nil, {200, 300}} {
 		eraseOn(t, s, days...)
-		for _, reader := range []*store.Store{s, locked} {
+		for _, reader := range []*stores.Store{s, locked} {
 			require.True(t, verifies(t, reader, number))
 			for _, column := range [][2]string{{"events", "fields"}, {"filings", "form"}} {
 				const swap = "UPDATE %s SET %s = replace(%[2]s, '%s', '%s')"

@@ -140,7 +140,7 @@ func testMissingFeature(t *testing.T, b bundle) {
 	k := keepRolls(t, b)
 	k.end()
 	partial := storetest.OpenURL(t, b.URL)
-	pollstore.New(partial)
+	pollstore.New(partial.Core)
 	for _, day := range []int{401, 402 + personal.Grace} {
 		require.NoError(t, partial.EraseExpired(t.Context(), periods, storetest.Now.AddDate(0, 0, day)))
 	}

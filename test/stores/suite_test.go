@@ -54,5 +54,5 @@ type electionStore = electionstore.Store
 type purchaseStore = purchasestore.Store
 
 func newBundle(b storetest.Bundle) bundle {
-	return bundle{b, pollstore.New(b.Store), electionstore.New(b.Store), purchasestore.New(b.Store)}
+	return bundle{b, pollstore.New(b.Core), electionstore.New(b.Core), purchasestore.New(b.Core)}
 }

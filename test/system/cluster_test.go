@@ -28,6 +28,7 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
@@ -67,7 +68,7 @@ func dialEngine(t *testing.T, eng *embedded.Server) client.Client {
 // seedDistrict writes the units and people of 星梧区 into a migrated database. All accounts get the same password.
 func seedDistrict(t *testing.T, database, password string) {
 	t.Helper()
-	s, err := store.Open(t.Context(), store.Options{URL: database})
+	s, err := stores.Open(t.Context(), store.Options{URL: database})
 	require.NoError(t, err)
 	hash := sync.OnceValues(func() (string, error) { return auth.HashPublished(password) })
 	require.NoError(t, demo.Seed(t.Context(), s, func(string) (string, error) { return hash() }))

@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/backup"
 	"gongzhi/internal/demo"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
@@ -27,7 +27,7 @@ func (c *cluster) demonstrate(t *testing.T) *town {
 	cfg, err := app.Load(c.setting)
 	require.NoError(t, err)
 	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
-		Demo: &app.Demo{Speed: 1, Password: demo.Password, Seed: func(context.Context, *store.Store) error { return nil }}})
+		Demo: &app.Demo{Speed: 1, Password: demo.Password, Seed: func(context.Context, *stores.Store) error { return nil }}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	return newTown("http://"+a.Addr, demo.Password)

@@ -34,6 +34,7 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 	"gongzhi/workflows"
@@ -269,7 +270,7 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 		TemporalAccess: app.SharedCredential(eng.Credential()),
 		BlobURL:        "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	play := &app.Demo{Now: moment(t, "2026-09-07 09:00"), Speed: 1, Password: demo.Password,
-		Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
+		Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
 	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: log, Demo: play,
 		Traces: sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(telemetry.CaseOfParent{}), sdktrace.WithSyncer(spans))})
 	require.NoError(t, err)

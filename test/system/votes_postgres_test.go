@@ -16,6 +16,7 @@ import (
 	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/rules"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
 )
@@ -23,7 +24,7 @@ import (
 // box is a ballot box over a PostgreSQL that may be killed.
 type box struct {
 	ballot.Box
-	core   *store.Store
+	core   *stores.Store
 	store  *pollstore.Store
 	server *pgtest.Instance
 	number string
@@ -41,9 +42,9 @@ func openBox(t *testing.T, unsafe bool) *box {
 	ctx := t.Context()
 	require.NoError(t, store.Migrate(ctx, dsn))
 	var err error
-	b.core, err = store.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
+	b.core, err = stores.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
 	require.NoError(t, err)
-	b.store = pollstore.New(b.core)
+	b.store = pollstore.New(b.core.Core)
 	require.NoError(t, b.core.SealWith(ctx, ballot.Secret{1}))
 	same := func(now time.Time) time.Time { return now }
 	b.Box = ballot.Box{Store: b.store, Clock: same}

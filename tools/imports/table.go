@@ -73,7 +73,7 @@ var Table = []Rule{
 	{Folder: "internal/platform/urlpath", Never: frameworks},
 	{Folder: "internal/platform/envfile", Never: join(frameworks, effects)},
 	{Folder: "internal/platform/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"internal/document", "internal/platform/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/platform/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
+	{Folder: "store", Ours: join(pure, []string{"store", "internal/document", "internal/platform/groupcommit", "internal/indicators", "internal/notify", "internal/ops", "internal/personal", "internal/platform/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
 	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
 	{Folder: "store/db", Ours: []string{"procedure", "internal/platform/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
 	{Folder: "internal/platform/sqlitepool", Ours: []string{"internal/platform/groupcommit"}, Never: frameworks},

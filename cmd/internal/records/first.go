@@ -19,13 +19,13 @@ import (
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // The first units and accounts of an installation come from the command line, by the rules of the API; afterwards the console makes them.
 
 // change runs f on the database and says what it made.
-func (d *database) change(c *cobra.Command, f func(context.Context, *store.Store) (string, error)) error {
+func (d *database) change(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
 	s, err := d.open(c)
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func userCommand(url string) *cobra.Command {
 	var unit, role string
 	add := d.flags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
+			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
 			})
 		}})
@@ -95,7 +95,7 @@ func roles() string {
 }
 
 // addUser makes an account with its post. All that can be wrong is looked at before the password is asked for.
-func addUser(ctx context.Context, s *store.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
+func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
 		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, roles())
 	}
@@ -144,13 +144,13 @@ func unitCommand(url string) *cobra.Command {
 			if len(args) == 4 {
 				in.Parent = args[3]
 			}
-			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) { return addUnit(ctx, s, in) })
+			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) { return addUnit(ctx, s, in) })
 		}}))
 	unit.AddCommand(d.reorganiseCommands()...)
 	return unit
 }
 
-func addUnit(ctx context.Context, s *store.Store, in admin.NewUnit) (string, error) {
+func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, error) {
 	if err := check(in); err != nil {
 		return "", err
 	}

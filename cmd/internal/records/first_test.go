@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // installation runs commands on an empty database, and returns what they say.
@@ -68,7 +69,7 @@ func TestFirstAccounts(t *testing.T) {
 	said, err := run("", "verify", "deeds")
 	require.NoError(t, err)
 	require.Contains(t, said, "管理记录：5 条记录", "three units, an account and its post")
-	s, err := store.Open(t.Context(), store.Options{URL: url})
+	s, err := stores.Open(t.Context(), store.Options{URL: url})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()
 	district, err := s.Unit(t.Context(), "XW")
@@ -98,7 +99,7 @@ func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
 		must(args)
 	}
 	unit := func() record.Unit {
-		s, err := store.Open(t.Context(), store.Options{URL: url})
+		s, err := stores.Open(t.Context(), store.Options{URL: url})
 		require.NoError(t, err)
 		defer func() { require.NoError(t, s.Close()) }()
 		u, err := s.Unit(t.Context(), "C")

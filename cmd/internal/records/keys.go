@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // settings returns those of the environment, with the key file of the data folder if the command works on one.
@@ -23,7 +23,7 @@ func (d *database) settings() (app.Config, error) {
 }
 
 // open opens the database, unless the keys at hand are not its own.
-func (d *database) open(c *cobra.Command) (*store.Store, error) {
+func (d *database) open(c *cobra.Command) (*stores.Store, error) {
 	cfg, err := d.settings()
 	if err != nil {
 		return nil, err

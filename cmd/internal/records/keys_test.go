@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 func TestCommandsRefuseAnotherKeyUntilItIsGivenUp(t *testing.T) {
@@ -26,7 +27,7 @@ func TestCommandsRefuseAnotherKeyUntilItIsGivenUp(t *testing.T) {
 		return root.ExecuteContext(t.Context())
 	}
 	require.NoError(t, command("migrate"))
-	s, err := store.Open(t.Context(), store.Options{URL: "sqlite:" + filepath.Join(dir, "gongzhi.db")})
+	s, err := stores.Open(t.Context(), store.Options{URL: "sqlite:" + filepath.Join(dir, "gongzhi.db")})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()
 	public, err := seal.Key{}.Verifier("gongzhi")

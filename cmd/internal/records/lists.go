@@ -17,7 +17,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
 	"gongzhi/procedure"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // listCommand brings a district its list of community work, as the page 清单 does.
@@ -31,7 +31,7 @@ func tableCommand(url string) *cobra.Command {
 	d, district := database{known: url}, ""
 	c := d.flags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.use(c, func(s *store.Store) error {
+			return d.use(c, func(s *stores.Store) error {
 				current, err := listInForce(c.Context(), s, district)
 				if err != nil {
 					return err
@@ -61,7 +61,7 @@ func importCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return d.use(c, func(s *store.Store) error {
+			return d.use(c, func(s *stores.Store) error {
 				return bring(c.Context(), c.OutOrStdout(), s, file{filepath.Base(args[0]), content, answers}, district, strings.TrimSpace(why), yes)
 			})
 		}})
@@ -73,7 +73,7 @@ func importCommand(url string) *cobra.Command {
 }
 
 // bring shows what a file changes, and stores it when somebody has agreed.
-func bring(ctx context.Context, out io.Writer, s *store.Store, f file, district, why string, yes bool) error {
+func bring(ctx context.Context, out io.Writer, s *stores.Store, f file, district, why string, yes bool) error {
 	current, err := listInForce(ctx, s, district)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func operator() string {
 }
 
 // listInForce is the list of a district, or one without a version. The only district needs no name.
-func listInForce(ctx context.Context, s *store.Store, district string) (record.ListVersion, error) {
+func listInForce(ctx context.Context, s *stores.Store, district string) (record.ListVersion, error) {
 	units, err := s.Units(ctx)
 	if err != nil {
 		return record.ListVersion{}, err
@@ -156,7 +156,7 @@ func listInForce(ctx context.Context, s *store.Store, district string) (record.L
 }
 
 // use opens the database for one piece of work.
-func (d *database) use(c *cobra.Command, work func(*store.Store) error) error {
+func (d *database) use(c *cobra.Command, work func(*stores.Store) error) error {
 	s, err := d.open(c)
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Commands returns the commands. url is the database that is used when the command line names none; empty means the folder
@@ -57,12 +58,12 @@ func (d *database) address() (string, error) {
 	return "sqlite:" + filepath.Join(dir, "gongzhi.db"), nil
 }
 
-func (d *database) connect(c *cobra.Command) (*store.Store, error) {
+func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 	url, err := d.address()
 	if err != nil {
 		return nil, err
 	}
-	return store.Open(c.Context(), store.Options{URL: url, Catalog: catalog.All()})
+	return stores.Open(c.Context(), store.Options{URL: url, Catalog: catalog.All()})
 }
 
 func migrateCommand(url string) *cobra.Command {
@@ -100,7 +101,7 @@ func verifyCommand(url string) *cobra.Command {
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
 	verify.AddCommand(d.flags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.useUnlocked(c, func(s *store.Store, _ app.Config) error {
+			return d.useUnlocked(c, func(s *stores.Store, _ app.Config) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
 				if err != nil {
 					return err
@@ -127,7 +128,7 @@ func verifyCommand(url string) *cobra.Command {
 }
 
 func (d *database) verifyAll(c *cobra.Command) error {
-	return d.useUnlocked(c, func(s *store.Store, cfg app.Config) error {
+	return d.useUnlocked(c, func(s *stores.Store, cfg app.Config) error {
 		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
 			return err
 		}
@@ -136,7 +137,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 }
 
 // useUnlocked is use with the installation's keys, where they can be found.
-func (d *database) useUnlocked(c *cobra.Command, use func(*store.Store, app.Config) error) error {
+func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, app.Config) error) error {
 	cfg, err := d.settings()
 	if err != nil {
 		return err
@@ -148,7 +149,7 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*store.Store, app.Conf
 		}
 		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
 	}
-	return d.use(c, func(s *store.Store) error {
+	return d.use(c, func(s *stores.Store) error {
 		if _, err := app.Unlock(c.Context(), s, cfg); err != nil {
 			return err
 		}

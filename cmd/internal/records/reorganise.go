@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // reorganiseCommands returns the commands that move and merge a unit. They reach across the areas of administrators.
@@ -16,7 +16,7 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
 	var yes bool
 	run := func(c *cobra.Command, args []string) error {
-		return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
+		return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
 			done, err := s.Reorganise(ctx, record.Reorganisation{Unit: args[0], To: args[1], Merge: c == merge, Preview: !yes})
 			end := "还没有保存。确认无误，请加上 --yes 再运行一次。"
 			if yes {

@@ -19,7 +19,7 @@ import (
 	"gongzhi/internal/staff"
 	"gongzhi/internal/table"
 	"gongzhi/server/admin"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // staffCommand brings units, people and posts from one table, as the page 批量导入 does.
@@ -33,7 +33,7 @@ func staffCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return d.change(c, func(ctx context.Context, s *store.Store) (string, error) {
+			return d.change(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				cfg, err := d.settings()
 				if err != nil {
 					return "", err
@@ -70,7 +70,7 @@ func staffCommand(url string) *cobra.Command {
 }
 
 // rehearse shows what a table would add.
-func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none record.Staffing, _ error) {
+func rehearse(ctx context.Context, out io.Writer, s *stores.Store, f file) (none record.Staffing, _ error) {
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
 		return none, err
@@ -114,7 +114,7 @@ func rehearse(ctx context.Context, out io.Writer, s *store.Store, f file) (none 
 }
 
 // hire stores a change. The passwords are on disk first, so that no account has one that nobody knows, and not in the output, which scripts log.
-func hire(ctx context.Context, s *store.Store, change record.Staffing, to string) (string, error) {
+func hire(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
 	if len(change.Users) == 0 {
 		return "已导入", s.Staff(ctx, change)
 	}

@@ -20,12 +20,12 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Deps are the module's dependencies. All are required.
 type Deps struct {
-	Store  *store.Store
+	Store  *stores.Store
 	Access *access.Directory
 	Cases  *cases.Service
 	// Filed reads cases without checking a scope.
@@ -37,7 +37,7 @@ type Deps struct {
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
-	s := electionstore.New(d.Store)
+	s := electionstore.New(d.Store.Core)
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
 		Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,

@@ -7,7 +7,7 @@ import (
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/record"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Ledgers is the result of CheckLedgers.
@@ -21,9 +21,9 @@ type Ledgers struct {
 
 // CheckLedgers compares the ledger of every poll with its signed checkpoints, in the database and in folders. It writes nothing. The store
 // must be unlocked.
-func CheckLedgers(ctx context.Context, s *store.Store, folders ...string) (Ledgers, error) {
+func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledgers, error) {
 	found := Ledgers{newest: map[string]string{}}
-	polls := pollstore.New(s)
+	polls := pollstore.New(s.Core)
 	k := &ballot.Checkpointer{Store: polls, Secret: secrets{s}, Copies: copies(folders)}
 	unknown, err := k.Copies.Numbers()
 	if err != nil {

@@ -22,12 +22,12 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Deps are the module's dependencies. All are required unless they say otherwise.
 type Deps struct {
-	Store   *store.Store
+	Store   *stores.Store
 	Access  *access.Directory
 	Cases   *cases.Service
 	Proxies rest.Proxies
@@ -49,7 +49,7 @@ type Deps struct {
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, polling.Votes) {
-	s, secret := pollstore.New(d.Store), secrets{d.Store}
+	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
 	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now, Failed: func(number string, err error) {
 		d.Logger.Error("checkpoint not signed", "poll", number, "error", err)
@@ -97,7 +97,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 }
 
 // secrets derives the secrets of a poll from the key of its case.
-type secrets struct{ store *store.Store }
+type secrets struct{ store *stores.Store }
 
 // Of implements ballot.Secrets.
 func (s secrets) Of(ctx context.Context, number string) (ballot.Secret, error) {
@@ -111,7 +111,7 @@ func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot
 }
 
 // voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
-func voidAbandoned(ctx context.Context, cases *store.Store, acts *ballot.Activities) error {
+func voidAbandoned(ctx context.Context, cases *stores.Store, acts *ballot.Activities) error {
 	numbers, err := acts.Store.OpenPolls(ctx)
 	if err != nil {
 		return err

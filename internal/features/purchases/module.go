@@ -19,12 +19,12 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Deps are the module's dependencies. All are required unless they say otherwise.
 type Deps struct {
-	Store  *store.Store
+	Store  *stores.Store
 	Access *access.Directory
 	Cases  *cases.Service
 	// Hooks are those of the feature's procedures.
@@ -51,7 +51,7 @@ const tellEvery = time.Minute
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
-	s := purchasestore.New(d.Store)
+	s := purchasestore.New(d.Store.Core)
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	service := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
@@ -83,7 +83,7 @@ func New(d Deps) (module.Module, Reads) {
 }
 
 // keys derives the key of a case's offers from the key of the case.
-type keys struct{ store *store.Store }
+type keys struct{ store *stores.Store }
 
 // Of implements bidding.Keys.
 func (k keys) Of(ctx context.Context, number string) (bidding.Key, error) {

@@ -12,19 +12,19 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
-	"gongzhi/store"
+	"gongzhi/store/stores"
 )
 
 // Reads is what intakes read of contracts, offers and letters.
 type Reads struct {
 	*purchasestore.Reader
-	core   *store.Reader
+	core   *stores.Reader
 	offers bidding.Safe
 }
 
 // Books returns the contract ledger for a reader that runs no modules.
-func Books(core *store.Reader) purchasing.Books {
-	return Reads{Reader: purchasestore.NewReader(core), core: core}
+func Books(core *stores.Reader) purchasing.Books {
+	return Reads{Reader: purchasestore.NewReader(core.Reader), core: core}
 }
 
 // ContractBook implements purchasing.Books.

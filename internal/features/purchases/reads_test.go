@@ -18,7 +18,7 @@ import (
 // TestContractBook: what the book of a contract says is not typed again in its purchase.
 func TestContractBook(t *testing.T) {
 	t.Parallel()
-	s := purchasestore.New(storetest.Open(t))
+	s := purchasestore.New(storetest.Open(t).Core)
 	limits, err := contracts.LoadLimits(rules.District{})
 	require.NoError(t, err)
 	today := calendar.DateOf(storetest.Now)

@@ -145,7 +145,7 @@ func With(c *servertest.Config) {
 	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
 	servertest.WithProcedure(recall.Procedure(), recall.Intake(nil))(c)
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a, s := w.App, electionstore.New(w.Store)
+		a, s := w.App, electionstore.New(w.Core)
 		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s,
 			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger,
 			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
@@ -164,7 +164,7 @@ func Voters(from, to int) []electorate.Elector {
 }
 
 // Store returns the store of elections on a world's database.
-func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Store) }
+func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Core) }
 
 // storedRolls lets an intake read the voters' rolls, and nothing else.
 type storedRolls struct {

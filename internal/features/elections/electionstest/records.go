@@ -12,7 +12,7 @@ import (
 func WithHistory(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
-	w.App.Cases.Intakes[election.Kind] = election.Intake(storedHistory{Reader: w.Store.Reader()})
+	w.App.Cases.Intakes[election.Kind] = election.Intake(storedHistory{Reader: w.Core.Reader()})
 	return w
 }
 

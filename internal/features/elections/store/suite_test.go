@@ -42,4 +42,4 @@ type bundle struct {
 
 type electionStore = electionstore.Store
 
-func newBundle(b storetest.Bundle) bundle { return bundle{b, electionstore.New(b.Store)} }
+func newBundle(b storetest.Bundle) bundle { return bundle{b, electionstore.New(b.Core)} }

@@ -34,7 +34,7 @@ type Voting struct {
 // With adds votes to a world.
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a, s := w.App, pollstore.New(w.Store)
+		a, s := w.App, pollstore.New(w.Core)
 		box := &ballot.Box{Store: s, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
 		w.T.Cleanup(box.Wait)
 		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
@@ -47,7 +47,7 @@ func With(c *servertest.Config) {
 func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	t.Helper()
 	v := &Voting{World: servertest.NewVote(t, append(change, With)...)}
-	v.Polls = pollstore.New(v.Store)
+	v.Polls = pollstore.New(v.Core)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
 	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
 		Calendar: func(context.Context) (*calendar.Calendar, error) { return calendar.Official(), nil },

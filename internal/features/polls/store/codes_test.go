@@ -30,7 +30,7 @@ func TestCodesOfARelease(t *testing.T) {
 					fmt.Sprintf("INSERT INTO poll_voters VALUES ('XW-1', '%s', '', '', '', 1, 0, '%s', '', '', 0, -1, '', FALSE)", no, hash))
 				require.NoError(t, err)
 			}
-			number, no, err := pollstore.New(storetest.OpenURL(t, old)).VoterByCode(t.Context(), ballot.CodeHash("abcd-O123-ＥFGH-4567"))
+			number, no, err := pollstore.New(storetest.OpenURL(t, old).Core).VoterByCode(t.Context(), ballot.CodeHash("abcd-O123-ＥFGH-4567"))
 			require.NoError(t, err)
 			require.Equal(t, []string{"XW-1", "0002"}, []string{number, no})
 		})

@@ -73,4 +73,4 @@ type bundle struct {
 
 type pollStore = pollstore.Store
 
-func newBundle(b storetest.Bundle) bundle { return bundle{b, pollstore.New(b.Store)} }
+func newBundle(b storetest.Bundle) bundle { return bundle{b, pollstore.New(b.Core)} }

@@ -220,4 +220,4 @@ func AContract(number string) contracts.Terms {
 }
 
 // Store returns the store of purchases on a world's database.
-func Store(w *servertest.World) *purchasestore.Store { return purchasestore.New(w.Store) }
+func Store(w *servertest.World) *purchasestore.Store { return purchasestore.New(w.Core) }

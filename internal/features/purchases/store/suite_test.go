@@ -39,4 +39,4 @@ type bundle struct {
 
 type purchaseStore = purchasestore.Store
 
-func newBundle(b storetest.Bundle) bundle { return bundle{b, purchasestore.New(b.Store)} }
+func newBundle(b storetest.Bundle) bundle { return bundle{b, purchasestore.New(b.Core)} }

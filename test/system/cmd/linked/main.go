@@ -23,6 +23,7 @@ import (
 	"gongzhi/procedure/refusal"
 	"gongzhi/server/auth"
 	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/workflows"
 )
 
@@ -56,7 +57,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 	a, err := app.New(ctx, cfg, app.Parts{Server: true, Worker: true, Logger: log,
 		Procedures: []app.Procedure{{Procedure: definition(), Carry: campaign(dying), Intake: judge{}}},
 		Demo: &app.Demo{Now: time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC), Speed: 1, Password: demo.Password,
-			Seed: func(ctx context.Context, s *store.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}})
+			Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}})
 	if err != nil {
 		return err
 	}

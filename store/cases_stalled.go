@@ -1,0 +1,133 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// What detectors ask for. Each question is one statement whose cost follows from what is open, never from what is closed.
+
+var (
+	_ ops.AwaitedItems   = (*Reader)(nil)
+	_ ops.FailedChildren = (*Reader)(nil)
+	_ ops.Circles        = (*Reader)(nil)
+	_ ops.Displays       = (*Reader)(nil)
+)
+
+// Circles implements ops.Circles.
+func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
+	scan := func(rows *sql.Rows) ([]ops.Circle, error) {
+		var body, unit, unitName string
+		if err := rows.Scan(&body, &unit, &unitName); err != nil {
+			return nil, err
+		}
+		c, err := db.Decode[caseDoc](body)
+		if err != nil {
+			return nil, err
+		}
+		var list []ops.Circle
+		for _, back := range c.Returns {
+			if back.N >= least {
+				list = append(list, ops.Circle{
+					Case: c.Number, Title: c.Title, Kind: c.Kind, Unit: unit, UnitName: unitName, Who: c.NextWho, From: back.From, To: back.To,
+					Times: back.N, Since: back.Since,
+				})
+			}
+		}
+		return list, nil
+	}
+	// The index holds open cases from three times on: whoever asks for fewer would miss some.
+	if least < returnsIndexed {
+		return nil, fmt.Errorf("circles are indexed from %d on, not from %d", returnsIndexed, least)
+	}
+	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan, `SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
+		FROM cases LEFT JOIN units ON units.code = cases.unit WHERE cases.open AND cases.returned >= 3 AND cases.returned >= ?
+		ORDER BY cases.number`, least)
+	var all []ops.Circle
+	for _, list := range lists {
+		all = append(all, list...)
+	}
+	return all, err
+}
+
+// returnsIndexed is from how many returns on the index of cases that go in circles holds a case.
+const returnsIndexed = 3
+
+// OpenDisplays implements ops.Displays.
+func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
+	scan := func(rows *sql.Rows) (s ops.Shown, err error) {
+		var body, kase string
+		if err := rows.Scan(&body, &kase, &s.Unit, &s.UnitName); err != nil {
+			return s, err
+		}
+		c, err := db.Decode[record.Case](kase)
+		if err != nil {
+			return s, err
+		}
+		s.CaseTitle = c.Title
+		s.Notice, err = db.Decode[record.Notice](body)
+		return s, err
+	}
+	list, err := db.Gather(r.db.Read(ctx), "displays", scan, `SELECT notices.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM notices
+		JOIN cases ON cases.number = notices.case_number LEFT JOIN units ON units.code = cases.unit
+		WHERE cases.open = TRUE AND notices.until_day <> '' ORDER BY notices.published, notices.seq`)
+	if err != nil {
+		return nil, err
+	}
+	notices := make([]*record.Notice, len(list))
+	for i := range list {
+		notices[i] = &list[i].Notice
+	}
+	return list, r.code(ctx, notices)
+}
+
+// Begun implements ops.Displays.
+func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string) ([]ops.Begun, error) {
+	scan := func(rows *sql.Rows) (b ops.Begun, err error) {
+		var body, kase string
+		if err := rows.Scan(&b.Name, &body, &kase, &b.Unit, &b.UnitName); err != nil {
+			return b, err
+		}
+		c, err := db.Decode[record.Case](kase)
+		if err != nil {
+			return b, err
+		}
+		b.Case, b.CaseTitle = c.Number, c.Title
+		if stage, found := strings.CutSuffix(b.Name, "/1"); found {
+			s, err := db.Decode[record.Stage](body)
+			b.Name, b.Title, b.Since = stage, s.Title, s.Entered
+			return b, err
+		}
+		d, err := db.Decode[record.Deadline](body)
+		b.Title, b.Since = d.Title, d.Deadline.Anchor
+		return b, err
+	}
+	first := make([]string, len(names))
+	for i, name := range names {
+		first[i] = stageKey(name, 1)
+	}
+	const of = ` AS begun JOIN cases ON cases.number = begun.case_number LEFT JOIN units ON units.code = cases.unit
+		WHERE cases.open = TRUE AND cases.kind = ? AND begun.id IN ?`
+	const columns = `SELECT begun.id, begun.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM `
+	return db.Gather(r.db.Read(ctx), "what has begun", scan, columns+`stages`+of+` UNION ALL `+columns+`deadlines`+of,
+		string(kind), first, string(kind), names)
+}
+
+// FailedChildTasks implements ops.FailedChildren. Other tasks are left out before they are decoded.
+func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", db.ScanBody[record.Task], `SELECT body FROM tasks
+		WHERE open = TRUE AND body LIKE ?`, `%`+procedure.ChildFailedSuffix+`"%`)
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
+		return !strings.HasSuffix(t.Stage, procedure.ChildFailedSuffix) || t.Parent != ""
+	})
+	slices.SortFunc(tasks, func(a, b record.Task) int { return strings.Compare(a.ID, b.ID) })
+	return tasks, err
+}

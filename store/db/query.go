@@ -1,0 +1,78 @@
+package db
+
+import (
+	"cmp"
+	"crypto/rand"
+	"crypto/sha256"
+	"database/sql"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+)
+
+// MaxRune sorts after every character, so that the texts with a prefix p are those from p to p+MaxRune.
+const MaxRune = '\U0010FFFF'
+
+// Fresh starts a query without conditions on the connection or transaction of another.
+func Fresh(tx *gorm.DB) *gorm.DB { return tx.Session(&gorm.Session{NewDB: true}) }
+
+// Gather runs a query and returns what scan makes of each row. what names the rows in an error.
+func Gather[V any](tx *gorm.DB, what string, scan func(*sql.Rows) (V, error), text string, args ...any) ([]V, error) {
+	var list []V
+	err := Each(tx, func(rows *sql.Rows) error {
+		v, err := scan(rows)
+		list = append(list, v)
+		return err
+	}, text, args)
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", what, err)
+	}
+	return list, nil
+}
+
+// ScanBody decodes a row whose only column is JSON.
+func ScanBody[V any](rows *sql.Rows) (v V, err error) {
+	var body sql.RawBytes
+	if err := rows.Scan(&body); err != nil {
+		return v, err
+	}
+	return v, json.Unmarshal(body, &v)
+}
+
+// NewID returns id, or a random one if it is empty.
+func NewID(id string) string { return cmp.Or(id, strings.ToLower(rand.Text())) }
+
+// RequireRow refuses with a code if no row of a table has a value in a column. what names such a row for the user.
+func RequireRow(tx *gorm.DB, table, column, value, code, what string) error {
+	var n int64
+	if err := tx.Table(table).Where(map[string]any{column: value}).Count(&n).Error; err != nil {
+		return fmt.Errorf("look for %s: %w", column, err)
+	}
+	if n == 0 {
+		return Invalid(code, "%s %.40q 不存在", what, value)
+	}
+	return nil
+}
+
+// Upsert inserts rows, or writes over those with the same key.
+func Upsert[R any](tx *gorm.DB, rows []R, key ...string) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	return Replace(tx, key...).CreateInBatches(rows, 100).Error
+}
+
+// Hash returns the SHA-256 of some bytes, in hex.
+func Hash(b []byte) string {
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:])
+}
+
+// KeyOf derives a key of 32 hex digits from some texts.
+func KeyOf(parts ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
+	return hex.EncodeToString(sum[:16])
+}

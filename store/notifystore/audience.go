@@ -1,0 +1,214 @@
+package notifystore
+
+import (
+	"cmp"
+	"database/sql"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// audience is the people behind the addresses of some messages on a day.
+type audience struct {
+	day    string
+	posts  map[[2]string][]notify.Person // who holds a post, by unit and role
+	named  map[string]namedPerson        // accounts in use that hold any post
+	deputy map[string][]deputy           // by delegator
+	kept   keptStaff
+}
+
+// namedPerson is the person whom a message names, with the units and roles of his posts.
+type namedPerson struct {
+	notify.Person
+	posts []record.Post
+}
+
+// concerns reports whether he still holds the post through which a message comes to him. One that is about no case comes through none,
+// and the news of a vote also go to helpers from other units.
+func (p namedPerson) concerns(m notify.Message) bool {
+	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
+		return true
+	}
+	role := cmp.Or(m.To.Role, m.FiledAs)
+	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
+		return post.Unit == m.To.Unit && (post.Role == role || role == "" && (m.Task == "" || !post.Role.ReadOnly()))
+	})
+}
+
+// deputy is one who looks after the posts of another (代理).
+type deputy struct {
+	notify.Person
+	kinds []procedure.Kind
+}
+
+func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience, error) {
+	a := &audience{day: day}
+	var err error
+	if err = a.readHolders(tx, messages); err != nil {
+		return nil, fmt.Errorf("read who holds the posts: %w", err)
+	}
+	if err = a.readDeputies(tx); err != nil {
+		return nil, fmt.Errorf("read the delegations: %w", err)
+	}
+	if a.kept, err = readKeptStaff(tx, messages, day); err != nil {
+		return nil, fmt.Errorf("read from whom the cases are kept: %w", err)
+	}
+	return a, nil
+}
+
+// users returns everybody in the audience, some more than once.
+func (a *audience) users() (users []string) {
+	for _, people := range a.posts {
+		for _, p := range people {
+			users = append(users, p.User)
+		}
+	}
+	for user := range a.named {
+		users = append(users, user)
+	}
+	for _, list := range a.deputy {
+		for _, d := range list {
+			users = append(users, d.User)
+		}
+	}
+	return users
+}
+
+func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
+	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]namedPerson{}
+	posts, users := db.Tuples{}, []string{}
+	seen := map[[2]string]bool{}
+	for _, m := range messages {
+		if m.To.User != "" {
+			users = append(users, m.To.User)
+		}
+		if m.To.User != "" && m.FiledAs == "" {
+			continue
+		}
+		key := [2]string{m.To.Unit, string(cmp.Or(m.To.Role, m.FiledAs))}
+		if !seen[key] {
+			seen[key] = true
+			posts = append(posts, []any{key[0], key[1]})
+		}
+	}
+	if len(posts) > 0 {
+		err := db.Each(tx, func(rows *sql.Rows) error {
+			var key [2]string
+			var p notify.Person
+			err := rows.Scan(&key[0], &key[1], &p.User, &p.Name)
+			a.posts[key] = append(a.posts[key], p)
+			return err
+		}, `SELECT DISTINCT posts.unit, posts.role, users.id, users.name FROM posts JOIN users ON users.id = posts.user_id
+			WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+				AND (posts.unit, posts.role) IN (VALUES ?)
+			ORDER BY posts.unit, posts.role, users.id`, []any{a.day, a.day, posts})
+		if err != nil {
+			return err
+		}
+	}
+	if len(users) == 0 {
+		return nil
+	}
+	slices.Sort(users)
+	users = slices.Compact(users)
+	return db.Each(tx, func(rows *sql.Rows) error {
+		var p notify.Person
+		var post record.Post
+		err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role)
+		a.named[p.User] = namedPerson{p, append(a.named[p.User].posts, post)}
+		return err
+	}, `SELECT users.id, users.name, posts.unit, posts.role FROM users JOIN posts ON posts.user_id = users.id
+		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, []any{users, a.day, a.day})
+}
+
+func (a *audience) readDeputies(tx *gorm.DB) error {
+	a.deputy = map[string][]deputy{}
+	names := map[string]string{}
+	for _, people := range a.posts {
+		for _, p := range people {
+			names[p.User] = p.Name
+		}
+	}
+	for user, p := range a.named {
+		names[user] = p.Name
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	from := make([]string, 0, len(names))
+	for user := range names {
+		from = append(from, user)
+	}
+	return db.Each(tx, func(rows *sql.Rows) error {
+		var giver, kinds string
+		var d deputy
+		if err := rows.Scan(&giver, &kinds, &d.User, &d.Name); err != nil {
+			return err
+		}
+		d.For = names[giver]
+		var err error
+		d.kinds, err = db.Decode[[]procedure.Kind](kinds)
+		a.deputy[giver] = append(a.deputy[giver], d)
+		return err
+	}, `SELECT delegations.from_user, delegations.kinds, users.id, users.name FROM delegations JOIN users ON users.id = delegations.to_user
+		WHERE NOT users.disabled AND delegations.revoked = ? AND delegations.begin_day <= ? AND delegations.end_day >= ?
+			AND delegations.from_user IN ?
+		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
+}
+
+// of returns those who are told of a message: the holders first, then who looks after them. Everybody once.
+// It leaves out those who are recused, and their deputies.
+func (a *audience) of(m notify.Message, recused []string) []notify.Person {
+	if m.Kind.Personal() {
+		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
+	}
+	holders := a.holdersOf(m)
+	var list []notify.Person
+	seen := map[string]bool{}
+	for _, user := range recused {
+		seen[user] = true
+	}
+	add := func(p notify.Person) {
+		if !seen[p.User] && !a.kept.hides(m, p.User) {
+			seen[p.User] = true
+			list = append(list, p)
+		}
+	}
+	for _, p := range holders {
+		add(p)
+	}
+	for _, p := range holders {
+		for _, d := range a.deputy[p.User] {
+			if covers(d.kinds, m.Procedure) && !slices.Contains(recused, p.User) {
+				add(d.Person)
+			}
+		}
+	}
+	return list
+}
+
+// holdersOf returns those to whom a message is addressed. The successors of an applicant are not told of a complaint that he entered:
+// it is kept from his unit.
+func (a *audience) holdersOf(m notify.Message) []notify.Person {
+	if m.To.User == "" {
+		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]
+	}
+	if p, ok := a.named[m.To.User]; ok && p.concerns(m) {
+		return []notify.Person{p.Person}
+	}
+	if _, complaint := a.kept[m.Case]; complaint || m.FiledAs == "" {
+		return nil
+	}
+	return a.posts[[2]string{m.To.Unit, string(m.FiledAs)}]
+}
+
+// covers tells whether a delegation is for a procedure: an empty list is for every one.
+func covers(kinds []procedure.Kind, kind procedure.Kind) bool {
+	return len(kinds) == 0 || slices.Contains(kinds, kind)
+}

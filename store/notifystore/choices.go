@@ -1,0 +1,163 @@
+package notifystore
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type choiceRow struct {
+	UserID string `gorm:"primaryKey"`
+	Body   string
+}
+
+func (choiceRow) TableName() string { return "notify_choices" }
+
+type templateRow struct {
+	Kind    string `gorm:"primaryKey"`
+	Subject string
+	Text    string
+	ByUser  string
+	At      int64
+}
+
+func (templateRow) TableName() string { return "notify_templates" }
+
+// choicesOf gives the choice of each of some users, without what is sealed.
+func choicesOf(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
+	choices := make(map[string]choiceDoc, len(users))
+	for _, user := range users {
+		choices[user] = choiceDoc{Choice: notify.Unchosen()}
+	}
+	if len(users) == 0 {
+		return choices, nil
+	}
+	asked := make([]string, 0, len(choices))
+	for user := range choices {
+		asked = append(asked, user)
+	}
+	err := db.Each(tx, func(rows *sql.Rows) error {
+		var user, body string
+		if err := rows.Scan(&user, &body); err != nil {
+			return err
+		}
+		c, err := db.Decode[choiceDoc](body)
+		choices[user] = c
+		return err
+	}, "SELECT user_id, body FROM notify_choices WHERE user_id IN ?", []any{asked})
+	if err != nil {
+		return nil, fmt.Errorf("read how people want to be told: %w", err)
+	}
+	return choices, nil
+}
+
+// NotifyChoice returns a user's notification preferences.
+func (r *Reader) NotifyChoice(ctx context.Context, user string) (notify.Choice, error) {
+	choices, err := choicesOf(r.db.Read(ctx), []string{user})
+	if err != nil {
+		return notify.Choice{}, err
+	}
+	return r.openChoice(user, choices[user])
+}
+
+// SaveNotifyChoice stores a user's notification preferences.
+func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choice) error {
+	contacts, err := s.people.Contacts(ctx, user)
+	if err != nil {
+		return err
+	}
+	if err := c.With(contacts[user]).Check(); err != nil {
+		return err
+	}
+	row, err := s.sealChoice(user, c)
+	if err != nil {
+		return err
+	}
+	if err := db.Replace(s.db.Write(ctx), "user_id").Create(&row).Error; err != nil {
+		return fmt.Errorf("save how somebody wants to be told: %w", err)
+	}
+	return nil
+}
+
+// NotifyTemplates returns the templates that an administrator has changed or reset. Reset ones have no text.
+func (r *Reader) NotifyTemplates(ctx context.Context) ([]notify.Edit, error) {
+	return editedTemplates(r.db.Read(ctx))
+}
+
+func editedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
+	var rows []struct {
+		Kind, Subject, Text, ByUser, ByName string
+		At                                  int64
+	}
+	err := tx.Table("notify_templates").Select(templateColumns + ", coalesce(users.name, '') AS by_name").
+		Joins("LEFT JOIN users ON users.id = notify_templates.by_user").Order("kind").Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the templates: %w", err)
+	}
+	list := make([]notify.Edit, len(rows))
+	for i, r := range rows {
+		t := notify.Template{Kind: notify.Kind(r.Kind), Subject: r.Subject, Text: r.Text}
+		list[i] = notify.Edit{Template: t, By: r.ByUser, ByName: r.ByName, At: db.Moment(r.At)}
+	}
+	return list, nil
+}
+
+// SaveNotifyTemplate changes the text of future messages of a kind. Saving the default text removes the override, so later releases can update
+// it.
+func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error {
+	if _, err := t.Parse(); err != nil {
+		return err
+	}
+	row := templateRow{Kind: string(t.Kind), Subject: t.Subject, Text: t.Text, ByUser: user, At: db.Micros(at)}
+	if t == notify.Default(t.Kind) {
+		row.Subject, row.Text = "", ""
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		own := notify.Default(t.Kind)
+		old := templateRow{Kind: string(t.Kind)}
+		if err := tx.Where("kind = ?", old.Kind).Limit(1).Find(&old).Error; err != nil {
+			return fmt.Errorf("read the template: %w", err)
+		}
+		if err := db.Replace(tx, "kind").Create(&row).Error; err != nil {
+			return fmt.Errorf("save the template: %w", err)
+		}
+		d := record.AuditEntry{Kind: record.AuditTemplate, What: "修改通知模板", Thing: string(t.Kind), Name: t.Kind.Title(), Area: record.Everywhere}
+		d.Changes = store.AppendChange(d.Changes, "标题", cmp.Or(old.Subject, own.Subject), t.Subject)
+		d.Changes = store.AppendChange(d.Changes, "正文", cmp.Or(old.Text, own.Text), t.Text)
+		return store.Audit(tx, d)
+	})
+}
+
+// allWords gives the words of every kind. A template that this program cannot use any more gives way to its own.
+func allWords(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
+	words := map[notify.Kind]notify.Words{}
+	list, err := editedTemplates(tx)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range list {
+		if w, err := t.Parse(); err == nil { // one that was put back has no words
+			words[t.Kind] = w
+		}
+	}
+	for _, k := range notify.Kinds() {
+		if _, changed := words[k]; changed {
+			continue
+		}
+		if words[k], err = notify.Default(k).Parse(); err != nil {
+			return nil, fmt.Errorf("template %s: %w", k, err)
+		}
+	}
+	return words, nil
+}
+
+const templateColumns = `notify_templates.kind, notify_templates.subject, notify_templates.text, notify_templates.by_user, notify_templates.at`

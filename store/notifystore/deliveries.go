@@ -1,0 +1,214 @@
+package notifystore
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/store/db"
+)
+
+// deliveryRow is one message to one person over one channel. Body is what is not asked for by column.
+type deliveryRow struct {
+	ID         string `gorm:"primaryKey"`
+	N          int64
+	Source     string
+	CaseNumber string
+	Task       string
+	Kind       string
+	Channel    string
+	UserID     string
+	State      string
+	Digest     bool
+	At         int64
+	Held       int64
+	NextAt     int64
+	Claim      string
+	Attempts   int
+	Began      int64
+	SentAt     int64
+	ReadAt     int64
+	Reason     string
+	Body       string
+}
+
+func (deliveryRow) TableName() string { return "deliveries" }
+
+const insertDeliveries = `INSERT INTO deliveries (id, n, source, case_number, task, kind, channel, user_id, state, digest, at, held,
+	next_at, claim, attempts, began, sent_at, read_at, reason, body) VALUES ? ON CONFLICT (id) DO NOTHING`
+
+func (r deliveryRow) values() []any {
+	return []any{
+		r.ID, r.N, r.Source, r.CaseNumber, r.Task, r.Kind, r.Channel, r.UserID, r.State, r.Digest, r.At, r.Held, r.NextAt, r.Claim, r.Attempts,
+		r.Began, r.SentAt, r.ReadAt, r.Reason, r.Body,
+	}
+}
+
+// deliveryDoc is the body of a delivery: its words as they were when it was made, and its message.
+type deliveryDoc struct {
+	notify.Letter
+	Person  notify.Person  `json:"person"`
+	Message notify.Message `json:"message"`
+}
+
+func newDeliveryRow(d notify.Delivery, n int64, engine time.Time) (deliveryRow, error) {
+	body, err := db.Encode(deliveryDoc{Letter: d.Letter, Person: d.Person, Message: d.Message})
+	return deliveryRow{
+		ID: d.ID, N: n, Source: d.Message.Source, CaseNumber: d.Case, Task: d.Task, Kind: string(d.Kind), Channel: string(d.Channel),
+		UserID: d.Person.User, State: string(d.State), Digest: d.Digest, At: db.Micros(d.At), Held: db.Micros(d.Held), NextAt: db.Micros(engine),
+		Attempts: d.Attempts, Began: db.MicrosOr(d.Began, db.Never), SentAt: db.MicrosOr(d.SentAt, db.Never), ReadAt: db.MicrosOr(d.ReadAt, db.Never),
+		Reason: d.Reason, Body: body,
+	}, err
+}
+
+func (r deliveryRow) delivery() (notify.Delivery, error) {
+	doc, err := db.Decode[deliveryDoc](r.Body)
+	d := notify.Delivery{
+		ID: r.ID, Channel: notify.Channel(r.Channel), Person: doc.Person, Kind: notify.Kind(r.Kind), Case: r.CaseNumber, Task: r.Task,
+		State: notify.State(r.State), At: db.Moment(r.At), Held: db.Moment(r.Held), Digest: r.Digest, Attempts: r.Attempts,
+		Began: db.MomentPtr(r.Began), Reason: r.Reason, SentAt: db.MomentPtr(r.SentAt), ReadAt: db.MomentPtr(r.ReadAt),
+		Letter: doc.Letter, Message: doc.Message, Claim: r.Claim,
+	}
+	if d.State == notify.Queued && d.Attempts > 0 {
+		d.Next = db.MomentPtr(r.NextAt)
+	}
+	return d, err
+}
+
+// waiting is the condition of the index of deliveries that are to be sent.
+const waiting = "state IN ('queued', 'sending') AND held <= ? AND next_at <= ?"
+
+// due tells whether there are deliveries to be sent now.
+func (s *Store) due(ctx context.Context, t notify.Tick) (bool, error) {
+	n := 0
+	err := db.Each(s.db.Read(ctx), func(*sql.Rows) error { n++; return nil },
+		"SELECT 1 FROM deliveries WHERE "+waiting+" LIMIT 1", []any{db.Micros(t.Case), db.Micros(t.Engine)})
+	if err != nil {
+		return false, fmt.Errorf("look for deliveries: %w", err)
+	}
+	return n > 0, nil
+}
+
+// The conditions under which a waiting delivery is not sent any more.
+const (
+	taskEnded = `task <> '' AND NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND tasks.open)`
+	// departed: it is about a task, and its recipient has no post and represents nobody on a day, which is given twice.
+	departed = `task <> '' AND kind NOT IN ('received', 'progress')
+		AND NOT EXISTS (SELECT 1 FROM posts JOIN users ON users.id = posts.user_id
+			WHERE posts.user_id = deliveries.user_id AND NOT users.disabled AND (posts.to_day = '' OR posts.to_day >= ?))
+		AND NOT EXISTS (SELECT 1 FROM delegations WHERE to_user = deliveries.user_id AND revoked = 9223372036854775807 AND end_day >= ?)`
+	// overtaken: a more urgent reminder of the same task has followed, or the resident has got a later text.
+	overtaken = `kind IN ('early', 'yellow', 'due')
+		AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number AND later.task = deliveries.task
+			AND later.user_id = deliveries.user_id AND later.at >= deliveries.at AND (later.kind = 'red'
+				OR later.kind = 'due' AND deliveries.kind <> 'due' OR later.kind = 'yellow' AND deliveries.kind = 'early'))
+		OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
+			AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent')`
+
+	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded + ` THEN '这一步已经结束，不再发送'
+		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已经离任，不再发送' END
+		WHERE ` + waiting + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
+)
+
+// deleteStandby deletes each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
+const deleteStandby = `DELETE FROM deliveries WHERE ` + waiting + ` AND reason = ? AND attempts = 0
+	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
+		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
+
+// ClaimDeliveries leases the due deliveries to one sender, until a moment of engine time. It drops those that are outdated.
+func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
+	var rows []deliveryRow
+	var choices map[string]notify.Choice
+	claim := rand.Text()
+	text := `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
+		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END
+		WHERE id IN (SELECT id FROM deliveries WHERE ` + waiting + ` ORDER BY held, n LIMIT ?)`
+	if s.db.Postgres() { // others take others
+		text = `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
+			began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END
+			WHERE id IN (SELECT id FROM deliveries WHERE ` + waiting + ` ORDER BY held, n LIMIT ? FOR UPDATE SKIP LOCKED)`
+	}
+	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		rows = nil
+		if err := tx.Exec(deleteStandby, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby).Error; err != nil {
+			return fmt.Errorf("delete the SMS on standby: %w", err)
+		}
+		day := calendar.DateOf(t.Case).String()
+		err := tx.Exec(dropOutdated, db.Micros(t.Case), db.Micros(t.Engine), day, day).Error
+		if err != nil {
+			return fmt.Errorf("drop outdated deliveries: %w", err)
+		}
+		err = db.Each(tx, func(r *sql.Rows) error {
+			var row deliveryRow
+			err := r.Scan(&row.ID, &row.N, &row.CaseNumber, &row.Task, &row.Kind, &row.Channel, &row.UserID, &row.Digest, &row.At, &row.Held,
+				&row.Attempts, &row.Began, &row.Body)
+			rows = append(rows, row)
+			return err
+		}, text+" RETURNING id, n, case_number, task, kind, channel, user_id, digest, at, held, attempts, began, body",
+			[]any{claim, db.Micros(until), db.Micros(t.Engine), db.Micros(t.Case), db.Micros(t.Engine), limit})
+		if err != nil {
+			return fmt.Errorf("claim deliveries: %w", err)
+		}
+		users := make([]string, len(rows))
+		for i, r := range rows {
+			users[i] = r.UserID
+		}
+		choices, err = s.recipients(tx, users)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(rows, func(a, b deliveryRow) int { return int(a.N - b.N) })
+	list := make([]notify.Delivery, 0, len(rows))
+	for _, r := range rows {
+		r.State = string(notify.Sending)
+		r.Claim = claim
+		r.SentAt = db.Never
+		r.ReadAt = db.Never
+		d, err := r.delivery()
+		if err != nil {
+			return nil, err
+		}
+		d.Choice = choices[r.UserID]
+		list = append(list, d)
+	}
+	if list, err = s.refreshLines(ctx, t, list); err != nil {
+		return nil, err
+	}
+	return list, s.addressResidents(ctx, list)
+}
+
+// SettleDeliveries stores the outcomes of attempts. Deliveries whose lease was lost are unchanged.
+func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
+	return s.db.Script(ctx, func(c *db.Script) error {
+		for part := range slices.Chunk(results, 100) {
+			list := make(db.Tuples, len(part)) // as texts, see join
+			for i, r := range part {
+				sent := db.Never
+				if r.State == notify.Sent {
+					sent = db.Micros(r.At)
+				}
+				list[i] = []any{
+					r.ID, string(r.State), strconv.Itoa(r.Attempts), strconv.FormatInt(db.Micros(r.Next), 10), strconv.FormatInt(db.Micros(r.Held), 10),
+					strconv.FormatInt(sent, 10), r.Reason,
+				}
+			}
+			err := c.Add(`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),
+				held = CAST(v.column5 AS BIGINT), sent_at = CAST(v.column6 AS BIGINT), reason = v.column7, claim = ''
+				FROM (VALUES ?) v WHERE id = v.column1 AND claim = ?`, list, claim)
+			if err != nil {
+				return fmt.Errorf("settle deliveries: %w", err)
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,133 @@
+package notifystore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// RecusalReader returns, by task id, the users who must stay out of the open tasks of some cases.
+type RecusalReader func(ctx context.Context, numbers []string) (map[string][]string, error)
+
+// QueueDigests puts the digests of a working day into the outbox, from 08:30 in case time. Any process may repeat it: nobody gets two
+// for one day or week.
+func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader) error {
+	today := calendar.DateOf(now)
+	cal, err := s.core.Calendar(ctx, "")
+	if err != nil || !cal.IsWorkday(today) || now.Before(notify.DigestTime(today)) {
+		return err
+	}
+	tx := s.db.Read(ctx)
+	var queued bool
+	err = tx.Raw("SELECT EXISTS (SELECT 1 FROM outbox WHERE source = ?)", notify.DailySource(today)).Row().Scan(&queued)
+	if err != nil || queued {
+		return err
+	}
+	m := notify.DigestInput{Now: now, Calendar: cal}
+	if err := s.readItems(ctx, &m); err != nil {
+		return err
+	}
+	recused, err := readRecused(ctx, casesOf(m.Audience()))
+	if err != nil {
+		return err
+	}
+	if m.Reminders, err = readReminders(tx, m.Monday().Start()); err != nil {
+		return err
+	}
+	people, err := readAudience(tx, m.Audience(), today.String())
+	if err != nil {
+		return err
+	}
+	m.People = func(to notify.Message) []notify.Person { return people.of(to, recused[to.Task]) }
+	staff, err := readOfficers(tx, today.String())
+	if err != nil {
+		return err
+	}
+	m.Operators = func(unit string) []notify.Officer { return staff.over([]string{unit}, procedure.Operator) }
+	if m.Incidents, err = readOpenIncidents(liveIncidents(tx), staff); err != nil {
+		return err
+	}
+	return s.core.Tell(ctx, m.Messages())
+}
+
+// readItems fills in the items of the digests and their cases. It leaves out a task that ends by silence and whose deadline has passed:
+// after a stop or a jump of the clock, its workflow is about to close it. One that has outlasted its red card is a duty, whatever its
+// stage declares: a workflow may ask a stage on other terms.
+func (r *Reader) readItems(ctx context.Context, m *notify.DigestInput) (err error) {
+	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
+		return err
+	}
+	if m.Cases, err = store.ReadCases(r.db.Read(ctx), casesOf(m.Audience())); err != nil {
+		return err
+	}
+	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
+		return i.EndsBySilence && i.Deadline && i.Late(m.Now) && !i.RedCard
+	})
+	return nil
+}
+
+// readReminders returns the in-app deliveries about open tasks that are early reminders kept for a digest, or escalations since a time.
+func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
+	var rows []deliveryRow
+	err := tx.Raw(`SELECT * FROM deliveries WHERE task IN (SELECT id FROM tasks WHERE open = TRUE)
+		AND channel = 'inapp' AND (digest OR at >= ? AND kind = ?) ORDER BY n`, db.Micros(since), string(notify.Escalated)).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the latest reminders: %w", err)
+	}
+	return db.Convert(rows, deliveryRow.delivery)
+}
+
+// supersedeDigests marks the unread digests of those who get a newer one of the kind as obsolete, so that the bell counts one.
+func supersedeDigests(c *db.Script, messages []notify.Message) error {
+	type run struct {
+		kind notify.Kind
+		at   int64
+	}
+	users := map[run][]string{}
+	for _, m := range messages {
+		if m.Kind.Periodic() {
+			key := run{m.Kind, db.Micros(m.At)}
+			users[key] = append(users[key], m.To.User)
+		}
+	}
+	for r, list := range users {
+		err := c.Add(`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
+			AND kind = ? AND at < ?`, list, string(r.kind), r.at)
+		if err != nil {
+			return fmt.Errorf("mark older digests: %w", err)
+		}
+	}
+	return nil
+}
+
+// releaseEarlyReminders stops keeping the early reminders that daily digests have listed. One for which a digest had no room, or that has
+// missed a digest, stays for the next.
+func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Time) error {
+	var listed db.Tuples
+	for _, m := range messages {
+		if m.Kind != notify.Daily || m.Overtaken(now) {
+			continue
+		}
+		for _, task := range m.ListedTasks() {
+			listed = append(listed, []any{task, m.To.User})
+		}
+	}
+	for some := range slices.Chunk(listed, fanBatch) {
+		err := c.Add(`UPDATE deliveries SET digest = FALSE FROM (VALUES ?) v
+			WHERE task = v.column1 AND user_id = v.column2 AND channel = 'inapp' AND digest`, some)
+		if err != nil {
+			return fmt.Errorf("release the early reminders: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,86 @@
+package notifystore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+)
+
+// readEnded returns the ids of the closed tasks and the resolved incidents among those that some messages are about.
+func readEnded(tx *gorm.DB, messages []notify.Message) (map[string]bool, error) {
+	var tasks, incidents []string
+	for _, m := range messages {
+		tasks = append(tasks, m.ListedTasks()...)
+		if m.Task != "" {
+			tasks = append(tasks, m.Task)
+		}
+		for _, l := range m.Lines {
+			if l.Incident != "" {
+				incidents = append(incidents, l.Incident)
+			}
+		}
+	}
+	ended := map[string]bool{}
+	read := func(query string, ids []string) error {
+		for part := range slices.Chunk(ids, 5000) {
+			var found []string
+			if err := tx.Raw(query, part).Scan(&found).Error; err != nil {
+				return fmt.Errorf("read what has ended: %w", err)
+			}
+			for _, id := range found {
+				ended[id] = true
+			}
+		}
+		return nil
+	}
+	if err := read("SELECT id FROM tasks WHERE id IN ? AND NOT open", tasks); err != nil {
+		return nil, err
+	}
+	return ended, read("SELECT id FROM incidents WHERE id IN ? AND NOT live", incidents)
+}
+
+// refreshLines renders the claimed deliveries that list tasks or incidents again, without those that have ended while they waited. It
+// drops a delivery with nothing left, and a digest whose day or week is over, and returns the others.
+func (s *Store) refreshLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
+	var listing []notify.Message
+	for _, d := range claimed {
+		if len(d.Message.Lines) > 0 {
+			listing = append(listing, d.Message)
+		}
+	}
+	if len(listing) == 0 {
+		return claimed, nil
+	}
+	ended, err := readEnded(s.db.Write(ctx), listing)
+	if err != nil {
+		return nil, err
+	}
+	words, err := allWords(s.db.Read(ctx))
+	if err != nil {
+		return nil, err
+	}
+	var kept []notify.Delivery
+	var dropped []notify.Result
+	for _, d := range claimed {
+		if len(d.Message.Lines) > 0 {
+			if d.Message.Obsolete(ended) || d.Message.Overtaken(t.Case) {
+				dropped = append(dropped, notify.Result{
+					ID: d.ID, State: notify.Dropped, Attempts: d.Attempts - 1, Next: t.Engine, Held: d.Held, Reason: "内容已经过时，不再发送",
+				})
+				continue
+			}
+			if d.Letter, err = words[d.Kind].Write(notify.FieldsOf(d.Message.Without(ended), d.Person)); err != nil {
+				return nil, fmt.Errorf("template %s: %w", d.Kind, err)
+			}
+		}
+		kept = append(kept, d)
+	}
+	if len(dropped) == 0 {
+		return kept, nil
+	}
+	return kept, s.SettleDeliveries(ctx, claimed[0].Claim, dropped)
+}

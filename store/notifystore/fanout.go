@@ -1,0 +1,214 @@
+package notifystore
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/store/db"
+)
+
+// fanBatch is how many messages one transaction fans out.
+const fanBatch = 500
+
+// FanOut turns messages of the outbox into deliveries to today's holders of the post and their deputies, at most 500 messages in one
+// transaction. Only one process runs it at a time.
+func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
+	var out notify.Fanned
+	mobiles, err := s.pendingMobiles(ctx, t)
+	if err != nil {
+		return out, err
+	}
+	err = s.db.Script(ctx, func(c *db.Script) error {
+		out = notify.Fanned{}
+		last, err := s.lockOutbox(c.TX)
+		if err != nil {
+			return err
+		}
+		messages, err := pendingMessages(c.TX)
+		if err != nil {
+			return err
+		}
+		read := len(messages)
+		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // it has come since the numbers were read
+			_, known := mobiles[m.Case]
+			return m.Kind.ForResident() && t.Ready(notify.SMS) && !known
+		})
+		f := fanOut{tick: t, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
+		if len(messages) > 0 {
+			if err := f.prepare(s.Reader, c.TX, messages); err != nil {
+				return err
+			}
+			for _, m := range messages {
+				if m.Kind.ForResident() {
+					err = s.fanResident(c.TX, &f, m, mobiles[m.Case])
+				} else {
+					err = f.fan(m)
+				}
+				if err != nil {
+					return err
+				}
+			}
+			if err := f.write(c); err != nil {
+				return err
+			}
+			if err := supersedeDigests(c, messages); err != nil {
+				return err
+			}
+			if err := releaseEarlyReminders(c, messages, t.Case); err != nil {
+				return err
+			}
+		}
+		out.Messages = len(messages)
+		out.Deliveries = len(f.rows)
+		out.Nobody = f.nobody
+		out.More = read == fanBatch || read > len(messages)
+		if err := c.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)); err != nil {
+			return fmt.Errorf("note the fan-out: %w", err)
+		}
+		return nil
+	})
+	if err != nil {
+		return notify.Fanned{}, err
+	}
+	out.Due, err = s.due(ctx, t)
+	return out, err
+}
+
+// lockOutbox keeps every other fan-out waiting until this transaction ends, and returns the number of the newest delivery.
+func (s *Store) lockOutbox(tx *gorm.DB) (int64, error) {
+	text := "SELECT last FROM outbox_head WHERE id = 1"
+	if s.db.Postgres() {
+		text += " FOR UPDATE"
+	}
+	var last int64
+	if err := tx.Raw(text).Row().Scan(&last); err != nil {
+		return 0, fmt.Errorf("lock the outbox: %w", err)
+	}
+	return last, nil
+}
+
+func pendingMessages(tx *gorm.DB) ([]notify.Message, error) {
+	var list []notify.Message
+	err := db.Each(tx, func(rows *sql.Rows) error {
+		var body string
+		if err := rows.Scan(&body); err != nil {
+			return err
+		}
+		m, err := db.Decode[notify.Message](body)
+		list = append(list, m)
+		return err
+	}, "SELECT body FROM outbox WHERE fanned = 9223372036854775807 ORDER BY at, source LIMIT ?", []any{fanBatch})
+	if err != nil {
+		return nil, fmt.Errorf("read the outbox: %w", err)
+	}
+	return list, nil
+}
+
+// fanOut is one transaction's work.
+type fanOut struct {
+	tick    notify.Tick
+	day     string
+	people  *audience
+	choices map[string]notify.Choice
+	plans   map[string]notify.Plan // by unit
+	words   map[notify.Kind]notify.Words
+	ended   map[string]bool // tasks and incidents, by id
+	salts   deliverySalts
+
+	last   int64
+	made   map[string]bool
+	rows   []deliveryRow
+	told   db.Tuples
+	nobody int
+}
+
+// prepare reads everything that the messages need, in a few statements whatever their number.
+func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
+	var err error
+	if f.people, err = readAudience(tx, messages, f.day); err != nil {
+		return err
+	}
+	users := f.people.users()
+	for _, m := range messages {
+		if m.Kind.Personal() { // a deputy need not hold a post
+			users = append(users, m.To.User)
+		}
+	}
+	if f.choices, err = r.recipients(tx, users); err != nil {
+		return err
+	}
+	if f.plans, err = readRoutes(tx, messages); err != nil {
+		return err
+	}
+	if f.ended, err = readEnded(tx, messages); err != nil {
+		return err
+	}
+	if f.salts, err = readDeliverySalts(tx, messages); err != nil {
+		return err
+	}
+	f.words, err = allWords(tx)
+	return err
+}
+
+func (f *fanOut) fan(m notify.Message) error {
+	people := f.people.of(m, nil)
+	if len(people) == 0 {
+		f.nobody++
+	}
+	f.settle(m, len(people))
+	if m.Obsolete(f.ended) {
+		return nil
+	}
+	m = m.Without(f.ended)
+	for _, p := range people {
+		if slices.Contains(m.Except, p.User) {
+			continue
+		}
+		letter, err := f.words[m.Kind].Write(notify.FieldsOf(m, p))
+		if err != nil {
+			return fmt.Errorf("template %s: %w", m.Kind, err)
+		}
+		for _, d := range notify.Fan(m, p, f.choices[p.User], f.plans[m.To.Unit].Route(m.Kind), letter, f.tick) {
+			if err := f.add(d); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (f *fanOut) add(d notify.Delivery) error {
+	d.ID = f.salts.deriveID(d)
+	if f.made[d.ID] {
+		return nil
+	}
+	f.made[d.ID] = true
+	f.last++
+	row, err := newDeliveryRow(d, f.last, f.tick.Engine)
+	f.rows = append(f.rows, row)
+	return err
+}
+
+// settle notes that a message has been fanned out to a number of people.
+func (f *fanOut) settle(m notify.Message, people int) {
+	f.told = append(f.told, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
+}
+
+func (f *fanOut) write(c *db.Script) error {
+	if err := db.Insert(c, insertDeliveries, f.rows, deliveryRow.values); err != nil {
+		return fmt.Errorf("write the deliveries: %w", err)
+	}
+	err := c.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
+		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.told)
+	if err != nil {
+		return fmt.Errorf("settle the outbox: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package notifystore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/opsstore"
+)
+
+// QueueIncidents tells operators of each vacancy and technical failure that they have not been told of, and administrators of each vacancy.
+func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
+	tx := s.db.Read(ctx)
+	untold := func() *gorm.DB {
+		return liveIncidents(tx).Where("NOT EXISTS (SELECT 1 FROM outbox WHERE source = CAST(? AS TEXT) || incidents.id)", notify.IncidentSource)
+	}
+	var n int64
+	if err := untold().Count(&n).Error; err != nil || n == 0 {
+		return err
+	}
+	staff, err := readOfficers(tx, calendar.DateOf(now).String())
+	if err != nil {
+		return err
+	}
+	incidents, err := readOpenIncidents(untold(), staff)
+	if err != nil {
+		return err
+	}
+	var list []notify.Message
+	for _, i := range incidents {
+		list = append(list, i.Messages(now)...)
+	}
+	return s.core.Tell(ctx, list)
+}
+
+// liveIncidents is a query for the unresolved incidents of which people are told. Those about late people reach them in other ways.
+func liveIncidents(tx *gorm.DB) *gorm.DB {
+	var kinds []string
+	for _, k := range ops.Kinds() {
+		if k == ops.Unmanned || k.OfMachine() {
+			kinds = append(kinds, string(k))
+		}
+	}
+	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)
+}
+
+// readOpenIncidents returns the incidents of a query with their recipients, oldest first.
+func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error) {
+	incidents, err := opsstore.FindIncidents(q)
+	if err != nil {
+		return nil, err
+	}
+	var list []notify.OpenIncident
+	for _, i := range incidents {
+		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Opened: i.Opened}
+		open.Acknowledged = i.State != ops.Open
+		number, units, err := readIncidentCases(db.Fresh(q), i.ID)
+		if err != nil {
+			return nil, err
+		}
+		if i.Unit != "" {
+			units = []string{i.Unit}
+		}
+		roles := []procedure.Role{procedure.Operator}
+		switch i.Kind {
+		case ops.Unmanned:
+			roles = append(roles, procedure.Admin)
+			open.ByName = i.Facts["user"] != "" && i.Facts["role"] != string(procedure.Service)
+			if number != "" {
+				open.Text += "在等的办件有 " + number + "。"
+			}
+		case ops.Retrying: // its sentence quotes an error, which may hold anything
+			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
+		}
+		open.Recipients = staff.over(units, roles...)
+		list = append(list, open)
+	}
+	return list, nil
+}
+
+// readIncidentCases returns the first of an incident's cases, and the units that filed them. A failure of the whole platform has none.
+func readIncidentCases(tx *gorm.DB, id string) (first string, units []string, err error) {
+	var rows []struct{ Unit, Number string }
+	err = tx.Raw(`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
+		WHERE incident_cases.incident = ? GROUP BY cases.unit ORDER BY 2`, id).Scan(&rows).Error
+	if err != nil {
+		return "", nil, fmt.Errorf("read the cases of incident %s: %w", id, err)
+	}
+	for _, row := range rows {
+		first = cmp.Or(first, row.Number)
+		units = append(units, row.Unit)
+	}
+	return first, units, nil
+}

@@ -1,0 +1,67 @@
+package notifystore
+
+import (
+	"database/sql"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+	"gongzhi/store/peoplestore"
+)
+
+// keptStaff has, by number, the cases that are kept from a community (procedure.Filing.KeptFrom).
+type keptStaff map[string]keptCase
+
+type keptCase struct {
+	community, successor string
+	filed                int64
+	staff                []record.User // all who have worked there since the filing
+}
+
+// hides reports whether a message would reach one of the staff of such a community through a post elsewhere or as a deputy.
+func (k keptStaff) hides(m notify.Message, user string) bool {
+	c := k[m.Case]
+	assigned := m.To.User == user || m.To.Unit == c.community || m.To.Unit == c.successor
+	return !assigned && slices.ContainsFunc(c.staff, func(u record.User) bool { return u.ID == user })
+}
+
+// readKeptStaff finds from whom the cases of some messages are kept on a day.
+func readKeptStaff(tx *gorm.DB, messages []notify.Message, day string) (keptStaff, error) {
+	kept := keptStaff{}
+	scan := func(rows *sql.Rows) error {
+		var number string
+		var c keptCase
+		err := rows.Scan(&number, &c.filed, &c.community, &c.successor)
+		kept[number] = c
+		return err
+	}
+	for numbers := range slices.Chunk(casesOf(messages), fanBatch) {
+		err := db.Each(tx, scan, `SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
+			FROM case_holders AS kept JOIN cases ON cases.number = kept.case_number
+			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{store.KeptFromRole(""), numbers})
+		if err != nil {
+			return nil, err
+		}
+	}
+	for number, c := range kept {
+		var err error
+		if c.staff, err = peoplestore.StaffSince(tx, c.community, db.Moment(c.filed), day); err != nil {
+			return nil, err
+		}
+		kept[number] = c
+	}
+	return kept, nil
+}
+
+// casesOf returns the case numbers of some messages, each once.
+func casesOf(messages []notify.Message) (numbers []string) {
+	for _, m := range messages {
+		numbers = append(numbers, m.Case)
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
+}

@@ -1,0 +1,222 @@
+package notifystore
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/store/db"
+)
+
+// CodeMessage is the code of a message that does not exist.
+const CodeMessage = "message.not_found"
+
+// CodeDelivery is the code of a delivery that did not fail.
+const CodeDelivery = "delivery.not_failed"
+
+var (
+	newestMessages  = db.Descending("messages", "n", "id")
+	deliveriesInOrd = db.Ascending("deliveries", "n", "id")
+)
+
+// unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
+// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded. For OFFSET see exists.
+const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
+	OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open LIMIT 1 OFFSET 0)
+	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
+		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
+
+// Messages lists a user's in-app messages, newest first. One that asks for nothing any more counts as read.
+func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
+	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
+	if only {
+		q = q.Where(unread)
+	}
+	page, err := deliveryPage(q, newestMessages, after, limit)
+	if err != nil || only {
+		return page, err
+	}
+	ids := make([]string, len(page.Items))
+	for i, d := range page.Items {
+		ids[i] = d.ID
+	}
+	var asking []string
+	if err := r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error; err != nil {
+		return page, fmt.Errorf("read which messages are unread: %w", err)
+	}
+	for i, d := range page.Items {
+		if d.State == notify.Sent && !slices.Contains(asking, d.ID) {
+			page.Items[i].State = notify.Read
+		}
+	}
+	return page, nil
+}
+
+// CaseDeliveries lists who was told what of a case, in the order it was made.
+func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error) {
+	return deliveryPage(r.db.Read(ctx).Where("case_number = ?", number), deliveriesInOrd, after, limit)
+}
+
+func deliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (record.Page[notify.Delivery], error) {
+	q, limit, err := o.Page(q, after, limit)
+	if err != nil {
+		return record.Page[notify.Delivery]{}, err
+	}
+	var rows []deliveryRow
+	if err := q.Find(&rows).Error; err != nil {
+		return record.Page[notify.Delivery]{}, fmt.Errorf("read deliveries: %w", err)
+	}
+	rows, next := db.Cut(o, rows, limit, func(d deliveryRow) (int64, string) { return d.N, d.ID })
+	items, err := db.Convert(rows, deliveryRow.delivery)
+	return record.Page[notify.Delivery]{Items: items, Next: next}, err
+}
+
+// UnreadMessages counts a user's unread in-app messages, up to 1000.
+func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
+	var n int
+	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM deliveries WHERE user_id = ? AND channel = 'inapp' AND `+unread+`
+		LIMIT 1000) x`, user).Row().Scan(&n)
+	if err != nil {
+		return 0, fmt.Errorf("count messages: %w", err)
+	}
+	return n, nil
+}
+
+// ReadMessage marks a message as read, at a moment of case time. Reading it again changes nothing. CodeMessage when the user has no such
+// message.
+func (s *Store) ReadMessage(ctx context.Context, user, id string, at time.Time) error {
+	mine := func(tx *gorm.DB) *gorm.DB {
+		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
+	}
+	result := mine(s.db.Write(ctx)).Where("state = 'sent'").Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
+	if result.Error != nil {
+		return fmt.Errorf("read the message: %w", result.Error)
+	}
+	if result.RowsAffected > 0 {
+		return nil
+	}
+	var n int64
+	if err := mine(s.db.Write(ctx)).Count(&n).Error; err != nil {
+		return fmt.Errorf("look for the message: %w", err)
+	}
+	if n == 0 {
+		return db.NotFound(CodeMessage, "没有这条消息")
+	}
+	return nil
+}
+
+// ReadMessages marks a user's messages as read, up to the newest that the user has seen.
+func (s *Store) ReadMessages(ctx context.Context, user, through string, at time.Time) error {
+	var row deliveryRow
+	tx := s.db.Write(ctx)
+	err := tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return db.NotFound(CodeMessage, "没有这条消息")
+	}
+	if err != nil {
+		return fmt.Errorf("look for the message: %w", err)
+	}
+	err = tx.Model(&deliveryRow{}).Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
+		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)}).Error
+	if err != nil {
+		return fmt.Errorf("read the messages: %w", err)
+	}
+	return nil
+}
+
+// MessagesAfter names the users who got in-app messages after a delivery's number, and the newest number: for the live view.
+func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error) {
+	users, last = map[string]bool{}, after
+	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
+		var n int64
+		var user, channel string
+		err := rows.Scan(&n, &user, &channel)
+		last = n
+		if channel == string(notify.InApp) {
+			users[user] = true
+		}
+		return err
+	}, "SELECT n, user_id, channel FROM deliveries WHERE n > ? ORDER BY n LIMIT 1000", []any{after})
+	if err != nil {
+		return nil, after, fmt.Errorf("read new messages: %w", err)
+	}
+	return users, last, nil
+}
+
+// LastMessage returns the number of the newest delivery.
+func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
+	var last int64
+	if err := r.db.Read(ctx).Raw("SELECT last FROM outbox_head WHERE id = 1").Row().Scan(&last); err != nil {
+		return 0, fmt.Errorf("read the newest message: %w", err)
+	}
+	return last, nil
+}
+
+// NotifyBacklog counts the pending and the failed deliveries.
+func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error) {
+	var b notify.Backlog
+	var ran sql.NullInt64
+	tx := r.db.Read(ctx)
+	var err error
+	if b.Outbox, b.Oldest, err = r.core.OutboxBacklog(ctx); err == nil {
+		err = tx.Raw(`SELECT count(CASE WHEN held <= ? THEN 1 END), count(CASE WHEN held > ? THEN 1 END),
+			count(CASE WHEN held <= ? AND attempts > 0 AND state = 'queued' THEN 1 END)
+			FROM deliveries WHERE state IN ('queued', 'sending')`, db.Micros(t.Case), db.Micros(t.Case), db.Micros(t.Case)).
+			Row().Scan(&b.Queued, &b.Held, &b.Retrying)
+	}
+	if err == nil {
+		err = tx.Raw("SELECT count(*) FROM deliveries WHERE state = 'failed'").Row().Scan(&b.Failed)
+	}
+	if err == nil {
+		err = tx.Raw("SELECT count(*) FROM outbox WHERE told = 0 AND fanned < 9223372036854775807").Row().Scan(&b.Nobody)
+	}
+	if err == nil {
+		err = tx.Raw("SELECT ran FROM outbox_head WHERE id = 1").Row().Scan(&ran)
+	}
+	if err != nil {
+		return b, fmt.Errorf("read what waits to be sent: %w", err)
+	}
+	if ran.Int64 > 0 {
+		at := db.Moment(ran.Int64)
+		b.Ran = &at
+	}
+	return b, nil
+}
+
+// Undelivered lists deliveries that were given up and still matter: the case and the task are open, and the person has neither
+// read the same message in the platform nor got it over another channel. The result for a resident matters until the newest
+// delivery is a week later. In order, at most limit.
+func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery, error) {
+	var rows []deliveryRow
+	err := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
+		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+
+			" OR d.kind = ? AND d.at > (SELECT at FROM deliveries ORDER BY n DESC LIMIT 1) - ?", string(notify.Progress), (7 * 24 * time.Hour).Microseconds()).
+		Where("d.task = '' OR EXISTS (SELECT 1 FROM tasks WHERE tasks.id = d.task AND tasks.open)").
+		Where(`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
+			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`).
+		Order("d.n").Limit(limit).Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read what did not arrive: %w", err)
+	}
+	return db.Convert(rows, deliveryRow.delivery)
+}
+
+// RetryDelivery queues a failed delivery of a case again; CodeDelivery if it has not failed.
+func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.Time) error {
+	result := s.db.Write(ctx).Model(&deliveryRow{}).Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
+		Updates(map[string]any{"state": string(notify.Queued), "attempts": 0, "began": db.Never, "next_at": db.Micros(now), "reason": ""})
+	if result.Error != nil {
+		return fmt.Errorf("queue the delivery: %w", result.Error)
+	}
+	if result.RowsAffected == 0 {
+		return db.Conflict(CodeDelivery, "这一条没有失败，不需要重发")
+	}
+	return nil
+}

@@ -1,0 +1,116 @@
+package notifystore
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// A resident's number stays in the private fields of his case, and is erased with them. No message or delivery holds it.
+
+// residentMobile returns the mobile number in a case's form, or "" if there is none that can be read.
+func (r *Reader) residentMobile(ctx context.Context, number string) (string, error) {
+	c, err := r.core.Case(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil {
+		return "", err
+	}
+	version, err := r.core.Published(ctx, c.Kind, c.Version)
+	if err != nil || version == nil {
+		return "", err
+	}
+	raw, err := r.core.CaseForm(ctx, number)
+	if errors.Is(err, store.ErrPrivateLocked) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	var form map[string]any
+	if err := json.Unmarshal(raw, &form); err != nil {
+		return "", fmt.Errorf("read the form of %s: %w", number, err)
+	}
+	typed, _ := form[version.Definition.ResidentPhone()].(string)
+	if numbers := record.Mobiles(typed); len(numbers) > 0 {
+		return numbers[0], nil
+	}
+	return "", nil
+}
+
+// residentMobiles returns the numbers for the residents' messages among some, by case. It must not be called inside a transaction.
+func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message) (map[string]string, error) {
+	mobiles := map[string]string{}
+	for _, m := range messages {
+		if _, read := mobiles[m.Case]; read || !m.Kind.ForResident() {
+			continue
+		}
+		mobile, err := r.residentMobile(ctx, m.Case)
+		if err != nil && procedure.AsError(err) == nil { // a case that is gone has no number, and must not stop the others
+			return nil, err
+		}
+		mobiles[m.Case] = mobile
+	}
+	return mobiles, nil
+}
+
+// pendingMobiles is residentMobiles for the next batch of the outbox. It returns nil if SMS is not set up.
+func (s *Store) pendingMobiles(ctx context.Context, t notify.Tick) (map[string]string, error) {
+	if !t.Ready(notify.SMS) {
+		return nil, nil
+	}
+	messages, err := pendingMessages(s.db.Write(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return s.residentMobiles(ctx, messages)
+}
+
+// countResidentText counts a message to a number, and returns how many of its kind went there earlier that day. The outbox must be locked.
+func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind) (earlier int, err error) {
+	if err := tx.Exec("DELETE FROM resident_texts WHERE day < ?", day).Error; err != nil {
+		return 0, fmt.Errorf("delete the counts of earlier days: %w", err)
+	}
+	digest := hex.EncodeToString(s.core.Vault().Digests("resident text " + day + " " + mobile + " " + string(k))[0])
+	err = tx.Raw(`INSERT INTO resident_texts (day, digest, n) VALUES (?, ?, 1)
+		ON CONFLICT (day, digest) DO UPDATE SET n = resident_texts.n + 1 RETURNING n - 1`, day, digest).Row().Scan(&earlier)
+	if err != nil {
+		return 0, fmt.Errorf("count the text message: %w", err)
+	}
+	return earlier, nil
+}
+
+// fanResident makes the delivery of a resident's message, if he has left a mobile number.
+func (s *Store) fanResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile string) error {
+	f.settle(m, 1) // no post is vacant
+	if mobile == "" {
+		return nil
+	}
+	earlier, err := s.countResidentText(tx, f.day, mobile, m.Kind)
+	if err != nil {
+		return err
+	}
+	return f.add(notify.ResidentDelivery(m, earlier, f.tick))
+}
+
+// addressResidents fills in the numbers of the residents' deliveries among some.
+func (s *Store) addressResidents(ctx context.Context, list []notify.Delivery) error {
+	messages := make([]notify.Message, len(list))
+	for i, d := range list {
+		messages[i] = d.Message
+	}
+	mobiles, err := s.residentMobiles(ctx, messages)
+	for i, d := range list {
+		if d.Kind.ForResident() {
+			list[i].Choice = notify.Usual().With(record.Contact{Phone: mobiles[d.Case]})
+		}
+	}
+	return err
+}

@@ -1,0 +1,83 @@
+package notifystore
+
+import (
+	"context"
+	"database/sql"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/store/db"
+)
+
+// ReserveRobot takes slots of a chat robot's per-minute rate limit, which all processes share. It returns how many messages may go now, and
+// the engine time of the next free slot.
+func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error) {
+	id := s.robotID(address)
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var sent []int64
+		err := db.Each(tx, func(rows *sql.Rows) error {
+			var text string
+			err := rows.Scan(&text)
+			if err == nil {
+				sent, err = db.Decode[[]int64](text)
+			}
+			return err
+		}, `INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', '', 0) ON CONFLICT (id) DO UPDATE SET id = excluded.id RETURNING sent`,
+			[]any{id}) // the row is locked from here on
+		if err != nil {
+			return fmt.Errorf("look at a robot: %w", err)
+		}
+		sent = slices.DeleteFunc(sent, func(at int64) bool { return at <= db.Micros(now.Add(-time.Minute)) })
+		granted = max(0, min(wanted, perMinute-len(sent)))
+		for range granted {
+			sent = append(sent, db.Micros(now))
+		}
+		free = now
+		if len(sent) >= perMinute {
+			free = db.Moment(sent[len(sent)-perMinute]).Add(time.Minute)
+		}
+		if granted == 0 {
+			return nil
+		}
+		text, err := db.Encode(sent)
+		if err != nil {
+			return err
+		}
+		return tx.Exec("UPDATE robots SET sent = ? WHERE id = ?", text, id).Error
+	})
+	return granted, free, err
+}
+
+// NoteRobot stores why a robot refused the last message; empty means that it accepted it.
+func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time.Time) error {
+	err := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
+		ON CONFLICT (id) DO UPDATE SET refusal = excluded.refusal, refused = excluded.refused WHERE robots.refusal <> excluded.refusal`,
+		s.robotID(address), refusal, db.Micros(now)).Error
+	if err != nil {
+		return fmt.Errorf("note what a robot said: %w", err)
+	}
+	return nil
+}
+
+// RobotRefusal returns why a robot refused the last message, or "".
+func (r *Reader) RobotRefusal(ctx context.Context, address string) (string, error) {
+	refusal := ""
+	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error { return rows.Scan(&refusal) },
+		"SELECT refusal FROM robots WHERE id = ?", []any{r.robotID(address)})
+	if err != nil {
+		return "", fmt.Errorf("read what a robot said: %w", err)
+	}
+	return refusal, nil
+}
+
+// robotID identifies a robot without revealing its address.
+func (r *Reader) robotID(address string) string {
+	if r.core.Vault() == nil {
+		return ""
+	}
+	return hex.EncodeToString(r.core.Vault().Digests(address)[0])
+}

@@ -1,0 +1,33 @@
+package notifystore
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/notify"
+	"gongzhi/store"
+)
+
+// deliverySalts keep the ids of deliveries unique across restores. A message's source is a case number and a sequence number, which a
+// restored database reaches again, and mail servers, robots and the workplace app drop a message whose id they have seen.
+type deliverySalts struct {
+	restore string            // the position of the last restore; empty: there was none
+	cases   map[string]string // random ids, by number
+}
+
+func readDeliverySalts(tx *gorm.DB, messages []notify.Message) (salts deliverySalts, err error) {
+	if err := tx.Raw("SELECT COALESCE(CAST(max(place) AS TEXT), '') FROM restores").Scan(&salts.restore).Error; err != nil {
+		return salts, fmt.Errorf("read the last restore: %w", err)
+	}
+	numbers := make([]string, len(messages))
+	for i, m := range messages {
+		numbers[i] = m.Case
+	}
+	salts.cases, err = store.ReadCaseUIDs(tx, numbers)
+	return salts, err
+}
+
+func (s deliverySalts) deriveID(d notify.Delivery) string {
+	return notify.ID(s.restore+s.cases[d.Case]+d.Message.Source, d.Person.User, d.Channel)
+}

@@ -1,0 +1,114 @@
+package notifystore
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"fmt"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/seal"
+	"gongzhi/store/db"
+)
+
+// choiceDoc is a choice as it is stored. What opens a person's robot to others is sealed: its secret, and its address, whose query is
+// often all that a robot asks for.
+type choiceDoc struct {
+	notify.Choice
+	Sealed string `json:"sealed,omitempty"`
+}
+
+// entrusted is what is sealed of a choice.
+type entrusted struct {
+	URL     string `json:"url,omitempty"`
+	Secret  string `json:"secret,omitempty"`
+	Address string `json:"address,omitempty"`
+	Phone   string `json:"phone,omitempty"`
+}
+
+// sealChoice is the row of a choice, with nothing in it that a reader of the database could use.
+func (r *Reader) sealChoice(user string, c notify.Choice) (choiceRow, error) {
+	doc := choiceDoc{Choice: c}
+	if e := (entrusted{c.URL, c.Secret, c.Address, c.Phone}); e != (entrusted{}) {
+		text, err := db.Encode(e)
+		if err != nil {
+			return choiceRow{}, err
+		}
+		if doc.Sealed, err = r.core.Vault().Seal(text, user); err != nil {
+			return choiceRow{}, err
+		}
+		doc.URL, doc.Secret, doc.Address, doc.Phone = "", "", "", ""
+	}
+	body, err := db.Encode(doc)
+	return choiceRow{UserID: user, Body: body}, err
+}
+
+// openChoice gives a choice back whole. What the key cannot open is lost: the person has to give it again.
+func (r *Reader) openChoice(user string, doc choiceDoc) (notify.Choice, error) {
+	c := doc.Choice
+	if doc.Sealed == "" {
+		return c, nil
+	}
+	text, ok := r.core.Vault().Open(doc.Sealed, user)
+	if !ok {
+		c.Lost = true
+		return c, nil
+	}
+	e, err := db.Decode[entrusted](text)
+	c.URL, c.Secret = e.URL, e.Secret
+	c.Address, c.Phone = cmp.Or(e.Address, c.Address), cmp.Or(e.Phone, c.Phone) // these were not sealed at first
+	return c, err
+}
+
+func (s *Store) renewChoice(key []string, body string) (string, seal.Age) {
+	doc, err := db.Decode[choiceDoc](body)
+	if err != nil {
+		return body, seal.Unreadable
+	}
+	var age seal.Age
+	doc.Sealed, age = s.core.Vault().Renew(key[0], doc.Sealed)
+	fresh, err := db.Encode(doc)
+	if err != nil {
+		return body, seal.Unreadable
+	}
+	return fresh, age
+}
+
+// sealPlainChoices encrypts the addresses that an early release stored in plain text.
+func (s *Store) sealPlainChoices(ctx context.Context) error {
+	var plain []choiceRow
+	err := db.Each(s.db.Write(ctx), func(rows *sql.Rows) error {
+		var r choiceRow
+		err := rows.Scan(&r.UserID, &r.Body)
+		plain = append(plain, r)
+		return err
+	}, `SELECT user_id, body FROM notify_choices WHERE body LIKE '%"url":%' OR body LIKE '%"secret":%'
+		OR body LIKE '%"address":%' OR body LIKE '%"phone":%'`, nil)
+	if err != nil {
+		return fmt.Errorf("look for what is not sealed: %w", err)
+	}
+	for _, old := range plain {
+		doc, err := db.Decode[choiceDoc](old.Body)
+		if err != nil {
+			return err
+		}
+		c, err := s.openChoice(old.UserID, doc)
+		if err != nil {
+			return err
+		}
+		if c.Lost { // what else there is stays until the person has given it again
+			continue
+		}
+		row, err := s.sealChoice(old.UserID, c)
+		if err != nil {
+			return err
+		}
+		// Not over what the person has saved in the meantime.
+		err = s.db.Write(ctx).
+			Exec("UPDATE notify_choices SET body = ? WHERE user_id = ? AND body = ?", row.Body, old.UserID, old.Body).Error
+		if err != nil {
+			return fmt.Errorf("seal what is not sealed: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,348 @@
+package opsstore
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+var _ ops.IncidentStore = (*Store)(nil)
+
+// incidentRow is an incident. Body is its JSON without its cases and without when it was last seen; the other columns are what lists
+// filter and sort by.
+type incidentRow struct {
+	ID       string `gorm:"primaryKey"`
+	Kind     string
+	Cause    string
+	State    string
+	Live     bool
+	Quiet    bool
+	Version  int64
+	Place    int64
+	Unit     string
+	Assignee string
+	Opened   int64
+	Seen     int64
+	Ended    int64
+	Entries  int64
+	Affected string
+	Search   string
+	Body     string
+}
+
+func (incidentRow) TableName() string { return "incidents" }
+
+const upsertIncidents = `INSERT INTO incidents (id, kind, cause, state, live, quiet, version, place, unit, assignee, opened, seen, ended,
+	entries, affected, search, body) VALUES ?
+	ON CONFLICT (id) DO UPDATE SET state = excluded.state, live = excluded.live, quiet = excluded.quiet,
+		version = excluded.version, place = excluded.place, unit = excluded.unit, assignee = excluded.assignee,
+		seen = excluded.seen, ended = excluded.ended, entries = excluded.entries, affected = excluded.affected,
+		search = excluded.search, body = excluded.body`
+
+func (r incidentRow) values() []any {
+	return []any{
+		r.ID, r.Kind, r.Cause, r.State, r.Live, r.Quiet, r.Version, r.Place, r.Unit, r.Assignee, r.Opened, r.Seen, r.Ended, r.Entries,
+		r.Affected, r.Search, r.Body,
+	}
+}
+
+type affectedRow struct {
+	Incident   string
+	CaseNumber string
+	Task       string
+}
+
+const affectedTable = "incident_cases"
+
+func (affectedRow) TableName() string { return affectedTable }
+
+const insertAffected = `INSERT INTO ` + affectedTable + ` (incident, case_number, task) VALUES ? ON CONFLICT DO NOTHING`
+
+func (r affectedRow) values() []any { return []any{r.Incident, r.CaseNumber, r.Task} }
+
+type entryRow struct {
+	Incident string
+	N        int64
+	At       int64
+	ByUser   string
+	ByName   string
+	What     string
+	Text     string
+}
+
+func (entryRow) TableName() string { return "incident_log" }
+
+const insertEntries = `INSERT INTO incident_log (incident, n, at, by_user, by_name, what, text) VALUES ?`
+
+func (r entryRow) values() []any {
+	return []any{r.Incident, r.N, r.At, r.ByUser, r.ByName, r.What, r.Text}
+}
+
+func (r entryRow) entry() (ops.Entry, error) {
+	return ops.Entry{Incident: r.Incident, At: db.Moment(r.At), By: r.ByUser, ByName: r.ByName, What: r.What, Text: r.Text}, nil
+}
+
+// kindSpan is more microseconds than any moment has: kinds come first in the order of the list, then the oldest.
+const kindSpan = 10_000_000_000_000_000
+
+func place(i ops.Incident) int64 {
+	return int64(slices.Index(ops.Kinds(), i.Kind)-1)*kindSpan + db.Micros(i.Since) // stored places count from the second kind
+}
+
+func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow, error) {
+	row := incidentRow{
+		ID: i.ID, Kind: string(i.Kind), Cause: i.Cause, State: string(i.State), Live: i.State != ops.Resolved, Quiet: i.Quiet,
+		Version: i.Version, Place: place(i), Unit: i.Unit, Assignee: i.Assignee, Opened: db.Micros(i.Opened), Seen: db.Micros(i.Seen),
+		Ended: db.MicrosOr(i.Ended, db.Never), Entries: entries, Affected: affected,
+		Search: store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
+	}
+	i.Cases, i.Seen = nil, time.Time{}
+	i.Opened = db.Clean(i.Opened)
+	i.Since = db.Clean(i.Since)
+	i.Missing = db.CleanPtr(i.Missing)
+	i.Ended = db.CleanPtr(i.Ended)
+	i.Cured = db.CleanPtr(i.Cured)
+	var err error
+	row.Body, err = db.Encode(i)
+	return row, err
+}
+
+// incident is the row as it is known. What is there and not missed was seen by the last run of its detector that went well: rows of
+// incidents that stay as they are, are not written anew each minute.
+func (r incidentRow) incident(seen map[string]int64) (ops.Incident, error) {
+	i, err := db.Decode[ops.Incident](r.Body)
+	at := r.Seen
+	if r.Live && i.Missing == nil {
+		at = max(at, seen[r.Kind])
+	}
+	i.Seen = db.Moment(at)
+	return i, err
+}
+
+type runRow struct {
+	Kind   string `gorm:"primaryKey"`
+	At     int64
+	Took   int64
+	Found  int64
+	Error  string
+	LastOK int64 `gorm:"column:last_ok"`
+}
+
+func (runRow) TableName() string { return "detector_runs" }
+
+func (r runRow) run() (ops.Run, error) {
+	return ops.Run{
+		Kind: ops.Kind(r.Kind), At: db.Moment(r.At), Took: time.Duration(r.Took) * time.Microsecond, Found: int(r.Found), Error: r.Error,
+		LastOK: db.MomentPtr(r.LastOK),
+	}, nil
+}
+
+// lockKind keeps every other change of incidents of a kind waiting until the transaction ends, and returns the kind's last run.
+func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
+	first := runRow{Kind: string(kind), LastOK: db.Never}
+	if err := db.Once(tx, "kind").Create(&first).Error; err != nil {
+		return first, fmt.Errorf("note the detector: %w", err)
+	}
+	text := "SELECT kind, at, took, found, error, last_ok FROM detector_runs WHERE kind = ?"
+	if s.db.Postgres() {
+		text += " FOR UPDATE" // the only writer of SQLite holds the whole file
+	}
+	var row runRow
+	if err := tx.Raw(text, string(kind)).Scan(&row).Error; err != nil {
+		return row, fmt.Errorf("lock the detector: %w", err)
+	}
+	return row, nil
+}
+
+// Fold implements ops.IncidentStore. A run that began before the last stored one is stale, and dropped.
+func (s *Store) Fold(
+	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
+) error {
+	return s.db.Script(ctx, func(c *db.Script) error {
+		last, err := s.lockKind(c.TX, kind)
+		if err != nil || last.At > db.Micros(run.At) {
+			return err
+		}
+		var rows []incidentRow
+		err = c.TX.Where("kind = ? AND ended > ?", string(kind), db.Micros(endedAfter)).
+			Or("kind = ? AND quiet = TRUE AND (live OR quiet)", string(kind)).Find(&rows).Error
+		if err != nil {
+			return fmt.Errorf("read the incidents: %w", err)
+		}
+		seen := map[string]int64{}
+		if last.LastOK != db.Never {
+			seen[last.Kind] = last.LastOK
+		}
+		known, err := db.Convert(rows, func(r incidentRow) (ops.Incident, error) { return r.incident(seen) })
+		if err != nil {
+			return err
+		}
+		byID := make(map[string]incidentRow, len(rows))
+		for _, row := range rows {
+			byID[row.ID] = row
+		}
+		if err := saveChanges(c, byID, f(known)); err != nil {
+			return err
+		}
+		next := runRow{Kind: string(kind), At: db.Micros(run.At), Took: run.Took.Microseconds(), Found: int64(run.Found), Error: run.Error, LastOK: last.LastOK}
+		if run.Error == "" {
+			next.LastOK = next.At
+		}
+		return c.Add("UPDATE detector_runs SET at = ?, took = ?, found = ?, error = ?, last_ok = ? WHERE kind = ?",
+			next.At, next.Took, next.Found, next.Error, next.LastOK, next.Kind)
+	})
+}
+
+// saveChanges writes the incidents that differ from what is stored, their cases and their history.
+func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Change) error {
+	var rows []incidentRow
+	var cases []affectedRow
+	var entries []entryRow
+	var moved []string // whose cases are others now
+	for _, change := range changes {
+		i, old := change.Incident, incidentRow{}
+		if change.New {
+			i.ID = db.NewID("")
+		} else if old = known[i.ID]; old.ID == "" {
+			return fmt.Errorf("incident %s is not among those that were read", i.ID)
+		}
+		affected := old.Affected
+		if change.Found {
+			affected = digestOf(i.Cases)
+		}
+		row, err := newIncidentRow(i, old.Entries+int64(len(change.History)), affected)
+		if err != nil {
+			return err
+		}
+		if !change.New && row.Body == old.Body && row.Affected == old.Affected && len(change.History) == 0 {
+			continue
+		}
+		rows = append(rows, row)
+		for n, e := range change.History {
+			entries = append(entries, entryRow{i.ID, old.Entries + int64(n) + 1, db.Micros(e.At), e.By, e.ByName, e.What, e.Text})
+		}
+		if affected == old.Affected {
+			continue
+		}
+		if !change.New {
+			moved = append(moved, i.ID)
+		}
+		for _, a := range i.Cases {
+			cases = append(cases, affectedRow{i.ID, a.Number, a.Task})
+		}
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	if err := db.Insert(c, upsertIncidents, rows, incidentRow.values); err != nil {
+		return fmt.Errorf("write the incidents: %w", err)
+	}
+	for part := range slices.Chunk(moved, 500) {
+		if err := c.Add("DELETE FROM "+affectedTable+" WHERE incident IN ?", part); err != nil {
+			return fmt.Errorf("clear the cases of incidents: %w", err)
+		}
+	}
+	if err := db.Insert(c, insertAffected, cases, affectedRow.values); err != nil {
+		return fmt.Errorf("write the cases of incidents: %w", err)
+	}
+	if err := db.Insert(c, insertEntries, entries, entryRow.values); err != nil {
+		return fmt.Errorf("write the history of incidents: %w", err)
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+	return store.Announce(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}}) // last: it lines all commits up
+}
+
+// digestOf tells whether the cases of an incident are others than before.
+func digestOf(cases []ops.Affected) string {
+	if len(cases) == 0 {
+		return ""
+	}
+	lines := make([]string, len(cases))
+	for i, a := range cases {
+		lines[i] = a.Number + "\n" + a.Task
+	}
+	slices.Sort(lines)
+	sum := sha256.Sum256([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
+	return hex.EncodeToString(sum[:])
+}
+
+// ActOnIncident applies a user's action to an incident that an area sees; CodeIncident if it is unknown or not visible.
+func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
+	a.At = db.Clean(a.At)
+	err := s.db.Script(ctx, func(c *db.Script) error {
+		row, err := incidentIn(c.TX, area, id)
+		if err != nil {
+			return err
+		}
+		last, err := s.lockKind(c.TX, ops.Kind(row.Kind))
+		if err != nil {
+			return err
+		}
+		if row, err = incidentIn(c.TX, area, id); err != nil { // as it is behind the lock
+			return err
+		}
+		i, err := row.incident(map[string]int64{last.Kind: lastOK(last)})
+		if err != nil {
+			return err
+		}
+		var newest entryRow
+		err = c.TX.Where("incident = ?", id).Order("n DESC").Take(&newest).Error
+		if err != nil {
+			return fmt.Errorf("read the history: %w", err)
+		}
+		e, err := newest.entry()
+		if err != nil {
+			return err
+		}
+		change, err := i.Act(a, e)
+		if err != nil {
+			return err
+		}
+		if err := saveChanges(c, map[string]incidentRow{id: row}, []ops.Change{change}); err != nil {
+			return err
+		}
+		if err := c.Run(); err != nil { // whoever holds the record of deeds waits for nobody
+			return err
+		}
+		return store.Audit(c.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
+	})
+	if err != nil {
+		return ops.Incident{}, err
+	}
+	return s.Incident(ctx, area, id)
+}
+
+func lastOK(r runRow) int64 {
+	if r.LastOK == db.Never {
+		return 0
+	}
+	return r.LastOK
+}
+
+func incidentIn(tx *gorm.DB, area, id string) (incidentRow, error) {
+	var row incidentRow
+	err := inArea(tx.Where("id = ?", id), area).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return row, db.NotFound(store.CodeIncident, "没有这件事，或您无权查看")
+	}
+	if err != nil {
+		return row, fmt.Errorf("read the incident: %w", err)
+	}
+	return row, nil
+}

@@ -1,0 +1,332 @@
+package opsstore
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// inArea limits a query to the incidents that may be seen by whoever watches over a subtree of units: those in the court of one of
+// them, and those of the machine, which belong to nobody.
+func inArea(q *gorm.DB, area string) *gorm.DB {
+	return q.Where("unit = ? OR unit IN (?)", "", store.UnitsUnderPath(q, area))
+}
+
+var (
+	incidentOrder = db.Ascending("incidents", "place", "id")
+	endedOrder    = db.Descending("incidents.ended", "ended", "id")
+)
+
+// Incidents lists incidents, a page at a time: the most harmful kind first, then the oldest; those that are over by their end, the
+// last first. Their cases are not with them, see IncidentCases.
+func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error) {
+	var page record.Page[ops.Incident]
+	q := inArea(r.db.Read(ctx), area)
+	o := incidentOrder
+	switch f.State {
+	case "":
+		q = q.Where("live")
+	case ops.Resolved:
+		q, o = q.Where("NOT live"), endedOrder
+	case ops.Open, ops.Acknowledged, ops.Assigned:
+		q = q.Where("live").Where("state = ?", string(f.State))
+	case ops.All:
+	default:
+		return page, db.Invalid(store.CodeFilter, "状态 %.40q 无效", f.State)
+	}
+	if f.Kind != "" {
+		q = q.Where("kind = ?", string(f.Kind))
+	}
+	if f.Unit != "" {
+		// A vacancy in several units is filed under the unit above them, and is found under each.
+		vacancies := db.Fresh(q).Table(affectedTable).Select("1").Joins("JOIN tasks ON tasks.id = incident_cases.task").
+			Where("incident = incidents.id AND holder_unit IN (?)", store.UnitsBelow(q, f.Unit))
+		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)", store.UnitsBelow(q, f.Unit), string(ops.Unmanned), vacancies)
+	}
+	if f.Assignee != "" {
+		q = q.Where("assignee = ?", f.Assignee)
+	}
+	if f.Case != "" {
+		q = q.Where("id IN (?)", db.Fresh(q).Table(affectedTable).Select("incident").Where("case_number = ?", f.Case))
+	}
+	if f.Phrase != "" {
+		q = store.ContainingPhrase(q, "search", f.Phrase)
+	}
+	if f.Text != "" {
+		q = store.Containing(q, "search", f.Text)
+	}
+	q, limit, err := o.Page(q, f.After, f.Limit)
+	if err != nil {
+		return page, err
+	}
+	var rows []incidentRow
+	if err := q.Find(&rows).Error; err != nil {
+		return page, fmt.Errorf("read incidents: %w", err)
+	}
+	rows, page.Next = db.Cut(o, rows, limit, func(row incidentRow) (int64, string) {
+		if f.State == ops.Resolved {
+			return row.Ended, row.ID
+		}
+		return row.Place, row.ID
+	})
+	seen, err := r.lastSeen(ctx)
+	if err != nil {
+		return page, err
+	}
+	page.Items, err = db.Convert(rows, func(row incidentRow) (ops.Incident, error) { return row.incident(seen) })
+	return page, err
+}
+
+// Incident finds an incident that an area sees, without its cases; CodeIncident for a foreign one as for an unknown one.
+func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, error) {
+	row, err := incidentIn(r.db.Read(ctx), area, id)
+	if err != nil {
+		return ops.Incident{}, err
+	}
+	seen, err := r.lastSeen(ctx)
+	if err != nil {
+		return ops.Incident{}, err
+	}
+	return row.incident(seen)
+}
+
+// lastSeen is when each kind was looked for the last time with success.
+func (r *Reader) lastSeen(ctx context.Context) (map[string]int64, error) {
+	var rows []runRow
+	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the runs of detectors: %w", err)
+	}
+	seen := make(map[string]int64, len(rows))
+	for _, row := range rows {
+		seen[row.Kind] = lastOK(row)
+	}
+	return seen, nil
+}
+
+// Runs returns the last run of each detector, sorted by kind.
+func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
+	var rows []runRow
+	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the runs of detectors: %w", err)
+	}
+	slices.SortFunc(rows, func(a, b runRow) int {
+		return slices.Index(ops.Kinds(), ops.Kind(a.Kind)) - slices.Index(ops.Kinds(), ops.Kind(b.Kind))
+	})
+	return db.Convert(rows, runRow.run)
+}
+
+// IncidentCases lists the cases of an incident that the scope sees, by their numbers. A case without its row, which is an incident
+// of its own, has no title: it is left out.
+func (r *Reader) IncidentCases(
+	ctx context.Context, s record.Scope, id, after string, limit int,
+) (record.Page[ops.Affected], error) {
+	var page record.Page[ops.Affected]
+	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+		visible, args := affected(s)
+		q, limit, err := affectedOrder.Page(db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(visible, args...), after, limit)
+		if err != nil {
+			return err
+		}
+		var rows []affectedRow
+		if err := q.Find(&rows).Error; err != nil {
+			return err
+		}
+		rows, page.Next = db.Cut(affectedOrder, rows, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
+		page.Items, err = titled(tx, rows)
+		return err
+	})
+	if err != nil {
+		return page, fmt.Errorf("read the cases of the incident: %w", err)
+	}
+	return page, nil
+}
+
+// affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no more than it shows.
+var affectedOrder = db.Alphabetic("incident.cases", "case_number", "task")
+
+// affected is the condition for the cases of incidents that exist and that a scope sees.
+func affected(s record.Scope) (sql string, args []any) {
+	sql, args = store.VisibleCases(s, affectedTable, "case_number")
+	return sql + " AND EXISTS (SELECT 1 FROM cases WHERE cases.number = " + affectedTable + ".case_number)", args
+}
+
+// titled are cases of incidents with what the cases show.
+func titled(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, error) {
+	numbers := make([]string, len(rows))
+	for i, row := range rows {
+		numbers[i] = row.CaseNumber
+	}
+	cases, err := store.ReadCases(tx, numbers)
+	if err != nil {
+		return nil, err
+	}
+	return db.Convert(rows, func(a affectedRow) (ops.Affected, error) {
+		return ops.Affected{Number: a.CaseNumber, Title: cases[a.CaseNumber].Title, Task: a.Task}, nil
+	})
+}
+
+// FirstCases returns up to n visible cases of each incident, by incident id.
+func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n int) (map[string][]ops.Affected, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	first := make(map[string][]ops.Affected, len(ids))
+	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
+		visible, args := affected(s)
+		var found []struct{ ID, Keys string }
+		err := db.Fresh(tx).Raw(`SELECT id, coalesce((SELECT string_agg(case_number || ' ' || task, ',') FROM (SELECT case_number, task
+			FROM `+affectedTable+` WHERE incident = incidents.id AND `+visible+` ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
+			FROM incidents WHERE id IN ?`, append(slices.Clone(args), n, ids)...).Scan(&found).Error
+		if err != nil {
+			return err
+		}
+		var rows []affectedRow
+		for _, f := range found {
+			for _, key := range slices.Sorted(slices.Values(strings.FieldsFunc(f.Keys, func(r rune) bool { return r == ',' }))) {
+				number, task, _ := strings.Cut(key, " ")
+				rows = append(rows, affectedRow{Incident: f.ID, CaseNumber: number, Task: task})
+			}
+		}
+		all, err := titled(tx, rows)
+		for i, row := range rows[:len(all)] {
+			first[row.Incident] = append(first[row.Incident], all[i])
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the cases of incidents: %w", err)
+	}
+	return first, nil
+}
+
+// IncidentHistory returns the changes of an incident, oldest first.
+func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error) {
+	var rows []entryRow
+	if err := r.db.Read(ctx).Where("incident = ?", id).Order("n").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the history of the incident: %w", err)
+	}
+	return db.Convert(rows, entryRow.entry)
+}
+
+// IncidentCounts returns the numbers of live incidents, and of those opened and ended on each of the last days.
+func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error) {
+	var c ops.Counts
+	var rows []struct {
+		Kind, State, Unit string
+		N                 int
+	}
+	err := inArea(r.db.Read(ctx).Table("incidents"), area).Where("live").Select("kind, state, unit, count(*) AS n").
+		Group("kind, state, unit").Scan(&rows).Error
+	if err != nil {
+		return c, fmt.Errorf("count incidents: %w", err)
+	}
+	kinds, states, units := map[ops.Kind]int{}, map[ops.State]int{}, map[string]int{}
+	for _, row := range rows {
+		c.Total += row.N
+		kinds[ops.Kind(row.Kind)] += row.N
+		states[ops.State(row.State)] += row.N
+		units[row.Unit] += row.N
+	}
+	for _, k := range ops.Kinds() {
+		c.Kinds = append(c.Kinds, ops.KindCount{Kind: k, Title: k.Title(), Count: kinds[k]})
+	}
+	for _, s := range []ops.State{ops.Open, ops.Acknowledged, ops.Assigned} {
+		c.States = append(c.States, ops.StateSum{State: s, Count: states[s]})
+	}
+	if c.Units, err = r.unitCounts(ctx, units); err != nil {
+		return c, err
+	}
+	c.Trend, err = r.incidentTrend(ctx, area, today)
+	return c, err
+}
+
+func (r *Reader) unitCounts(ctx context.Context, counts map[string]int) ([]ops.UnitCount, error) {
+	codes := make([]string, 0, len(counts))
+	for code := range counts {
+		codes = append(codes, code)
+	}
+	units, err := store.UnitsByCode(r.db.Read(ctx), codes)
+	if err != nil {
+		return nil, err
+	}
+	list := make([]ops.UnitCount, 0, len(counts))
+	for code, n := range counts {
+		list = append(list, ops.UnitCount{Unit: code, Name: units[code].Name, Count: n})
+	}
+	slices.SortFunc(list, ops.UnitCount.Compare)
+	return list, nil
+}
+
+// incidentTrend counts by civil day: +08:00, the zone of every day of ours, and days of equal length.
+func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.Date) ([]ops.DayCount, error) {
+	first := today.AddDays(1 - ops.TrendDays)
+	list := make([]ops.DayCount, ops.TrendDays)
+	for i := range list {
+		list[i].Day = first.AddDays(i).String()
+	}
+	start, day := db.Micros(first.Start()), (24 * time.Hour).Microseconds()
+	for _, text := range []struct {
+		days, since string
+		add         func(*ops.DayCount, int)
+	}{
+		{"(opened - ?) / ? AS day, count(*) AS n", "opened >= ? AND opened < ?", func(d *ops.DayCount, n int) { d.Opened += n }},
+		{"(ended - ?) / ? AS day, count(*) AS n", "ended >= ? AND ended < ?", func(d *ops.DayCount, n int) { d.Ended += n }},
+	} {
+		var rows []struct{ Day, N int }
+		err := inArea(r.db.Read(ctx).Table("incidents"), area).Select(text.days, start, day).
+			Where(text.since, start, start+ops.TrendDays*day).Group("day").Scan(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("count incidents by day: %w", err)
+		}
+		for _, row := range rows {
+			text.add(&list[row.Day], row.N)
+		}
+	}
+	return list, nil
+}
+
+// StandingCauses returns the causes of a kind's incidents that are live, or were closed while the cause persisted.
+func (r *Reader) StandingCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
+	var causes []string
+	err := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND (live OR quiet)", string(kind)).Order("cause").Pluck("cause", &causes).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the causes of incidents: %w", err)
+	}
+	return causes, nil
+}
+
+// LiveIncidents counts the live incidents by kind.
+func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) {
+	counts := map[ops.Kind]int64{}
+	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
+		var kind string
+		var n int64
+		err := rows.Scan(&kind, &n)
+		counts[ops.Kind(kind)] = n
+		return err
+	}, "SELECT kind, count(*) FROM incidents WHERE live GROUP BY kind", nil)
+	if err != nil {
+		return nil, fmt.Errorf("count incidents: %w", err)
+	}
+	return counts, nil
+}
+
+// FindIncidents returns the incidents of a query on their table, oldest first and without their cases.
+func FindIncidents(q *gorm.DB) ([]ops.Incident, error) {
+	var rows []incidentRow
+	if err := q.Order("opened, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read incidents: %w", err)
+	}
+	return db.Convert(rows, func(row incidentRow) (ops.Incident, error) { return row.incident(nil) })
+}

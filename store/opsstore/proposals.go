@@ -1,0 +1,263 @@
+package opsstore
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type proposalRow struct {
+	ID       string  `gorm:"primaryKey"`
+	Incident *string // nil: it is about one of the three officers
+	Area     string
+	State    string
+	ByUser   string
+	Second   string
+	At       int64
+	Body     string
+	Request  string
+}
+
+func (proposalRow) TableName() string { return "proposals" }
+
+// kept is a proposal with what its page does not show.
+type kept struct {
+	ops.Proposal
+	Post string `json:"post"`
+}
+
+func (r proposalRow) proposal() (ops.Proposal, error) {
+	k, err := db.Decode[kept](r.Body)
+	k.Proposal.Post, k.Area, k.Order = k.Post, r.Area, json.RawMessage(r.Request)
+	return k.Proposal, err
+}
+
+// Codes of proposals.
+const (
+	CodeProposal = "remedy.unknown"
+	CodeDecided  = "remedy.decided"
+	CodeSame     = "remedy.same_person"
+)
+
+// Propose stores a remedy that needs a second person's approval. It is idempotent by id, and locks the claims of the context.
+func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
+	p.At = db.Clean(p.At)
+	body, err := db.Encode(kept{p, p.Post})
+	if err != nil {
+		return err
+	}
+	row := proposalRow{ID: p.ID, Area: p.Area, State: string(p.State), ByUser: p.By, At: db.Micros(p.At), Body: body, Request: string(p.Order)}
+	if p.Incident != "" {
+		row.Incident = &p.Incident
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		made := db.Once(tx, "id").Create(&row)
+		if made.Error != nil {
+			return fmt.Errorf("keep the proposal: %w", made.Error)
+		}
+		if made.RowsAffected == 0 {
+			return nil
+		}
+		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
+			return err
+		}
+		if p.Incident == "" {
+			if err := tellConfirmers(tx, p); err != nil {
+				return err
+			}
+		}
+		return store.Audit(tx, proposalAudit("提出", p))
+	})
+}
+
+// proposalAudit is what the record of deeds says about a proposal.
+func proposalAudit(what string, p ops.Proposal) record.AuditEntry {
+	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence,
+		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
+}
+
+// Proposals lists an area's pending proposals, oldest first, or its decided ones, newest first: at most limit, after a given id.
+func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error) {
+	than, direction := "<", " DESC"
+	if state == ops.Pending {
+		than, direction = ">", ""
+	}
+	q := proposed(r.db.Read(ctx), area).Where("state = ?", string(state)).Order("at" + direction + ", id" + direction).Limit(limit)
+	if after != "" { // it may have been decided since: its place stays
+		last, err := proposalIn(r.db.Read(ctx), area, after)
+		if err != nil {
+			return nil, err
+		}
+		q = q.Where("(at, id) "+than+" (?, ?)", last.At, last.ID)
+	}
+	var rows []proposalRow
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the proposals: %w", err)
+	}
+	return db.Convert(rows, proposalRow.proposal)
+}
+
+// Proposal finds a proposal about an incident that an area sees; CodeProposal for a foreign one as for an unknown one.
+func (r *Reader) Proposal(ctx context.Context, area, id string) (ops.Proposal, error) {
+	row, err := proposalIn(r.db.Read(ctx), area, id)
+	if err != nil {
+		return ops.Proposal{}, err
+	}
+	return row.proposal()
+}
+
+// proposed limits a query to the proposals about incidents and officers that an area sees.
+func proposed(q *gorm.DB, area string) *gorm.DB {
+	return q.Where("(incident IN (?) OR incident IS NULL AND area >= ? AND area < ?)",
+		inArea(db.Fresh(q).Table("incidents").Select("id"), area), area, area+string(db.MaxRune))
+}
+
+func proposalIn(q *gorm.DB, area, id string) (proposalRow, error) {
+	var row proposalRow
+	err := proposed(q, area).Where("id = ?", id).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return row, db.NotFound(CodeProposal, "没有这项待复核的处置")
+	}
+	if err != nil {
+		return row, fmt.Errorf("read the proposal: %w", err)
+	}
+	return row, nil
+}
+
+// DecideProposal confirms or declines a proposal of an area, once, by another person than the one who made it. It returns the proposal. What
+// is confirmed about one of the three officers is done in the same moment.
+func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
+	at = db.Clean(at)
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), area, id)
+		if err != nil {
+			return err
+		}
+		if p, err = row.proposal(); err != nil {
+			return err
+		}
+		switch {
+		case p.State != ops.Pending && p.Second == by && p.State == state: // the same again
+			return nil
+		case p.State != ops.Pending:
+			return db.Conflict(CodeDecided, "%s已先一步作了复核", p.Named)
+		case by == row.ByUser:
+			return db.Conflict(CodeSame, "提出人不能复核自己提出的处置，请另一位同事确认")
+		}
+		p.State = state
+		p.Second = by
+		p.Named = name
+		p.Opinion = opinion
+		p.Decided = &at
+		body, err := db.Encode(kept{p, p.Post})
+		if err != nil {
+			return err
+		}
+		if row.Incident == nil {
+			if row.Request, err = s.people.SettleWatched(tx, row.Request, p); err != nil {
+				return err
+			}
+		}
+		err = tx.Model(&proposalRow{ID: id}).Select("state", "second", "body", "request").
+			Updates(proposalRow{State: string(state), Second: by, Body: body, Request: row.Request}).Error
+		if err != nil {
+			return fmt.Errorf("decide the proposal: %w", err)
+		}
+		what := "复核同意"
+		if state == ops.Declined {
+			what = "复核不同意"
+		}
+		return store.Audit(tx, proposalAudit(what, p))
+	})
+	return p, err
+}
+
+// tellConfirmers tells the officers who can be the second person for a proposal about rules, posts or accounts.
+func tellConfirmers(tx *gorm.DB, p ops.Proposal) error {
+	var posts []struct{ Unit, UserID, Path, District string }
+	day := calendar.DateOf(p.At).String()
+	err := tx.Table("posts").Select("posts.unit, posts.user_id, units.path, units.district").Joins("JOIN units ON units.code = posts.unit").
+		Where("posts.role IN ? AND posts.user_id <> ?", procedure.Separated(), p.By).
+		Where("posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)", day, day).Order("posts.id").Scan(&posts).Error
+	if err != nil {
+		return fmt.Errorf("read the officers: %w", err)
+	}
+	for _, post := range posts {
+		if !strings.HasPrefix(p.Area, record.AreaOf(record.Unit{Path: post.Path, District: post.District})) {
+			continue
+		}
+		err := store.EnqueueOne(tx, notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName,
+			To: procedure.Holder{Unit: post.Unit, User: post.UserID}})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// RuleProposal returns the proposal for a version of a district's rules, with that version: the pending one, or else the last one that was
+// decided. It is nil if there is none.
+func (r *Reader) RuleProposal(ctx context.Context, district string, version int) (*ops.Proposal, rules.District, error) {
+	var rows []proposalRow
+	// "pending" is the last state in the alphabet.
+	err := r.db.Read(ctx).Where("incident IS NULL AND request LIKE ?", `{"rules":%`).Order("state DESC, at DESC, id DESC").Find(&rows).Error
+	if err != nil {
+		return nil, rules.District{}, fmt.Errorf("read the proposals of rules: %w", err)
+	}
+	for _, row := range rows {
+		w, err := db.Decode[record.Watched](row.Request)
+		if err != nil {
+			return nil, rules.District{}, err
+		}
+		if w.Rules.District == district && w.Rules.Version == version {
+			p, err := row.proposal()
+			return &p, w.Rules.Rules, err
+		}
+	}
+	return nil, rules.District{}, nil
+}
+
+// WithdrawProposal declines a pending proposal without a second person. name is who withdraws it.
+func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		row, err := proposalIn(tx.Clauses(clause.Locking{Strength: "UPDATE"}), "", id)
+		if err != nil {
+			return err
+		}
+		return s.withdraw(tx, row, name)
+	})
+}
+
+func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
+	p, err := row.proposal()
+	if err != nil {
+		return err
+	}
+	if p.State != ops.Pending {
+		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
+	}
+	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.core.EngineTime()))
+	body, err := db.Encode(kept{p, p.Post})
+	if err != nil {
+		return err
+	}
+	if err := tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
+		return fmt.Errorf("withdraw the proposal: %w", err)
+	}
+	return store.Audit(tx, proposalAudit("撤回", p))
+}

@@ -1,0 +1,43 @@
+package opsstore
+
+import (
+	"cmp"
+	"fmt"
+
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// MovePending keeps proposals and batches, which are stored by path, with their units.
+func MovePending(o *store.Reorganiser) error {
+	for _, code := range o.Moved {
+		for _, table := range []string{"proposals", "batches"} {
+			if err := o.TX.Table(table).Where("area = ?", o.Before[code].Path).Update("area", o.After[code].Path).Error; err != nil {
+				return fmt.Errorf("move the %s of the unit: %w", table, err)
+			}
+		}
+	}
+	return nil
+}
+
+// WithdrawRules withdraws the change to the street's rules that waits for a second person: it would apply to nothing.
+func (s *Store) WithdrawRules(o *store.Reorganiser) error {
+	var rows []proposalRow
+	if err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the proposals of rules: %w", err)
+	}
+	by, _ := record.AuditActorOf(o.TX.Statement.Context)
+	for _, row := range rows {
+		w, err := db.Decode[record.Watched](row.Request)
+		if err == nil && w.Rules.District == o.Unit {
+			o.Say("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
+			err = s.withdraw(o.TX, row, cmp.Or(by.By.Name, "系统"))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

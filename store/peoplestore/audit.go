@@ -1,0 +1,134 @@
+package peoplestore
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// What the record of deeds says about accounts, posts, units and delegations. Nothing of it is asked of the database where nobody does it.
+
+// userAsIs reads an account that is about to change, and keeps others from changing it.
+func userAsIs(tx *gorm.DB, id string) (row userRow, err error) {
+	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Where("id = ?", id).Limit(1).Find(&row).Error
+	if err != nil {
+		return row, fmt.Errorf("read the user: %w", err)
+	}
+	return row, nil
+}
+
+// auditUser says how an account changed; old is what it was, without an id: there was none.
+func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
+	now, err := userAsIs(tx, old.ID)
+	if err != nil {
+		return err
+	}
+	d := record.AuditEntry{Kind: record.AuditAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
+	d.Changes = store.AppendChange(d.Changes, "姓名", old.Name, now.Name)
+	d.Changes = store.AppendChange(d.Changes, "状态", store.DescribeUse(old.Disabled), store.DescribeUse(now.Disabled))
+	if c.PasswordHash != nil {
+		d.Changes = store.AppendChange(d.Changes, "密码", "", "已更换")
+	}
+	if len(d.Changes) == 0 {
+		return nil
+	}
+	switch by, _ := record.AuditActorOf(tx.Statement.Context); {
+	case c.PasswordHash != nil && by.By.User == now.ID:
+		d.What = "修改自己的密码"
+	case c.PasswordHash != nil:
+		d.What = "重置密码"
+	case old.Disabled != now.Disabled && now.Disabled:
+		d.What = "停用账号"
+	case old.Disabled != now.Disabled:
+		d.What = "恢复账号"
+	}
+	if d.Area, err = store.AreaOfUnit(tx, now.Home); err != nil {
+		return err
+	}
+	return store.Audit(tx, d)
+}
+
+// auditFactor says what happened to somebody's second factor.
+func auditFactor(tx *gorm.DB, what, user string) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
+		return nil
+	}
+	who, err := userAsIs(tx, user)
+	if err != nil {
+		return err
+	}
+	area, err := store.AreaOfUnit(tx, who.Home)
+	if err != nil {
+		return err
+	}
+	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: who.ID, Name: who.Name, Area: area})
+}
+
+func auditNewUser(tx *gorm.DB, row userRow) error {
+	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "新建账号", Thing: row.ID, Name: row.Name, Changes: store.AppendChange(nil, "姓名", "", row.Name)})
+}
+
+// auditPost says who got a post, or which post ended or changed; old has no id where there was none.
+func auditPost(tx *gorm.DB, old, now postRow) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
+		return nil
+	}
+	d := record.AuditEntry{Kind: record.AuditPost, What: "任职"}
+	if old.ID != "" {
+		d.What = "修改任期"
+		if now.ToDay != "" && (old.ToDay == "" || now.ToDay < old.ToDay) {
+			d.What = "免去岗位"
+		}
+	}
+	var unit store.UnitRow
+	if err := tx.Where("code = ?", now.Unit).Take(&unit).Error; err != nil {
+		return fmt.Errorf("read the unit: %w", err)
+	}
+	d.Area = unit.Path
+	if now.UserID != nil {
+		who, err := userAsIs(tx, *now.UserID)
+		if err != nil {
+			return err
+		}
+		d.Thing, d.Name = who.ID, who.Name
+	}
+	post := unit.Name + "·" + procedure.Role(now.Role).Title()
+	if now.Custom != "" {
+		post = unit.Name + "·" + now.RoleName
+		if old.ID == "" && now.Role != string(procedure.Member) && !procedure.Role(now.Role).Own() {
+			post += "（职责：" + procedure.Role(now.Role).Title() + "）"
+		}
+	}
+	if old.ID == "" {
+		d.Changes = store.AppendChange(nil, "岗位", "", post)
+	} else {
+		d.Name += "（" + post + "）"
+	}
+	d.Changes = store.AppendChange(d.Changes, "任职起", old.FromDay, now.FromDay)
+	d.Changes = store.AppendChange(d.Changes, "任职止", old.ToDay, now.ToDay)
+	return store.Audit(tx, d)
+}
+
+func auditDelegation(tx *gorm.DB, what string, row delegationRow) error {
+	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
+		return nil
+	}
+	to, err := userAsIs(tx, row.ToUser)
+	if err != nil {
+		return err
+	}
+	d := record.AuditEntry{Kind: record.AuditDelegation, What: what, Thing: to.ID, Name: to.Name}
+	term := row.BeginDay + " 至 " + row.EndDay
+	if row.Revoked == db.Never {
+		d.Changes = store.AppendChange(nil, "期限", "", term)
+	} else {
+		d.Changes = store.AppendChange(nil, "期限", term, "")
+	}
+	return store.Audit(tx, d)
+}

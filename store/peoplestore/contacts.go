@@ -1,0 +1,171 @@
+package peoplestore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// CodeWorkplaceTaken is the code of the refusal of a workplace account that belongs to another account.
+const CodeWorkplaceTaken = "workplace.taken"
+
+type contactRow struct {
+	UserID    string `gorm:"primaryKey"`
+	Addresses string
+	Workplace string
+	Used      bool
+	Refused   bool
+}
+
+func (contactRow) TableName() string { return "contacts" }
+
+func contactOwner(user string) string { return "contact " + user }
+
+// openContact decrypts a row. Addresses that the key does not open are missing, which the setup page then shows.
+func (r *Reader) openContact(row contactRow) record.Contact {
+	text, _ := r.core.Vault().Open(row.Addresses, contactOwner(row.UserID))
+	phone, mail, _ := strings.Cut(text, " ")
+	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace, Unknown: row.Refused}
+}
+
+// Contacts returns the contacts of some accounts by login; without a login, of all.
+func (r *Reader) Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error) {
+	return r.ContactsIn(r.db.Read(ctx), users)
+}
+
+// ContactsIn is Contacts in the caller's transaction.
+func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Contact, error) {
+	if len(users) > 0 {
+		tx = tx.Where("user_id IN ?", users)
+	}
+	var rows []contactRow
+	if err := tx.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the contacts: %w", err)
+	}
+	all := make(map[string]record.Contact, len(rows))
+	for _, row := range rows {
+		all[row.UserID] = r.openContact(row)
+	}
+	return all, nil
+}
+
+// WorkplaceUser returns the login of the account that has a workplace account, in any letter case, or "". The account may be disabled.
+func (r *Reader) WorkplaceUser(ctx context.Context, account string) (string, error) {
+	return workplaceUser(r.db.Read(ctx), account)
+}
+
+func workplaceUser(tx *gorm.DB, account string) (string, error) {
+	if read, ok := record.ReadWorkplace(account); !ok || read != account {
+		return "", nil
+	}
+	var row contactRow
+	if err := tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)).Limit(1).Find(&row).Error; err != nil {
+		return "", fmt.Errorf("read the contacts: %w", err)
+	}
+	return row.UserID, nil
+}
+
+// ChangeContact updates the contact of an account. A new workplace account counts as a reset by one person.
+func (s *Store) ChangeContact(ctx context.Context, user string, c record.ContactChange) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactAlone(tx, user, c, resetAlone) })
+}
+
+// changeContactAlone calls control if the change lets another workplace account sign in.
+func (s *Store) changeContactAlone(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
+	bound, err := s.changeContact(tx, user, c)
+	if err != nil || !bound {
+		return err
+	}
+	if err := control(tx, user, record.ControlWorkplace); err != nil {
+		return err
+	}
+	return claimBinding(tx, user, record.ControlWorkplace)
+}
+
+// changeContact writes and audits a change, and reports whether another workplace account can sign in now.
+func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) (bound bool, err error) {
+	holder, err := userAsIs(tx, user)
+	if err != nil {
+		return false, err
+	}
+	if holder.ID == "" {
+		return false, db.NotFound(store.CodeUser, "账号 %.40q 不存在", user)
+	}
+	row := contactRow{UserID: user}
+	if err := tx.Where("user_id = ?", user).Limit(1).Find(&row).Error; err != nil {
+		return false, fmt.Errorf("read the contact: %w", err)
+	}
+	old := s.openContact(row)
+	now := record.Contact{Phone: *cmp.Or(c.Phone, &old.Phone), Mail: *cmp.Or(c.Mail, &old.Mail), Workplace: *cmp.Or(c.Workplace, &old.Workplace),
+		Unknown: old.Unknown}
+	if now == old {
+		return false, nil
+	}
+	if bound = now.Workplace != "" && !strings.EqualFold(now.Workplace, old.Workplace); bound {
+		other, err := workplaceUser(tx, now.Workplace)
+		if err != nil {
+			return false, err
+		}
+		if other != "" {
+			return false, db.Conflict(CodeWorkplaceTaken, "%s 已经填在另一个账号上，请先在那里清除", now.Workplace)
+		}
+		row.Used = false
+	}
+	row.Refused = row.Refused && now.Workplace == old.Workplace
+	row.Workplace = now.Workplace
+	if now.Phone != old.Phone || now.Mail != old.Mail {
+		if row.Addresses, err = s.core.Vault().Seal(now.Phone+" "+now.Mail, contactOwner(user)); err != nil {
+			return false, err
+		}
+	}
+	if err := db.Replace(tx, "user_id").Create(&row).Error; err != nil {
+		return false, fmt.Errorf("save the contact: %w", err)
+	}
+	return bound, auditContact(tx, holder, old, now)
+}
+
+func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) (err error) {
+	e := record.AuditEntry{Kind: record.AuditAccount, What: "修改联系方式", Thing: holder.ID, Name: holder.Name}
+	if old.Phone != now.Phone {
+		e.Changes = append(e.Changes, record.AuditChange{Name: "手机", Before: old.Masked().Phone, After: now.Masked().Phone})
+	}
+	if old.Mail != now.Mail {
+		e.Changes = append(e.Changes, record.AuditChange{Name: "邮箱", Before: old.Masked().Mail, After: now.Masked().Mail})
+	}
+	if old.Workplace != now.Workplace {
+		e.What, e.Changes = record.ControlWorkplace.Title(), store.AppendChange(e.Changes, "企业微信或钉钉账号", old.Workplace, now.Workplace)
+	}
+	if e.Area, err = store.AreaOfUnit(tx, holder.Home); err != nil {
+		return err
+	}
+	return store.Audit(tx, e)
+}
+
+// NoteWorkplaceMember stores whether the app knows the workplace account of a user.
+func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool) error {
+	if err := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known).Error; err != nil {
+		return fmt.Errorf("note whether a workplace account is known: %w", err)
+	}
+	return nil
+}
+
+// UseWorkplace records a sign-in through the workplace app. The first one with a binding starts the period of its control again.
+func (s *Store) UseWorkplace(ctx context.Context, user string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		first := tx.Model(&contactRow{}).Where("user_id = ? AND NOT used", user).Update("used", true)
+		if first.Error != nil {
+			return fmt.Errorf("record the use of a workplace account: %w", first.Error)
+		}
+		if first.RowsAffected == 0 {
+			return nil
+		}
+		return claimBinding(tx, user, record.ControlWorkplace)
+	})
+}

@@ -1,0 +1,250 @@
+package peoplestore
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type controlRow struct {
+	ID       string `gorm:"primaryKey"`
+	UserID   string
+	ByUser   string
+	Kind     string
+	At       int64
+	Claimed  int64
+	Cleared  int64
+	Verifier string
+	Anchor   string
+
+	Name         string `gorm:"->"` // joined when read
+	ByName       string `gorm:"->"`
+	VerifierName string `gorm:"->"`
+}
+
+func (controlRow) TableName() string { return "account_controls" }
+
+func (r controlRow) control() (record.Control, error) {
+	c := record.Control{ID: r.ID, User: r.UserID, Name: r.Name, By: r.ByUser, ByName: r.ByName, Kind: record.ControlKind(r.Kind), At: db.Moment(r.At),
+		VerifierName: r.VerifierName, Anchor: r.Anchor}
+	if r.Claimed != 0 {
+		c.Claimed = db.Moment(r.Claimed)
+	}
+	if r.Cleared != 0 {
+		c.Cleared = db.Moment(r.Cleared)
+	}
+	return c, nil
+}
+
+type controlMarkRow struct {
+	CaseNumber, Step, Control string
+	Shared                    bool // earlier releases also marked accounts without a common controller
+}
+
+func (controlMarkRow) TableName() string { return "control_marks" }
+
+// takeControl records that the caller alone has created or reset another person's account. The command line and the program have no
+// account, and control nothing.
+func takeControl(tx *gorm.DB, user string, kind record.ControlKind) error {
+	by, _ := record.AuditActorOf(tx.Statement.Context)
+	if by.By.User == "" || by.By.User == user {
+		return nil
+	}
+	row := controlRow{ID: db.NewID(""), UserID: user, ByUser: by.By.User, Kind: string(kind), At: db.Micros(by.At)}
+	if kind == record.ControlFactor { // the password stays as it was
+		row.Claimed = row.At
+	}
+	if err := tx.Create(&row).Error; err != nil {
+		return fmt.Errorf("record who controls the account: %w", err)
+	}
+	return nil
+}
+
+// claimAccount records that the caller has replaced the password that somebody else gave his account, and reports whether there was one.
+func claimAccount(tx *gorm.DB, user string) (bool, error) {
+	by, _ := record.AuditActorOf(tx.Statement.Context)
+	if by.By.User != user {
+		return false, nil
+	}
+	result := tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Update("claimed", db.Micros(by.At))
+	if result.Error != nil {
+		return false, fmt.Errorf("record that the holder has the account: %w", result.Error)
+	}
+	return result.RowsAffected > 0, nil
+}
+
+// tellOfReset tells the holder of an account that somebody else has reset it.
+func tellOfReset(tx *gorm.DB, user string, kind record.ControlKind, from string, at time.Time) error {
+	holder, err := userAsIs(tx, user)
+	if err != nil || holder.ID == "" {
+		return err
+	}
+	return store.EnqueueOne(tx, notify.Message{Source: "reset." + db.NewID(""), Kind: notify.Reset, At: at, Title: kind.Title(), From: from,
+		To: procedure.Holder{Unit: holder.Home, User: user}})
+}
+
+// resetAlone records a reset that no second person has approved, and tells the holder.
+func resetAlone(tx *gorm.DB, user string, kind record.ControlKind) error {
+	by, _ := record.AuditActorOf(tx.Statement.Context)
+	if by.By.User == "" || by.By.User == user {
+		return nil
+	}
+	if err := tellOfReset(tx, user, kind, by.By.Name, by.At); err != nil {
+		return err
+	}
+	return takeControl(tx, user, kind)
+}
+
+// AppointFirstOfficer is SavePost for one of the first officers of an area. Nobody can verify their accounts yet, so they are trusted there.
+// Whoever was trusted there and is no officer any more loses the trust.
+func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
+			procedure.Separated(), calendar.DateOf(s.core.CaseTime(tx)).String())
+		if err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error; err != nil {
+			return fmt.Errorf("end the trust in former officers: %w", err)
+		}
+		if err := tx.Model(&controlRow{}).Where("user_id = ?", p.User).Update("anchor", area).Error; err != nil {
+			return fmt.Errorf("trust the first officer: %w", err)
+		}
+		return savePost(tx, p)
+	})
+}
+
+func readControls(tx *gorm.DB, where string, args ...any) (controls []record.Control, err error) {
+	err = db.Each(tx, func(rows *sql.Rows) error {
+		var r controlRow
+		var withAccount bool
+		err := rows.Scan(&r.ID, &r.UserID, &r.ByUser, &r.Kind, &r.At, &r.Claimed, &r.Cleared, &r.Verifier, &r.Anchor, &r.Name, &r.ByName,
+			&r.VerifierName, &withAccount)
+		if err != nil {
+			return err
+		}
+		c, err := r.control()
+		// A staff table brings new accounts together with their workplace accounts.
+		c.Initial = c.Kind == record.ControlCreated || c.Kind == record.ControlWorkplace && withAccount
+		controls = append(controls, c)
+		return err
+	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
+		EXISTS (SELECT 1 FROM account_controls AS made WHERE made.user_id = c.user_id AND made.kind = 'created' AND made.at = c.at)
+		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
+		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+where+` ORDER BY at, c.id`, args)
+	if err != nil {
+		return nil, fmt.Errorf("read who controls accounts: %w", err)
+	}
+	return controls, nil
+}
+
+// Controls returns all controls that an account has ever been under, oldest first.
+func (r *Reader) Controls(ctx context.Context, user string) ([]record.Control, error) {
+	return readControls(r.db.Read(ctx), "user_id = ?", user)
+}
+
+// OpenControls returns the controls of all enabled accounts that hold at a moment, oldest first.
+func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Control, error) {
+	return readControls(r.db.Read(ctx), "NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
+		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
+}
+
+// ClearControls records that the caller has verified accounts with their holders (核实本人), all or none. He vouches for the time since
+// each holder last replaced a given password. It refuses if an account has been reset since the controls were read.
+func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
+	by, _ := record.AuditActorOf(ctx)
+	var users []string
+	ids, since := map[string][]string{}, map[string]int64{}
+	for _, c := range controls {
+		users, ids[c.User], since[c.User] = append(users, c.User), append(ids[c.User], c.ID), max(since[c.User], db.Micros(c.Claimed))
+	}
+	slices.Sort(users)
+	users = slices.Compact(users)
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var entries []record.AuditEntry
+		for _, user := range users {
+			holder, err := userAsIs(tx, user)
+			if err != nil {
+				return err
+			}
+			var given int64
+			if err := tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Count(&given).Error; err != nil {
+				return fmt.Errorf("look for a given password: %w", err)
+			}
+			if given > 0 {
+				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", holder.Name)
+			}
+			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).Updates(map[string]any{"cleared": since[user], "verifier": by.By.User}).Error
+			if err != nil {
+				return fmt.Errorf("clear the controls: %w", err)
+			}
+			area, err := store.AreaOfUnit(tx, holder.Home)
+			if err != nil {
+				return err
+			}
+			entries = append(entries, record.AuditEntry{Kind: record.AuditAccount, What: "核实本人", Thing: user, Name: holder.Name, Area: area,
+				Changes: store.AppendChange(nil, "核实方式", "", reason)})
+		}
+		for _, e := range entries {
+			if err := store.Audit(tx, e); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// MarkControls adds marks to a case. It is idempotent.
+func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
+	rows := make([]controlMarkRow, len(marks))
+	for i, m := range marks {
+		rows[i] = controlMarkRow{number, m.Step, m.Control.ID, true}
+	}
+	if err := db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows).Error; err != nil {
+		return fmt.Errorf("mark the case: %w", err)
+	}
+	return nil
+}
+
+// ControlMarks returns the marks of a case, in the order of their controls.
+func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error) {
+	var rows []controlMarkRow
+	if err := r.db.Read(ctx).Where("case_number = ? AND shared", number).Order("step").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the marks of the case: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	q := r.db.Read(ctx)
+	controls, err := readControls(q, "c.id IN (SELECT control FROM control_marks WHERE case_number = ?)", number)
+	var marks []record.ControlMark
+	for _, c := range controls {
+		for _, row := range rows {
+			if row.Control == c.ID {
+				marks = append(marks, record.ControlMark{Step: row.Step, Control: c})
+			}
+		}
+	}
+	return marks, err
+}
+
+// AskToVerify tells officers that a step waits until they have verified the accounts of some people. Each is told once for a source.
+func (s *Store) AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		for _, p := range officers {
+			err := store.EnqueueOne(tx, notify.Message{Source: source, Kind: notify.Verify, At: at, Title: step, From: names, To: procedure.Holder{Unit: p.Unit, User: p.User}})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

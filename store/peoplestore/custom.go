@@ -1,0 +1,278 @@
+package peoplestore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// Refusals about custom posts.
+const (
+	CodeCustomPost      = "custom_post.not_found"
+	CodeCustomPostTitle = "custom_post.exists"
+	CodeCustomPostStale = "custom_post.stale"
+	CodeCustomPostBusy  = "custom_post.open_tasks"
+)
+
+type customPostRow struct {
+	ID      string `gorm:"primaryKey"`
+	Owner   string
+	Title   string
+	Duties  string
+	Version int64
+	Role    string
+}
+
+func (customPostRow) TableName() string { return "custom_posts" }
+
+func (r customPostRow) customPost() (record.CustomPost, error) {
+	duties, err := db.Decode[[]procedure.Role](r.Duties)
+	c := record.CustomPost{ID: r.ID, Owner: r.Owner, Title: r.Title, Duties: duties, Version: r.Version, Role: procedure.Role(r.Role)}
+	if c.Role != "" {
+		c.Level = c.Role.Level()
+	}
+	return c, err
+}
+
+// CustomPosts returns the custom posts of all districts, in the order of their titles.
+func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
+	var rows []customPostRow
+	if err := r.db.Read(ctx).Order("title, owner").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read custom posts: %w", err)
+	}
+	return db.Convert(rows, customPostRow.customPost)
+}
+
+func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
+	var row customPostRow
+	if err := tx.Where("id = ?", id).Limit(1).Find(&row).Error; err != nil {
+		return record.CustomPost{}, fmt.Errorf("read the custom post: %w", err)
+	}
+	if row.ID == "" {
+		return record.CustomPost{}, db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除")
+	}
+	return row.customPost()
+}
+
+// checkCustomDuty refuses a row that does not match its custom post, which somebody may have changed since the caller read it.
+func checkCustomDuty(tx *gorm.DB, p record.Post) error {
+	if p.Custom == "" {
+		return nil
+	}
+	c, err := readCustomPost(tx, p.Custom)
+	if err == nil && (c.Title != p.RoleName || !slices.Contains(c.Roles(), p.Role)) {
+		return errCustomPostStale(c)
+	}
+	return err
+}
+
+func errCustomPostStale(c record.CustomPost) error {
+	return db.Conflict(CodeCustomPostStale, "「%s」刚被修改过，请刷新页面后再试", c.Title)
+}
+
+// addCustomPost stores a new custom post, under a new id unless it has one.
+func addCustomPost(tx *gorm.DB, c record.CustomPost) error {
+	c.ID, c.Version = db.NewID(c.ID), 1
+	if err := putCustomPost(tx, c); err != nil {
+		return err
+	}
+	return auditCustomPost(tx, "新设岗位", record.CustomPost{}, c)
+}
+
+func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
+	var twins int64
+	if err := tx.Model(&customPostRow{}).Where("owner = ? AND title = ? AND id <> ?", c.Owner, c.Title, c.ID).Count(&twins).Error; err != nil {
+		return fmt.Errorf("look for the title: %w", err)
+	}
+	if twins > 0 {
+		return db.Conflict(CodeCustomPostTitle, "已经有「%s」这个岗位，请换一个名称，或者修改原来的", c.Title)
+	}
+	duties, err := db.Encode(append([]procedure.Role{}, c.Duties...))
+	if err != nil {
+		return err
+	}
+	if err := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version, string(c.Role)}).Error; err != nil {
+		return fmt.Errorf("save the custom post: %w", err)
+	}
+	return nil
+}
+
+// ChangeCustomPost renames a custom post and changes its duties, for all who hold it today or later. c.Version is the version that was
+// read. It refuses to remove a duty in which a holder has open tasks.
+func (s *Store) ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockAdmins(tx); err != nil { // as Staff does, which appoints to it
+			return err
+		}
+		old, err := readCustomPost(tx, c.ID)
+		if err != nil {
+			return err
+		}
+		if old.Version != c.Version {
+			return errCustomPostStale(old)
+		}
+		removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
+		if err := requireNoTasks(tx, old, removed, false, today); err != nil {
+			return err
+		}
+		c.Owner, c.Version = old.Owner, old.Version+1
+		if err := putCustomPost(tx, c); err != nil {
+			return err
+		}
+		if err := rewriteAppointments(tx, c, today); err != nil {
+			return err
+		}
+		return auditCustomPost(tx, "修改自设岗位", old, c)
+	})
+}
+
+// DeleteCustomPost removes a custom post and ends all appointments to it. It refuses while a holder has open tasks in it, or
+// a case may still look for it.
+func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockAdmins(tx); err != nil {
+			return err
+		}
+		old, err := readCustomPost(tx, id)
+		if err != nil {
+			return err
+		}
+		if err := requireNoTasks(tx, old, old.Roles(), true, today.String()); err != nil {
+			return err
+		}
+		if err := requireUnused(tx, old); err != nil {
+			return err
+		}
+		if err := rewriteAppointments(tx, record.CustomPost{ID: id, Title: old.Title}, today.String()); err != nil {
+			return err
+		}
+		var running []string
+		if err := tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Not(inheritedPost).Pluck("id", &running).Error; err != nil {
+			return fmt.Errorf("read the appointments: %w", err)
+		}
+		for _, post := range running {
+			if err := endPost(tx, post, today.AddDays(-1).String()); err != nil {
+				return err
+			}
+		}
+		if err := tx.Where("id = ?", id).Delete(&customPostRow{}).Error; err != nil {
+			return fmt.Errorf("delete the custom post: %w", err)
+		}
+		return auditCustomPost(tx, "删除自设岗位", old, record.CustomPost{})
+	})
+}
+
+// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with byName, tasks that were given
+// to them personally in the unit of the post.
+func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, byName bool, today string) error {
+	var tasks []struct{ CaseNumber, Name string }
+	err := valid(tx.Table("posts"), today).Distinct("tasks.id", "tasks.case_number", "units.name").
+		Joins("JOIN tasks ON tasks.holder_unit = posts.unit").Joins("JOIN units ON units.code = posts.unit").
+		Where("posts.custom = ? AND tasks.open = ?", c.ID, true).
+		Where("(tasks.holder_user = '' AND tasks.holder_role = posts.role AND posts.role IN ?) OR (? AND tasks.holder_user = posts.user_id)", duties, byName).
+		Order("tasks.id").Scan(&tasks).Error
+	if err != nil {
+		return fmt.Errorf("look for open tasks: %w", err)
+	}
+	if len(tasks) == 0 {
+		return nil
+	}
+	var examples []string
+	for _, t := range tasks[:min(3, len(tasks))] {
+		examples = append(examples, t.Name+"的 "+t.CaseNumber)
+	}
+	what := "不能删除"
+	if !byName {
+		what = "不能去掉职责「" + dutyTitles(duties) + "」"
+	}
+	return db.Conflict(CodeCustomPostBusy, "「%s」还有 %d 件待办没有办完（如%s），%s。请等办完再改，或者先在「账号与岗位」里交接、免去这些单位任这个岗位的人",
+		c.Title, len(tasks), strings.Join(examples, "、"), what)
+}
+
+// rewriteAppointments gives each appointment to a custom post the rows of its duties. The rows of a removed duty are deleted, not ended:
+// a stage asks every unit of the district that has ever had its role. An appointment that is over keeps its title and gains no duty.
+func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
+	var rows []postRow
+	if err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the appointments: %w", err)
+	}
+	appointments := map[[3]string][]postRow{}
+	for _, row := range rows {
+		key := [3]string{*row.UserID, row.Unit, row.ToDay}
+		appointments[key] = append(appointments[key], row)
+	}
+	for _, held := range appointments {
+		for _, row := range held {
+			if err := tx.Where("id = ?", row.ID).Delete(&postRow{}).Error; err != nil {
+				return fmt.Errorf("replace the appointment: %w", err)
+			}
+		}
+		kept := appointmentRows(held, c, today)
+		if err := tx.Create(&kept).Error; err != nil {
+			return fmt.Errorf("replace the appointment: %w", err)
+		}
+		if err := inheritPosts(tx, held[0].Unit); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// appointmentRows returns the rows that one appointment has under a changed custom post. A new duty begins today.
+func appointmentRows(held []postRow, c record.CustomPost, today string) []postRow {
+	first := held[0]
+	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !slices.Contains(c.Roles(), procedure.Role(p.Role)) })
+	if first.ToDay != "" && first.ToDay < today {
+		first.Role = string(procedure.Member)
+		if len(rows) == 0 {
+			return []postRow{first}
+		}
+		return rows
+	}
+	for _, role := range c.Roles() {
+		if slices.ContainsFunc(rows, func(p postRow) bool { return p.Role == string(role) }) {
+			continue
+		}
+		added := first
+		added.Role, added.FromDay = string(role), max(first.FromDay, today)
+		if slices.ContainsFunc(rows, func(p postRow) bool { return p.ID == first.ID }) {
+			added.ID = db.NewID("")
+		} else { // it replaces the first row, so that the holder's sessions and first day stay
+			added.FromDay = first.FromDay
+		}
+		rows = append(rows, added)
+	}
+	for i := range rows {
+		rows[i].RoleName = c.Title
+	}
+	return rows
+}
+
+func dutyTitles(duties []procedure.Role) string {
+	titles := make([]string, len(duties))
+	for i, r := range duties {
+		titles[i] = r.Title()
+	}
+	return strings.Join(titles, "、")
+}
+
+func auditCustomPost(tx *gorm.DB, what string, old, now record.CustomPost) (err error) {
+	d := record.AuditEntry{Kind: record.AuditPost, What: what, Thing: cmp.Or(now.ID, old.ID), Name: cmp.Or(now.Title, old.Title)}
+	d.Changes = store.AppendChange(d.Changes, "名称", old.Title, now.Title)
+	d.Changes = store.AppendChange(d.Changes, "层级", old.Level.Title(), now.Level.Title())
+	d.Changes = store.AppendChange(d.Changes, "职责", dutyTitles(old.Duties), dutyTitles(now.Duties))
+	if d.Area, err = store.AreaOfUnit(tx, cmp.Or(now.Owner, old.Owner)); err != nil || len(d.Changes) == 0 {
+		return err
+	}
+	return store.Audit(tx, d)
+}

@@ -1,0 +1,146 @@
+package peoplestore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type delegationRow struct {
+	ID       string `gorm:"primaryKey"`
+	FromUser string
+	ToUser   string
+	Kinds    string
+	BeginDay string
+	EndDay   string
+	Revoked  int64
+	FromName string `gorm:"->"` // joined when read
+	ToName   string `gorm:"->"`
+}
+
+func (delegationRow) TableName() string { return "delegations" }
+
+func (r delegationRow) delegation() (record.Delegation, error) {
+	kinds, err := db.Decode[[]procedure.Kind](r.Kinds)
+	return record.Delegation{
+		ID: r.ID, From: r.FromUser, FromName: r.FromName, To: r.ToUser, ToName: r.ToName, Kinds: kinds,
+		Begin: r.BeginDay, End: r.EndDay, Revoked: db.MomentPtr(r.Revoked),
+	}, err
+}
+
+// SaveDelegation adds a delegation (委托授权), under a new id unless it has one, or changes the one of the same id.
+func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
+	if d.End == "" {
+		return db.Invalid(store.CodeTerm, "委托须有终止日期")
+	}
+	if err := checkTerm(d.Begin, d.End); err != nil {
+		return err
+	}
+	if d.From == d.To {
+		return db.Invalid(store.CodeDelegation, "不能委托本人")
+	}
+	d.ID = db.NewID(d.ID)
+	kinds, err := db.Encode(append([]procedure.Kind{}, d.Kinds...))
+	if err != nil {
+		return err
+	}
+	row := delegationRow{
+		ID: d.ID, FromUser: d.From, ToUser: d.To, Kinds: kinds, BeginDay: d.Begin, EndDay: d.End,
+		Revoked: db.MicrosOr(d.Revoked, db.Never),
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		for _, user := range []string{d.From, d.To} {
+			if err := db.RequireRow(tx, "users", "id", user, store.CodeUser, "账号"); err != nil {
+				return err
+			}
+		}
+		if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
+			return fmt.Errorf("save the delegation: %w", err)
+		}
+		return auditDelegation(tx, "委托代办", row)
+	})
+}
+
+// RevokeDelegation ends a delegation at a moment of case time.
+func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		result := tx.Model(&delegationRow{}).
+			Where("id = ? AND revoked = ?", id, db.Never).
+			Update("revoked", db.Micros(at))
+		if result.Error != nil {
+			return fmt.Errorf("revoke the delegation: %w", result.Error)
+		}
+		if result.RowsAffected == 0 {
+			return db.NotFound(store.CodeDelegation, "委托不存在或已撤销")
+		}
+		var row delegationRow
+		if err := tx.Select(delegationColumns).Where("id = ?", id).Take(&row).Error; err != nil {
+			return fmt.Errorf("read the delegation: %w", err)
+		}
+		return auditDelegation(tx, "收回委托", row)
+	})
+}
+
+// Delegation finds a delegation by its id; CodeDelegation when there is none.
+func (r *Reader) Delegation(ctx context.Context, id string) (record.Delegation, error) {
+	var row delegationRow
+	err := r.delegationQuery(ctx).Where("delegations.id = ?", id).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return record.Delegation{}, db.NotFound(store.CodeDelegation, "委托不存在")
+	}
+	if err != nil {
+		return record.Delegation{}, fmt.Errorf("read the delegation: %w", err)
+	}
+	return row.delegation()
+}
+
+func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
+	return r.db.Read(ctx).Select(delegationColumns + ", a.name AS from_name, b.name AS to_name").
+		Joins("JOIN users AS a ON a.id = delegations.from_user").
+		Joins("JOIN users AS b ON b.id = delegations.to_user").Order("begin_day DESC, delegations.id")
+}
+
+// DelegationsTo returns the delegations by which a user may act for others on a civil day.
+func (r *Reader) DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error) {
+	q := r.delegationQuery(ctx).Where("to_user = ? AND revoked = ?", user, db.Never).
+		Where("begin_day <= ? AND end_day >= ?", day, day)
+	return r.delegations(ctx, q)
+}
+
+// DelegationsOf returns all delegations a user ever received, newest first: also one that is still to begin.
+func (r *Reader) DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error) {
+	return r.delegations(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))
+}
+
+// DelegationsFrom returns all delegations a user ever gave, newest first.
+func (r *Reader) DelegationsFrom(ctx context.Context, user string) ([]record.Delegation, error) {
+	return r.delegations(ctx, r.delegationQuery(ctx).Where("from_user = ?", user))
+}
+
+func (r *Reader) delegations(ctx context.Context, q *gorm.DB) ([]record.Delegation, error) {
+	var rows []delegationRow
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read delegations: %w", err)
+	}
+	return db.Convert(rows, func(row delegationRow) (record.Delegation, error) {
+		d, err := row.delegation()
+		if err == nil {
+			d.FromTitle, err = r.namesakeTitle(ctx, d.From)
+		}
+		if err == nil {
+			d.ToTitle, err = r.namesakeTitle(ctx, d.To)
+		}
+		return d, err
+	})
+}
+
+const delegationColumns = `delegations.id, delegations.from_user, delegations.to_user, delegations.kinds, delegations.begin_day,
+	delegations.end_day, delegations.revoked`

@@ -1,0 +1,181 @@
+package peoplestore
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type factorRow struct {
+	UserID   string `gorm:"primaryKey"`
+	Secret   string
+	Prepared string
+	Since    int64
+	Step     int64
+}
+
+func (factorRow) TableName() string { return "factors" }
+
+type recoveryRow struct {
+	UserID string `gorm:"primaryKey"`
+	Digest string `gorm:"primaryKey"`
+}
+
+func (recoveryRow) TableName() string { return "factor_recoveries" }
+
+// factorOwner is whose a sealed secret is: it opens nothing in another row, nor as anything else that is sealed.
+func factorOwner(user string) string { return "factor " + user }
+
+// Factor returns a user's second factor, or the zero value.
+func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) {
+	var row factorRow
+	err := s.db.Read(ctx).Where("user_id = ?", user).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return record.Factor{}, nil
+	}
+	if err != nil {
+		return record.Factor{}, fmt.Errorf("read the second factor: %w", err)
+	}
+	f := record.Factor{Since: db.Moment(row.Since)}
+	f.Prepared, _ = s.core.Vault().Open(row.Prepared, factorOwner(user)) // one that is lost is prepared anew
+	if row.Secret != "" {
+		var ok bool
+		f.Secret, ok = s.core.Vault().Open(row.Secret, factorOwner(user))
+		f.Lost = !ok
+	}
+	var left int64
+	if err := s.db.Read(ctx).Model(&recoveryRow{}).Where("user_id = ?", user).Count(&left).Error; err != nil {
+		return record.Factor{}, fmt.Errorf("count the recovery codes: %w", err)
+	}
+	f.Recoveries = int(left)
+	return f, nil
+}
+
+// PrepareFactor stores a pending TOTP secret. The active one stays active.
+func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
+	sealed, err := s.core.Vault().Seal(secret, factorOwner(user))
+	if err != nil {
+		return err
+	}
+	err = s.db.Write(ctx).Exec(`INSERT INTO factors (user_id, secret, prepared, since, step) VALUES (?, '', ?, 0, 0)
+		ON CONFLICT (user_id) DO UPDATE SET prepared = excluded.prepared`, user, sealed).Error
+	if err != nil {
+		return fmt.Errorf("prepare the second factor: %w", err)
+	}
+	return nil
+}
+
+// StartFactor activates the pending secret, with the time step of its first code and new recovery codes. It returns false if another secret
+// was prepared since.
+func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error) {
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var row factorRow
+		if err := tx.Where("user_id = ?", user).Limit(1).Find(&row).Error; err != nil {
+			return fmt.Errorf("read the second factor: %w", err)
+		}
+		if prepared, ok := s.core.Vault().Open(row.Prepared, factorOwner(user)); !ok || prepared != secret {
+			return nil
+		}
+		result := tx.Model(&factorRow{}).Where("user_id = ? AND prepared = ?", user, row.Prepared).
+			Updates(map[string]any{"secret": row.Prepared, "prepared": "", "since": db.Micros(s.core.EngineTime()), "step": step})
+		if result.Error != nil {
+			return fmt.Errorf("start the second factor: %w", result.Error)
+		}
+		if done = result.RowsAffected == 1; !done {
+			return nil
+		}
+		if err := s.setRecoveries(tx, user, recoveries); err != nil {
+			return err
+		}
+		what := "启用动态口令"
+		if row.Secret != "" {
+			what = "更换动态口令"
+		}
+		return auditFactor(tx, what, user)
+	})
+	return done, err
+}
+
+// SetRecoveries replaces the recovery codes of a person. Only keyed digests of them are kept.
+func (s *Store) SetRecoveries(ctx context.Context, user string, recoveries []string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := s.setRecoveries(tx, user, recoveries); err != nil {
+			return err
+		}
+		return auditFactor(tx, "重新生成恢复码", user)
+	})
+}
+
+func (s *Store) setRecoveries(tx *gorm.DB, user string, recoveries []string) error {
+	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
+		return fmt.Errorf("forget the recovery codes: %w", err)
+	}
+	rows := make([]recoveryRow, len(recoveries))
+	for i, code := range recoveries {
+		rows[i] = recoveryRow{user, s.recoveryDigests(user, code)[0]}
+	}
+	if err := tx.Create(&rows).Error; err != nil {
+		return fmt.Errorf("keep the recovery codes: %w", err)
+	}
+	return nil
+}
+
+func (s *Store) recoveryDigests(user, code string) (all []string) {
+	for _, d := range s.core.Vault().Digests("recovery " + user + " " + code) {
+		all = append(all, hex.EncodeToString(d))
+	}
+	return all
+}
+
+// TakeStep accepts a TOTP time step unless it or a later one was used before.
+func (s *Store) TakeStep(ctx context.Context, user string, step int64) (bool, error) {
+	result := s.db.Write(ctx).Model(&factorRow{}).Where("user_id = ? AND step < ?", user, step).Update("step", step)
+	if result.Error != nil {
+		return false, fmt.Errorf("accept the code: %w", result.Error)
+	}
+	return result.RowsAffected == 1, nil
+}
+
+// TakeRecovery consumes a recovery code.
+func (s *Store) TakeRecovery(ctx context.Context, user, code string) (bool, error) {
+	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
+	if result.Error != nil {
+		return false, fmt.Errorf("accept the recovery code: %w", result.Error)
+	}
+	return result.RowsAffected == 1, nil
+}
+
+// DropFactor removes a user's second factor; CodeFactor if there is none.
+func (s *Store) DropFactor(ctx context.Context, user string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := resetAlone(tx, user, record.ControlFactor); err != nil {
+			return err
+		}
+		return dropFactor(tx, user)
+	})
+}
+
+func dropFactor(tx *gorm.DB, user string) error {
+	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
+		return fmt.Errorf("forget the recovery codes: %w", err)
+	}
+	result := tx.Where("user_id = ?", user).Delete(&factorRow{})
+	if result.Error != nil {
+		return fmt.Errorf("take the second factor away: %w", result.Error)
+	}
+	if result.RowsAffected == 0 {
+		return db.NotFound(store.CodeFactor, "没有设置动态口令")
+	}
+	what := "清除动态口令"
+	if by, _ := record.AuditActorOf(tx.Statement.Context); by.By.User == user {
+		what = "停用自己的动态口令"
+	}
+	return auditFactor(tx, what, user)
+}

@@ -1,0 +1,186 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// Holders finds the units that hold a seat of a case, in order of their codes. Nobody need hold the post on the day:
+// a seat without a person is an incident for the case, never a reason to pass the unit over. In a district the units
+// in use that have such a post are meant, unless the seat says EveryUnit; everywhere else the units are given, and are returned even
+// without one.
+func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
+	if q.Seat.Role == procedure.Service {
+		return r.systems.ServiceHolders(ctx, q)
+	}
+	units, err := r.seatUnits(ctx, q)
+	if err != nil || len(units) == 0 {
+		return nil, err
+	}
+	units = oncePerSuccessor(units)
+	var named postRow
+	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the name of the post: %w", err)
+	}
+	if named.Custom != "" { // a task goes to the duty, whatever its holders are called
+		named.RoleName = q.Seat.Role.Title()
+	}
+	if q.Seat.Role.Own() {
+		if named.RoleName, err = r.ownTitle(ctx, q.Seat.Role, units[0]); err != nil {
+			return nil, err
+		}
+	}
+	holders := make([]procedure.Holder, len(units))
+	for i, u := range units {
+		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
+	}
+	return r.byName(ctx, q, holders)
+}
+
+// oncePerSuccessor leaves out a merged unit whose successor is asked already, for itself or for another unit that was merged into it.
+func oncePerSuccessor(units []store.UnitRow) []store.UnitRow {
+	asked := map[string]bool{}
+	for _, u := range units {
+		asked[u.Code] = true
+	}
+	return slices.DeleteFunc(units, func(u store.UnitRow) bool {
+		if u.MergedInto == "" {
+			return false
+		}
+		again := asked[u.MergedInto]
+		asked[u.MergedInto] = true
+		return again
+	})
+}
+
+func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
+	switch q.Seat.Where {
+	case procedure.AtInitiator:
+		return r.unitsBy(ctx, []string{q.InitiatorUnit})
+	case procedure.AtTarget:
+		return r.unitsBy(ctx, []string{q.Target})
+	case procedure.AtCommunities:
+		return r.unitsBy(ctx, q.Communities)
+	case procedure.AtStreets:
+		return r.streets(ctx, q.Communities)
+	case procedure.AtDistrict:
+		return r.unitsWithPost(ctx, q)
+	case procedure.AtNamed:
+		return r.successors(ctx, q.Seat.Units.Codes())
+	}
+	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
+}
+
+// unitsBy finds units by their codes; one that does not exist is refused rather than passed over.
+func (r *Reader) unitsBy(ctx context.Context, codes []string) ([]store.UnitRow, error) {
+	var rows []store.UnitRow
+	if err := r.db.Read(ctx).Where("code IN ?", codes).Order("code").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read units: %w", err)
+	}
+	for _, code := range codes {
+		if !slices.ContainsFunc(rows, func(u store.UnitRow) bool { return u.Code == code }) {
+			return nil, db.Invalid(store.CodeUnit, "单位 %.40q 不存在", code)
+		}
+	}
+	return rows, nil
+}
+
+// streets finds the streets (街道) above communities.
+func (r *Reader) streets(ctx context.Context, communities []string) ([]store.UnitRow, error) {
+	below, err := r.unitsBy(ctx, communities)
+	if err != nil || len(below) == 0 {
+		return nil, err
+	}
+	var above []string
+	for _, u := range below {
+		if u.Level == string(procedure.Street) { // the path of a merged street names its successor too
+			above = append(above, u.Code)
+			continue
+		}
+		above = append(above, strings.Split(strings.Trim(u.Path, "/"), "/")...)
+	}
+	var rows []store.UnitRow
+	err = r.db.Read(ctx).Where("code IN ? AND level = ?", above, string(procedure.Street)).Order("code").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read streets: %w", err)
+	}
+	return rows, nil
+}
+
+// unitsWithPost finds the units of a case's district that have a post. With Seat.EveryUnit it also finds the other units of that level.
+func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
+	district, err := r.core.Unit(ctx, q.District)
+	if err == nil && district.Joined {
+		district, err = r.core.Unit(ctx, district.District)
+	}
+	if err != nil {
+		return nil, err
+	}
+	tx := r.db.Read(ctx)
+	posts := db.Fresh(tx).Table("posts").Select("unit").Where("role = ?", string(q.Seat.Role))
+	asked := db.Fresh(tx).Where("code IN (?)", posts)
+	if q.Seat.EveryUnit {
+		asked = asked.Or("level = ?", string(q.Seat.Role.Level()))
+	}
+	var rows []store.UnitRow
+	err = tx.Where(asked).Where("code IN (?)", store.UnitsUnderPath(tx, district.Path)).Where("disabled = ?", false).
+		Order("code").Find(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the units of the district: %w", err)
+	}
+	return r.afterJoining(ctx, q, district, rows)
+}
+
+// Manned reports whether somebody can act for a holder on a civil day: an active account holds the post, and is the named one if the
+// holder names a person.
+func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
+	people, err := r.Incumbents(ctx, h, day)
+	return len(people) > 0, err
+}
+
+// afterJoining narrows the units with a post where a street has joined the district. The street's earlier cases stay within the
+// street. A district's duty that the street held serves these cases while somebody holds it, and the district's cases only if no
+// other unit has it.
+func (r *Reader) afterJoining(ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow) ([]store.UnitRow, error) {
+	var joined []store.UnitRow
+	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
+		return nil, fmt.Errorf("read the streets that have joined: %w", err)
+	}
+	duty := q.Seat.Role.OfDistrict()
+	if len(joined) == 0 || !duty && q.District == district.Code {
+		return rows, nil
+	}
+	var own, districts, others []store.UnitRow
+	for _, u := range rows {
+		i := slices.IndexFunc(joined, func(street store.UnitRow) bool { return strings.HasPrefix(u.Path, street.Path) })
+		if i < 0 {
+			districts = append(districts, u)
+			continue
+		}
+		manned, err := r.Manned(ctx, procedure.Holder{Unit: u.Code, Role: q.Seat.Role}, q.Day)
+		switch {
+		case err != nil:
+			return nil, err
+		case duty && !manned:
+		case joined[i].Code == q.District:
+			own = append(own, u)
+		default:
+			others = append(others, u)
+		}
+	}
+	switch {
+	case len(own) > 0 || !duty:
+		return own, nil
+	case len(districts) > 0:
+		return districts, nil
+	}
+	return others, nil
+}

@@ -1,0 +1,62 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type identityRow struct{ Issuer, Subject, UserID string }
+
+func (identityRow) TableName() string { return "identities" }
+
+// Identified returns the account bound to a subject of an identity provider, if any. Without a subject it returns all of that provider's
+// accounts that have a session.
+func (r *Reader) Identified(ctx context.Context, issuer, subject string) (users []string, err error) {
+	q := r.db.Read(ctx).Model(&identityRow{}).Where(&identityRow{Issuer: issuer, Subject: subject})
+	if subject == "" {
+		q = q.Where("user_id IN (SELECT user_id FROM sessions)")
+	}
+	if err := q.Pluck("user_id", &users).Error; err != nil {
+		return nil, fmt.Errorf("read the identities: %w", err)
+	}
+	return users, nil
+}
+
+// BindIdentity binds an account to a subject until the account is shut. A new one is made with it, without a password. A password
+// that somebody else gave the account is removed: the holder will not replace it.
+func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if isNew {
+			if err := s.createUser(tx, u, ""); err != nil {
+				return err
+			}
+		}
+		bound := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&identityRow{issuer, subject, u.ID})
+		if bound.Error != nil {
+			return fmt.Errorf("bind the identity: %w", bound.Error)
+		}
+		if bound.RowsAffected == 0 {
+			return db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)
+		}
+		if err := claimBinding(tx, u.ID, record.ControlIdentity); err != nil {
+			return err
+		}
+		given, err := claimAccount(tx, u.ID)
+		if err != nil {
+			return err
+		}
+		if given {
+			if err := change(tx, &userRow{}, "id", u.ID, map[string]any{"password_hash": "", "password_given": false}, nil); err != nil {
+				return err
+			}
+		}
+		return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: "绑定统一身份认证", Thing: u.ID, Name: u.Name})
+	})
+}

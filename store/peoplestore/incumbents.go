@@ -1,0 +1,88 @@
+package peoplestore
+
+import (
+	"context"
+	"database/sql"
+
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// Incumbents implements procedure.Staffing. Each comes with all the units in which he holds a post that day.
+func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
+	if _, system := procedure.ServiceCode(h.User); system {
+		return r.systems.ServiceIncumbents(ctx, h.User)
+	}
+	type row struct{ user, name, unit, role, from string }
+	scan := func(rows *sql.Rows) (v row, err error) {
+		err = rows.Scan(&v.user, &v.name, &v.unit, &v.role, &v.from)
+		return v, err
+	}
+	rows, err := db.Gather(r.db.Read(ctx), "incumbents", scan, `SELECT users.id, users.name, posts.unit, posts.role, posts.from_day
+		FROM users JOIN posts ON posts.user_id = users.id
+		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?) AND users.id IN (
+			SELECT user_id FROM `+givenHolder+` JOIN posts ON `+Confers("held.u", "held.r", "held.p")+`
+			WHERE from_day <= ? AND (to_day = '' OR to_day >= ?))
+		ORDER BY users.id, posts.unit`, day, day, h.Unit, string(h.Role), h.User, day, day)
+	var people []procedure.Person
+	for _, v := range rows {
+		if len(people) == 0 || people[len(people)-1].User != v.user {
+			people = append(people, procedure.Person{User: v.user, Name: v.name})
+		}
+		last := &people[len(people)-1]
+		last.Units = append(last.Units, v.unit)
+		if h.User == "" && v.unit == h.Unit && v.role == string(h.Role) && (last.Since == "" || v.from < last.Since) {
+			last.Since = v.from
+		}
+	}
+	return people, err
+}
+
+// UnmannedTasks implements ops.UnmannedTasks.
+func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedTask, error) {
+	scan := func(rows *sql.Rows) (t ops.UnmannedTask, err error) {
+		var body string
+		if err := rows.Scan(&body, &t.Disabled, &t.District, &t.Path); err != nil {
+			return t, err
+		}
+		t.Task, err = db.Decode[record.Task](body)
+		return t, err
+	}
+	// Holders are few and tasks are many: whether a post is held is asked once for each holder.
+	tasks, err := db.Gather(r.db.Read(ctx), "unmanned tasks", scan, `WITH held AS (
+			SELECT DISTINCT holder_unit AS u, holder_role AS r, holder_user AS p FROM tasks WHERE open = TRUE AND state = 'open'
+		), valid AS (
+			SELECT posts.unit, posts.role, posts.user_id, users.disabled FROM posts
+			JOIN users ON users.id = posts.user_id WHERE posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
+			UNION ALL SELECT unit, 'service', 'service:' || code, FALSE FROM service_accounts WHERE NOT disabled AND scopes LIKE '%tasks:answer%'
+		), vacant AS (
+			SELECT u, r, p, coalesce((SELECT min(valid.user_id) FROM valid
+				WHERE valid.unit = held.u AND valid.role = held.r AND valid.disabled), '') AS disabled
+			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid WHERE valid.unit = held.u AND valid.role = held.r AND NOT valid.disabled)
+			UNION ALL SELECT u, r, p, coalesce((SELECT users.id FROM users WHERE users.id = held.p AND users.disabled), '')
+			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.user_id = held.p AND NOT posts.disabled
+				AND (posts.role = 'service' OR `+Confers("held.u", "held.r", "held.p")+`))
+		)
+		SELECT tasks.body, coalesce(vacant.disabled, ''), coalesce(units.district, ''), coalesce(units.path, '') FROM tasks
+		LEFT JOIN units ON units.code = tasks.holder_unit
+		LEFT JOIN vacant ON tasks.holder_unit = vacant.u AND tasks.holder_role = vacant.r AND tasks.holder_user = vacant.p
+		WHERE tasks.open = TRUE AND tasks.state = 'open' AND (vacant.u IS NOT NULL OR tasks.body LIKE '%"all_recused":true%')
+		ORDER BY tasks.case_number, tasks.id`, day, day)
+	if err != nil {
+		return nil, err
+	}
+	titles := map[string]string{"": ""} // by login, which the query has put into Disabled
+	for i, t := range tasks {
+		if _, known := titles[t.Disabled]; !known {
+			u, _, err := r.UserByLogin(ctx, t.Disabled)
+			if err != nil {
+				return nil, err
+			}
+			titles[t.Disabled] = u.Title()
+		}
+		tasks[i].Disabled = titles[t.Disabled]
+	}
+	return tasks, nil
+}

@@ -1,0 +1,53 @@
+package peoplestore
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// A running case goes on addressing a merged unit by its code. So each post of the successor has an inherited post in the merged
+// unit, with the same holder and term. Tasks, rolls, recusal and messages then need no rule for merges.
+
+// inheritedInUse hides inherited posts while the merged unit has no running case. Those of a street stay, for its contracts.
+const inheritedInUse = `(NOT ` + inheritedPost + ` OR units.level = 'street' OR EXISTS (SELECT 1 FROM case_holders
+	JOIN cases ON cases.number = case_holders.case_number WHERE case_holders.unit = units.code AND cases.open))`
+
+// inheritedPost selects the inherited posts by the prefix of their ids.
+const inheritedPost = "posts.id LIKE 'inherited-%'"
+
+// inheritPosts replaces the inherited posts of the units that were merged into one.
+func inheritPosts(tx *gorm.DB, successor string) error {
+	var merged []string
+	if err := db.Fresh(tx).Model(&store.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error; err != nil || len(merged) == 0 {
+		return err
+	}
+	if err := tx.Where(inheritedPost).Where("unit IN ?", merged).Delete(&postRow{}).Error; err != nil {
+		return fmt.Errorf("clear the inherited posts: %w", err)
+	}
+	var posts []postRow
+	if err := tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.Separated()).Find(&posts).Error; err != nil {
+		return fmt.Errorf("read the posts: %w", err)
+	}
+	var rows []postRow
+	for _, unit := range merged {
+		for _, p := range posts {
+			p.ID, p.Unit = "inherited-"+db.KeyOf(p.ID, unit), unit
+			rows = append(rows, p)
+		}
+	}
+	return db.Upsert(tx, rows, "id")
+}
+
+// requireOwnPost refuses to change a post of a merged unit.
+func requireOwnPost(tx *gorm.DB, p postRow) error {
+	units, err := store.UnitsByCode(tx, []string{p.Unit})
+	if u := units[p.Unit]; err == nil && u.MergedInto != "" {
+		return db.Conflict("unit.merged", "「%s」已经合并，它的岗位随并入单位的岗位任免。请在并入的单位办理", u.Name)
+	}
+	return err
+}

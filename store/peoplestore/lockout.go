@@ -1,0 +1,79 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/store/db"
+)
+
+// attemptRow counts the attempts at a password under one key, one after the other.
+type attemptRow struct {
+	Name string `gorm:"primaryKey"`
+	N    int
+	At   int64 // the last one
+}
+
+func (attemptRow) TableName() string { return "login_attempts" }
+
+// keepAttempts is how long attempts are kept: longer than any lock.
+const keepAttempts = 24 * time.Hour
+
+// LoginAttempt counts a sign-in attempt before the password is checked, in one statement, so concurrent guesses cannot pass the limit. n is
+// its position in the current series, whose attempts are at most within apart; 0 means that the limit is reached, and last is then the time of
+// the last counted attempt.
+func (s *Store) LoginAttempt(
+	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
+) (n int, last time.Time, err error) {
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		var counted []int
+		err := tx.Raw(`INSERT INTO login_attempts (name, n, at) VALUES (?, 1, ?)
+			ON CONFLICT (name) DO UPDATE SET at = excluded.at,
+				n = CASE WHEN login_attempts.at <= ? THEN 1 ELSE login_attempts.n + 1 END
+			WHERE login_attempts.at <= ? OR login_attempts.n < ? RETURNING n`,
+			key, db.Micros(at), db.Micros(at.Add(-within)), db.Micros(at.Add(-within)), limit).Scan(&counted).Error
+		if err != nil {
+			return fmt.Errorf("count the attempt: %w", err)
+		}
+		if len(counted) == 1 {
+			n, last = counted[0], db.Clean(at)
+			return nil
+		}
+		var row attemptRow
+		if err := tx.Where("name = ?", key).Take(&row).Error; err != nil {
+			return fmt.Errorf("read the attempts: %w", err)
+		}
+		last = db.Moment(row.At)
+		return nil
+	})
+	return n, last, err
+}
+
+// DropLoginAttempt uncounts an attempt whose password was never checked.
+func (s *Store) DropLoginAttempt(ctx context.Context, key string) error {
+	err := s.db.Write(ctx).Model(&attemptRow{}).Where("name = ? AND n > 0", key).Update("n", gorm.Expr("n - 1")).Error
+	if err != nil {
+		return fmt.Errorf("take the attempt back: %w", err)
+	}
+	return nil
+}
+
+// ClearLoginAttempts resets the counters of keys after a successful sign-in.
+func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
+	if err := s.db.Write(ctx).Where("name IN ?", keys).Delete(&attemptRow{}).Error; err != nil {
+		return fmt.Errorf("forget the attempts: %w", err)
+	}
+	return nil
+}
+
+// clearOldAttempts forgets the attempts of days ago.
+func (s *Store) clearOldAttempts(ctx context.Context) error {
+	err := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-keepAttempts))).Delete(&attemptRow{}).Error
+	if err != nil {
+		return fmt.Errorf("forget old attempts: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,65 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+)
+
+// successors finds named units in the order given. A merged one leads to the unit that has taken it over, and each unit is returned once.
+func (r *Reader) successors(ctx context.Context, codes []string) ([]store.UnitRow, error) {
+	var units []store.UnitRow
+	for _, code := range codes {
+		u := store.UnitRow{MergedInto: code}
+		for u.MergedInto != "" {
+			found, err := r.unitsBy(ctx, []string{u.MergedInto})
+			if err != nil {
+				return nil, err
+			}
+			u = found[0]
+		}
+		if !slices.ContainsFunc(units, func(o store.UnitRow) bool { return o.Code == u.Code }) {
+			units = append(units, u)
+		}
+	}
+	return units, nil
+}
+
+// byName replaces posts by the people in them, where a seat asks for one person or for everyone. Nobody is returned twice. If the one
+// person has left, the post stays.
+func (r *Reader) byName(ctx context.Context, q record.HolderQuery, posts []procedure.Holder) ([]procedure.Holder, error) {
+	if !q.Seat.Everyone && q.Seat.User == "" {
+		return posts, nil
+	}
+	var people []procedure.Holder
+	for _, post := range posts {
+		incumbents, err := r.Incumbents(ctx, post, q.Day)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range incumbents {
+			if (q.Seat.Everyone || p.User == q.Seat.User) && !slices.ContainsFunc(people, func(h procedure.Holder) bool { return h.User == p.User }) {
+				people = append(people, procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, Role: post.Role, RoleName: post.RoleName, User: p.User, UserName: p.Name})
+			}
+		}
+	}
+	if len(people) == 0 && !q.Seat.Everyone {
+		return posts, nil
+	}
+	return people, nil
+}
+
+// ownTitle returns today's title of the custom post that has a role in a unit.
+func (r *Reader) ownTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
+	var titles []string
+	err := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id").Pluck("title", &titles).Error
+	if err != nil {
+		return "", fmt.Errorf("read the title of the post: %w", err)
+	}
+	return append(titles, role.Title())[0], nil
+}

@@ -1,0 +1,56 @@
+package peoplestore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/record"
+)
+
+// qualify sets what tells a user from namesakes in the same district: the unit; if they share it, the only post; failing that, the login.
+func (r *Reader) qualify(ctx context.Context, u *record.User, home string) error {
+	var rows []struct{ ID, Home, UnitName string }
+	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
+		JOIN units AS own ON own.code = ? AND own.district = units.district WHERE users.name = ? AND users.id <> ?`,
+		home, u.Name, u.ID).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("look for namesakes: %w", err)
+	}
+	var namesakes []string
+	for _, namesake := range rows {
+		namesakes = append(namesakes, namesake.ID)
+		u.Qualifier, u.SharesUnit = namesake.UnitName, u.SharesUnit || namesake.Home == home
+	}
+	if !u.SharesUnit {
+		return nil
+	}
+	theirs, err := r.posts(r.postQuery(ctx).Where("posts.user_id IN ?", namesakes))
+	u.Qualifier = cmp.Or(distinctPost(u.Posts, theirs), u.ID)
+	return err
+}
+
+// distinctPost returns the title of the user's posts, if they all have the same and it does not occur in others. One of several titles
+// would be read as the post in which the user acted.
+func distinctPost(own, others []record.Post) string {
+	own = slices.DeleteFunc(slices.Clone(own), func(p record.Post) bool { return p.Title() == "" })
+	if len(own) == 0 {
+		return ""
+	}
+	title := own[0].Title()
+	if slices.ContainsFunc(own, func(p record.Post) bool { return p.Title() != title }) ||
+		slices.ContainsFunc(others, func(p record.Post) bool { return p.Title() == title }) {
+		return ""
+	}
+	return title
+}
+
+// namesakeTitle returns the qualified name of a user who has a namesake, and nothing for any other.
+func (r *Reader) namesakeTitle(ctx context.Context, login string) (string, error) {
+	u, _, err := r.UserByLogin(ctx, login)
+	if u.Qualifier == "" {
+		return "", err
+	}
+	return u.Title(), err
+}

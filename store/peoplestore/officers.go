@@ -1,0 +1,158 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/ops"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// Officers returns the posts of some roles that people with open accounts hold on a civil day; without a day all that anybody ever held.
+func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error) {
+	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id")
+	if slices.Contains(roles, procedure.AnyOwnRole) {
+		q = q.Where("(posts.role IN ? OR posts.role LIKE ?)", roles, string(procedure.AnyOwnRole)+"%")
+	} else {
+		q = q.Where("posts.role IN ?", roles)
+	}
+	if day != "" {
+		q = valid(q.Where("users.disabled = ?", false), day)
+	}
+	return r.posts(q)
+}
+
+// LockAdmins keeps the posts of administrators as they are until the transaction ends: of two who end each other's, the second sees what
+// the first has done.
+func LockAdmins(tx *gorm.DB) error {
+	var ids []string
+	err := tx.Model(&postRow{}).Clauses(clause.Locking{Strength: "UPDATE"}).Where("role = ?", string(procedure.Admin)).Order("id").Pluck("id", &ids).Error
+	if err != nil {
+		return fmt.Errorf("lock the administrators: %w", err)
+	}
+	return nil
+}
+
+// administered refuses a change after which nobody could administer the area of a unit any more.
+func administered(tx *gorm.DB, unit, day string) error {
+	var own store.UnitRow
+	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
+		return fmt.Errorf("read the unit: %w", err)
+	}
+	var left []store.UnitRow
+	err := valid(tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").Joins("JOIN users ON users.id = posts.user_id"), day).
+		Where("users.disabled = ? AND posts.role = ?", false, string(procedure.Admin)).Find(&left).Error
+	if err != nil {
+		return fmt.Errorf("look for an administrator: %w", err)
+	}
+	area := func(r store.UnitRow) string { return record.AreaOf(record.Unit{Path: r.Path, District: r.District}) }
+	if slices.ContainsFunc(left, func(r store.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
+		return nil
+	}
+	return db.Conflict(store.CodeLastAdmin, "这是最后一位系统管理员，之后没有人能管理账号。请先任命另一位")
+}
+
+// leavesAdmin refuses to shut the account of the last administrator.
+func (s *Store) leavesAdmin(tx *gorm.DB, user string) error {
+	now := s.core.EngineTime()
+	if auditActor, known := record.AuditActorOf(tx.Statement.Context); known {
+		now = auditActor.At
+	}
+	day := calendar.DateOf(now).String()
+	var posts []postRow
+	if err := valid(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
+		return fmt.Errorf("read the posts: %w", err)
+	}
+	for _, p := range posts {
+		if err := administered(tx, p.Unit, day); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// apart refuses a second one of the posts that exclude each other (三员分立) to somebody whose terms would overlap.
+func apart(tx *gorm.DB, p postRow) error {
+	if !slices.Contains(procedure.Separated(), procedure.Role(p.Role)) {
+		return nil
+	}
+	q := tx.Where("user_id = ? AND role IN ? AND role <> ? AND (to_day = ? OR to_day >= ?)", *p.UserID, procedure.Separated(), p.Role, "", p.FromDay)
+	if p.ToDay != "" {
+		q = q.Where("from_day <= ?", p.ToDay)
+	}
+	var others []postRow
+	if err := q.Select(postColumns).Limit(1).Find(&others).Error; err != nil {
+		return fmt.Errorf("read the other posts: %w", err)
+	}
+	if len(others) == 0 {
+		return nil
+	}
+	return db.Conflict(store.CodeApart, "一个人不能同时担任%s和%s：请另选一位，或者先免去原来的岗位",
+		procedure.Role(others[0].Role).Title(), procedure.Role(p.Role).Title())
+}
+
+// SettleWatched does what was asked for about an officer or the rules, if it is confirmed, and returns what is kept of the request: a
+// password stays nowhere but with its account.
+func (s *Store) SettleWatched(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
+	w, err := db.Decode[record.Watched](request)
+	if err != nil {
+		return "", err
+	}
+	switch {
+	case p.State != ops.Confirmed:
+	case w.Rules != nil:
+		err = store.AddRuleVersion(tx, *w.Rules, p)
+	case w.Post != nil:
+		for _, post := range append([]record.Post{*w.Post}, w.Duties...) {
+			if err = savePost(tx, post); err != nil {
+				break
+			}
+		}
+	case w.Ends != "":
+		err = endOpenPost(tx, w.Ends, calendar.DateOf(*p.Decided).AddDays(-1).String())
+	case w.Disable, w.Enable:
+		err = s.changeUser(tx, w.User, record.UserChange{Disabled: &w.Disable})
+	case w.Identity != nil:
+		if err = tellOfReset(tx, w.User, record.ControlIdentity, p.ByName, *p.Decided); err == nil {
+			err = assignLogin(tx, w.User, *w.Identity)
+		}
+	case w.Workplace != nil:
+		if err = tellOfReset(tx, w.User, record.ControlWorkplace, p.ByName, *p.Decided); err == nil {
+			_, err = s.changeContact(tx, w.User, record.ContactChange{Workplace: w.Workplace})
+		}
+	case w.Factor:
+		if err = tellOfReset(tx, w.User, record.ControlFactor, p.ByName, *p.Decided); err == nil {
+			err = dropFactor(tx, w.User)
+		}
+	default:
+		if err = tellOfReset(tx, w.User, record.ControlPassword, p.ByName, *p.Decided); err == nil {
+			err = s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
+		}
+	}
+	if err != nil {
+		return "", err
+	}
+	w.Password = ""
+	return db.Encode(w)
+}
+
+// endOpenPost is endPost unless the post has ended by that day already.
+func endOpenPost(tx *gorm.DB, id, day string) error {
+	var ended int64
+	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {
+		return fmt.Errorf("read the post: %w", err)
+	}
+	if ended > 0 {
+		return nil
+	}
+	return endPost(tx, id, day)
+}

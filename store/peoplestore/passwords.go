@@ -1,0 +1,46 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/store/db"
+)
+
+type formerPasswordRow struct {
+	UserID string `gorm:"primaryKey"`
+	Until  int64  `gorm:"primaryKey"`
+	Hash   string
+}
+
+func (formerPasswordRow) TableName() string { return "former_passwords" }
+
+// MaxFormer is how many former passwords of a person are kept.
+const MaxFormer = 10
+
+// retirePassword keeps the password that somebody has until now among his former ones.
+func (s *Store) retirePassword(tx *gorm.DB, user string) error {
+	err := tx.Exec(`INSERT INTO former_passwords (user_id, until, hash) SELECT id, ?, password_hash FROM users WHERE id = ?
+		ON CONFLICT (user_id, until) DO NOTHING`, db.Micros(s.core.EngineTime()), user).Error
+	if err != nil {
+		return fmt.Errorf("keep the former password: %w", err)
+	}
+	err = tx.Exec(`DELETE FROM former_passwords WHERE user_id = ? AND until NOT IN
+		(SELECT until FROM former_passwords WHERE user_id = ? ORDER BY until DESC LIMIT ?)`, user, user, MaxFormer).Error
+	if err != nil {
+		return fmt.Errorf("forget older passwords: %w", err)
+	}
+	return nil
+}
+
+// FormerPasswords returns the hashes of a user's previous passwords, newest first.
+func (r *Reader) FormerPasswords(ctx context.Context, user string, limit int) ([]string, error) {
+	var hashes []string
+	err := r.db.Read(ctx).Model(&formerPasswordRow{}).Where("user_id = ?", user).Order("until DESC").Limit(limit).Pluck("hash", &hashes).Error
+	if err != nil {
+		return nil, fmt.Errorf("read former passwords: %w", err)
+	}
+	return hashes, nil
+}

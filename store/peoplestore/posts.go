@@ -1,0 +1,169 @@
+package peoplestore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// SavePost adds a post (岗位), under a new id unless it has one, or changes the one of the same id. One without a user is vacant: the
+// unit has it and nobody holds it.
+func (s *Store) SavePost(ctx context.Context, p record.Post) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return savePost(tx, p) })
+}
+
+func savePost(tx *gorm.DB, p record.Post) error {
+	if err := checkTerm(p.From, p.To); err != nil {
+		return err
+	}
+	row := postRow{ID: db.NewID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, Custom: p.Custom, FromDay: p.From, ToDay: p.To}
+	if p.User != "" {
+		row.UserID = &p.User
+		if err := db.RequireRow(tx, "users", "id", p.User, store.CodeUser, "账号"); err != nil {
+			return err
+		}
+	}
+	if err := db.RequireRow(tx, "units", "code", p.Unit, store.CodeUnit, "单位"); err != nil {
+		return err
+	}
+	if err := checkCustomDuty(tx, p); err != nil {
+		return err
+	}
+	if err := requireOwnPost(tx, row); err != nil {
+		return err
+	}
+	var old postRow
+	if err := tx.Select(postColumns).Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
+		return fmt.Errorf("read the post: %w", err)
+	}
+	if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
+		return fmt.Errorf("save the post: %w", err)
+	}
+	if row.UserID != nil {
+		if err := tx.Model(&userRow{}).Where("id = ?", p.User).Update("home", row.Unit).Error; err != nil {
+			return fmt.Errorf("keep where somebody works: %w", err)
+		}
+		if old.ID == "" { // one that was given before this was asked stays, and its term may be changed
+			if err := apart(tx, row); err != nil {
+				return err
+			}
+		}
+	}
+	if err := inheritPosts(tx, row.Unit); err != nil {
+		return err
+	}
+	return auditPost(tx, old, row)
+}
+
+// checkTerm: both days are civil days, the last one inclusive or open.
+func checkTerm(from, to string) error {
+	first, err := calendar.ParseDate(from)
+	if err != nil {
+		return db.Invalid(store.CodeTerm, "起始日期 %.40q 无效", from)
+	}
+	if to == "" {
+		return nil
+	}
+	last, err := calendar.ParseDate(to)
+	if err != nil {
+		return db.Invalid(store.CodeTerm, "终止日期 %.40q 无效", to)
+	}
+	if last.Before(first) {
+		return db.Invalid(store.CodeTerm, "终止日期 %s 早于起始日期 %s", to, from)
+	}
+	return nil
+}
+
+// EndPost makes day the last day of a post. All duties of an appointment to a custom post end together.
+func (s *Store) EndPost(ctx context.Context, id, day string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
+}
+
+func endPost(tx *gorm.DB, id, day string) error {
+	last, err := calendar.ParseDate(day)
+	if err != nil {
+		return db.Invalid(store.CodeTerm, "终止日期 %.40q 无效", day)
+	}
+	if err := LockAdmins(tx); err != nil {
+		return err
+	}
+	var old postRow
+	err = tx.Clauses(clause.Locking{Strength: "UPDATE"}).Select(postColumns).Where("id = ?", id).Take(&old).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return db.NotFound(store.CodePost, "岗位不存在")
+	}
+	if err != nil {
+		return fmt.Errorf("read the post: %w", err)
+	}
+	if err := requireOwnPost(tx, old); err != nil {
+		return err
+	}
+	now := old
+	now.ToDay = day
+	rows := tx.Model(&postRow{}).Where("id = ?", id)
+	if old.Custom != "" {
+		if old.ToDay == day {
+			return nil
+		}
+		rows = tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?", old.Custom, old.UserID, old.Unit, old.ToDay)
+	}
+	if err := rows.Update("to_day", day).Error; err != nil {
+		return fmt.Errorf("end the post: %w", err)
+	}
+	next := last.AddDays(1).String()
+	if old.Role == string(procedure.Admin) && old.UserID != nil && (old.ToDay == "" || old.ToDay >= next) {
+		if err := administered(tx, old.Unit, next); err != nil {
+			return err
+		}
+	}
+	if err := inheritPosts(tx, now.Unit); err != nil {
+		return err
+	}
+	return auditPost(tx, old, now)
+}
+
+func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
+	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
+		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")
+}
+
+func (r *Reader) posts(q *gorm.DB) ([]record.Post, error) {
+	var rows []postRow
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read posts: %w", err)
+	}
+	return db.Convert(rows, postRow.post)
+}
+
+// valid limits a query to posts that hold on a civil day.
+func valid(q *gorm.DB, day string) *gorm.DB {
+	return q.Where("posts.from_day <= ?", day).Where("posts.to_day = ? OR posts.to_day >= ?", "", day)
+}
+
+// Post finds a post by its id; CodePost when there is none.
+func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
+	posts, err := r.posts(r.postQuery(ctx).Where("posts.id = ?", id))
+	if err == nil && len(posts) == 0 {
+		err = db.NotFound(store.CodePost, "岗位不存在")
+	}
+	if err != nil {
+		return record.Post{}, err
+	}
+	return posts[0], nil
+}
+
+// PostsOf returns the posts a user holds on a civil day.
+func (r *Reader) PostsOf(ctx context.Context, user, day string) ([]record.Post, error) {
+	return r.posts(valid(r.postQuery(ctx).Where("posts.user_id = ?", user), day))
+}
+
+const postColumns = `posts.id, posts.user_id, posts.unit, posts.role, posts.role_name, posts.custom, posts.from_day, posts.to_day`

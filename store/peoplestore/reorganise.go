@@ -1,0 +1,152 @@
+package peoplestore
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+// standingPosts returns the posts of some units that have not ended before the day of the reorganisation.
+func standingPosts(o *store.Reorganiser, units any) ([]postRow, error) {
+	var posts []postRow
+	err := o.TX.Select(postColumns+", users.name AS user_name").Joins("LEFT JOIN users ON users.id = posts.user_id").
+		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).Order("posts.role, posts.id").Find(&posts).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the posts: %w", err)
+	}
+	return posts, nil
+}
+
+func (p postRow) title() string { return p.UserName + "（" + p.RoleName + "）" }
+
+// covers reports whether a post gives the holder of another the same role for all of its remaining term.
+func (p postRow) covers(q postRow, today string) bool {
+	return p.UserID != nil && q.UserID != nil && *p.UserID == *q.UserID && p.Role == q.Role && p.Custom == q.Custom &&
+		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || q.ToDay != "" && q.ToDay <= p.ToDay)
+}
+
+// MergePosts moves the posts of the merged unit to its successor under their ids, so that sessions stay valid.
+func MergePosts(o *store.Reorganiser) error {
+	own, err := standingPosts(o, []string{o.Unit})
+	if err != nil {
+		return err
+	}
+	there, err := standingPosts(o, []string{o.To})
+	if err != nil {
+		return err
+	}
+	var moved []string
+	for _, p := range own {
+		column, value := "unit", o.To
+		if slices.ContainsFunc(there, func(q postRow) bool { return q.covers(p, o.Day.String()) }) {
+			column, value = "to_day", o.Day.AddDays(-1).String()
+		} else if p.UserID != nil && !slices.Contains(moved, p.title()) { // a custom post has a row for each duty
+			moved = append(moved, p.title())
+		}
+		if err := o.TX.Model(&postRow{}).Where("id = ?", p.ID).Update(column, value).Error; err != nil {
+			return fmt.Errorf("move the post: %w", err)
+		}
+	}
+	if len(moved) > 0 {
+		o.Say("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。", len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
+	}
+	if err := o.TX.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
+		return fmt.Errorf("move the accounts: %w", err)
+	}
+	return inheritPosts(o.TX, o.To)
+}
+
+// JoinCustomPosts gives the posts that the street has defined to the district. A title that is taken there gets the street's name.
+func JoinCustomPosts(o *store.Reorganiser) error {
+	var rows []customPostRow
+	if err := o.TX.Where("owner IN ?", []string{o.Unit, o.To}).Order("title").Find(&rows).Error; err != nil {
+		return fmt.Errorf("read the custom posts: %w", err)
+	}
+	var titles []string
+	for _, row := range rows {
+		if row.Owner != o.Unit {
+			continue
+		}
+		if slices.ContainsFunc(rows, func(other customPostRow) bool { return other.Owner == o.To && other.Title == row.Title }) {
+			row.Title += "（" + o.Before[o.Unit].Name + "）"
+		}
+		row.Owner, row.Version, titles = o.To, row.Version+1, append(titles, row.Title)
+		err := db.Replace(o.TX, "id").Create(&row).Error
+		if err == nil {
+			err = o.TX.Model(&postRow{}).Where("custom = ?", row.ID).Update("role_name", row.Title).Error
+		}
+		if err != nil {
+			return fmt.Errorf("move the custom post: %w", err)
+		}
+	}
+	if len(titles) > 0 {
+		o.Say("街道自设的岗位成为全区的，任职不变：%s。", strings.Join(titles, "、"))
+	}
+	return nil
+}
+
+// JoinPosts settles the district's duties that the street held. Its administrator, operator and auditor would govern the whole
+// district, so their posts end where the district has its own. The other posts stay for the running cases: see afterJoining.
+func JoinPosts(o *store.Reorganiser) error {
+	posts, err := standingPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
+	if err != nil {
+		return err
+	}
+	var ended, officers, staying []string
+	for _, p := range posts {
+		role := procedure.Role(p.Role)
+		replaces := func(q postRow) bool {
+			return q.Role == p.Role && q.UserID != nil && q.FromDay <= o.Day.String() && !slices.Contains(o.Moved, q.Unit)
+		}
+		switch {
+		case p.UserID == nil || !slices.Contains(o.Moved, p.Unit) || !role.OfDistrict():
+		case !slices.Contains(procedure.Separated(), role):
+			staying = append(staying, p.title())
+		case !slices.ContainsFunc(posts, replaces):
+			officers = append(officers, p.title())
+			if err := widenTrust(o, *p.UserID); err != nil {
+				return err
+			}
+		default:
+			ended = append(ended, p.title())
+			if err := endPost(o.TX, p.ID, o.Day.AddDays(-1).String()); err != nil {
+				return err
+			}
+		}
+	}
+	if len(ended) > 0 {
+		o.Say("区里已有人担任，街道的这些岗位免去：%s。", strings.Join(ended, "、"))
+	}
+	if len(officers) > 0 {
+		o.Say("区里还没有人担任，以后管全区：%s。", strings.Join(officers, "、"))
+	}
+	if len(staying) > 0 {
+		o.Say("街道代行的区级岗位保留，办完手上的办件后请免去：%s。新的办件交给区里的岗位，区里没有的仍交给他们；其中准入办、督查、全区查阅看得到全区的办件。",
+			strings.Join(staying, "、"))
+	}
+	return nil
+}
+
+// MoveTrust keeps the first officers of a moved area trusted there. The area is stored by path.
+func MoveTrust(o *store.Reorganiser) error {
+	for _, code := range o.Moved {
+		if err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error; err != nil {
+			return fmt.Errorf("move the trust in the first officers: %w", err)
+		}
+	}
+	return nil
+}
+
+// widenTrust trusts a first officer of a joining street in the district, of which he becomes the officer.
+func widenTrust(o *store.Reorganiser, user string) error {
+	street := o.After[o.Unit]
+	if err := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street)).Error; err != nil {
+		return fmt.Errorf("trust the officer in the district: %w", err)
+	}
+	return nil
+}

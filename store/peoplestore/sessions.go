@@ -1,0 +1,125 @@
+package peoplestore
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+
+	"gongzhi/store/db"
+)
+
+// Sessions keeps logins for alexedwards/scs (its Store and CtxStore). Only the SHA-256 of a token is stored: a stolen
+// copy of the table opens no session.
+type Sessions struct{ s *Store }
+
+// Sessions returns the store of sessions.
+func (s *Store) Sessions() Sessions { return Sessions{s} }
+
+type sessionRow struct {
+	Token  string `gorm:"primaryKey"`
+	UserID string
+	Data   []byte
+	Expiry int64
+}
+
+func (sessionRow) TableName() string { return "sessions" }
+
+// FindCtx returns the data of a session that has not ended.
+func (x Sessions) FindCtx(ctx context.Context, token string) ([]byte, bool, error) {
+	var data []byte
+	err := x.s.db.Read(ctx).Raw("SELECT data FROM sessions WHERE token = ? AND expiry > ?", db.Hash([]byte(token)), db.Micros(x.s.core.EngineTime())).
+		Row().Scan(&data)
+	if errors.Is(err, sql.ErrNoRows) {
+		return nil, false, nil
+	}
+	if err != nil {
+		return nil, false, fmt.Errorf("read the session: %w", err)
+	}
+	return data, true, nil
+}
+
+// CommitCtx is Keep for a session that nobody looks for by its user.
+func (x Sessions) CommitCtx(ctx context.Context, token string, data []byte, expiry time.Time) error {
+	return x.Keep(ctx, "", token, data, expiry)
+}
+
+// Keep creates or updates a user's session. It does not revive an ended one, which a request in flight might try.
+func (x Sessions) Keep(ctx context.Context, user, token string, data []byte, expiry time.Time) error {
+	err := x.s.db.Write(ctx).Exec(`INSERT INTO sessions (token, user_id, data, expiry) VALUES (?, ?, ?, ?)
+		ON CONFLICT (token) DO UPDATE SET user_id = excluded.user_id, data = excluded.data, expiry = excluded.expiry WHERE sessions.expiry > ?`,
+		db.Hash([]byte(token)), user, data, db.Micros(expiry), db.Micros(x.s.core.EngineTime())).Error
+	if err != nil {
+		return fmt.Errorf("save the session: %w", err)
+	}
+	return nil
+}
+
+// Of returns the data of a user's sessions, by the names that End takes.
+func (x Sessions) Of(ctx context.Context, user string) (map[string][]byte, error) {
+	var rows []sessionRow
+	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the sessions: %w", err)
+	}
+	all := make(map[string][]byte, len(rows))
+	for _, r := range rows {
+		all[r.Token] = r.Data
+	}
+	return all, nil
+}
+
+// End ends sessions by the names that Of gives. Their rows stay until no request can be under way in them.
+func (x Sessions) End(ctx context.Context, names ...string) error {
+	err := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
+		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())}).Error
+	if err != nil {
+		return fmt.Errorf("end the sessions: %w", err)
+	}
+	return nil
+}
+
+// DeleteCtx ends a session.
+func (x Sessions) DeleteCtx(ctx context.Context, token string) error {
+	err := x.s.db.Write(ctx).Where("token = ?", db.Hash([]byte(token))).Delete(&sessionRow{}).Error
+	if err != nil {
+		return fmt.Errorf("end the session: %w", err)
+	}
+	return nil
+}
+
+// Find, Commit and Delete complete the interface; scs calls the ones with a context.
+
+// Find is FindCtx without a context.
+func (x Sessions) Find(token string) ([]byte, bool, error) {
+	return x.FindCtx(context.Background(), token)
+}
+
+// Commit is CommitCtx without a context.
+func (x Sessions) Commit(token string, data []byte, expiry time.Time) error {
+	return x.CommitCtx(context.Background(), token, data, expiry)
+}
+
+// Delete is DeleteCtx without a context.
+func (x Sessions) Delete(token string) error { return x.DeleteCtx(context.Background(), token) }
+
+// endedKept is longer than any request may run.
+const endedKept = time.Minute
+
+// Sweep removes sessions that ended a while ago, and returns how many.
+func (x Sessions) Sweep(ctx context.Context) (int64, error) {
+	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedKept))).Delete(&sessionRow{})
+	if result.Error != nil {
+		return 0, fmt.Errorf("sweep sessions: %w", result.Error)
+	}
+	return result.RowsAffected, nil
+}
+
+// ClearLeftovers deletes ended sessions, old sign-in attempts and expired audit entries. Old idempotency keys are deleted by later writes.
+func (s *Store) ClearLeftovers(ctx context.Context) error {
+	if err := errors.Join(s.clearOldAttempts(ctx), s.core.ClearOldAuditEntries(ctx)); err != nil {
+		return err
+	}
+	_, err := s.Sessions().Sweep(ctx)
+	return err
+}

@@ -1,0 +1,66 @@
+package peoplestore
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+)
+
+// Staff changes units, accounts and posts in one transaction, each with its audit entry. A post that the person holds already is not added
+// again.
+func (s *Store) Staff(ctx context.Context, c record.Staffing) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
+			return err
+		}
+		for _, u := range c.Units {
+			if err := s.core.PutUnit(tx, u, true); err != nil {
+				return err
+			}
+		}
+		for _, custom := range c.Custom {
+			if err := addCustomPost(tx, custom); err != nil {
+				return err
+			}
+		}
+		for _, u := range c.Users {
+			if err := s.createUser(tx, u, c.Hashes[u.ID]); err != nil {
+				return err
+			}
+		}
+		for _, p := range c.Posts {
+			var has int64
+			err := tx.Model(&postRow{}).Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?", p.User, p.Unit, string(p.Role), p.Custom, p.From).
+				Where("to_day = '' OR (? <> '' AND to_day >= ?)", p.To, p.To).Count(&has).Error
+			if err != nil {
+				return fmt.Errorf("look for the post: %w", err)
+			}
+			if has > 0 {
+				continue
+			}
+			if err := savePost(tx, p); err != nil {
+				return err
+			}
+		}
+		for _, user := range slices.Sorted(maps.Keys(c.Contacts)) {
+			control := resetAlone
+			if slices.ContainsFunc(c.Users, func(u record.User) bool { return u.ID == user }) {
+				control = takeControl // a new account has no holder to warn yet
+			}
+			if err := s.changeContactAlone(tx, user, c.Contacts[user].Change(), control); err != nil {
+				return err
+			}
+		}
+		for _, id := range slices.Sorted(maps.Keys(c.Ends)) {
+			if err := endPost(tx, id, c.Ends[id]); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,256 @@
+package peoplestore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type userRow struct {
+	ID           string `gorm:"primaryKey"`
+	Name         string
+	Disabled     bool
+	PasswordHash string
+
+	PasswordSince int64
+	PasswordGiven bool
+
+	Home string // unit code: whose administrators look after the account while it holds no post
+}
+
+func (userRow) TableName() string { return "users" }
+
+func (r userRow) user() record.User {
+	u := record.User{ID: r.ID, Name: r.Name, Disabled: r.Disabled, PasswordGiven: r.PasswordGiven}
+	if r.PasswordSince > 0 {
+		u.PasswordSince = db.Moment(r.PasswordSince)
+	}
+	return u
+}
+
+type postRow struct {
+	ID       string  `gorm:"primaryKey"`
+	UserID   *string // nil: vacant
+	Unit     string
+	Role     string
+	RoleName string
+	Custom   string
+	FromDay  string
+	ToDay    string
+	UnitName string `gorm:"->"` // joined when read
+	UserName string `gorm:"->"`
+}
+
+func (postRow) TableName() string { return "posts" }
+
+func (r postRow) post() (record.Post, error) {
+	p := record.Post{
+		ID: r.ID, Unit: r.Unit, UnitName: r.UnitName, Role: procedure.Role(r.Role), RoleName: r.RoleName, Custom: r.Custom,
+		From: r.FromDay, To: r.ToDay,
+	}
+	if r.UserID != nil {
+		p.User = *r.UserID
+	}
+	return p, nil
+}
+
+// CreateUser adds an account with the hash of its password; CodeUserExists when the login is taken.
+func (s *Store) CreateUser(ctx context.Context, u record.User, passwordHash string) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.createUser(tx, u, passwordHash) })
+}
+
+func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) error {
+	if u.ID == "" || u.Name == "" {
+		return db.Invalid(store.CodeUser, "账号和姓名不能为空")
+	}
+	if err := db.CheckText(u.ID, u.Name); err != nil {
+		return err
+	}
+	row := userRow{ID: u.ID, Name: u.Name, Disabled: u.Disabled, PasswordHash: passwordHash,
+		PasswordSince: db.Micros(s.core.EngineTime()), PasswordGiven: u.PasswordGiven}
+	if by, known := record.AuditActorOf(tx.Statement.Context); known {
+		row.Home = by.By.Unit
+	}
+	result := db.Once(tx, "id").Create(&row)
+	if result.Error != nil {
+		return fmt.Errorf("create the user: %w", result.Error)
+	}
+	if result.RowsAffected == 0 {
+		return db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID)
+	}
+	if err := takeControl(tx, u.ID, record.ControlCreated); err != nil {
+		return err
+	}
+	return auditNewUser(tx, row)
+}
+
+// CreateAccount adds an account together with its first post, or neither.
+func (s *Store) CreateAccount(ctx context.Context, u record.User, passwordHash string, p record.Post) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := s.createUser(tx, u, passwordHash); err != nil {
+			return err
+		}
+		return savePost(tx, p)
+	})
+}
+
+// SetPassword stores the hash of a password that the user has chosen.
+func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error {
+	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
+}
+
+// ChangeUser updates only the fields that the change sets, so concurrent changes do not overwrite each other. A disabled account keeps its
+// posts but does not staff them.
+func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if c.PasswordHash != nil {
+			if err := resetAlone(tx, id, record.ControlPassword); err != nil {
+				return err
+			}
+			if _, err := claimAccount(tx, id); err != nil {
+				return err
+			}
+		}
+		return s.changeUser(tx, id, c)
+	})
+}
+
+func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
+	values := map[string]any{}
+	if c.Name != nil {
+		if *c.Name == "" {
+			return db.Invalid(store.CodeUser, "姓名不能为空")
+		}
+		if err := db.CheckText(*c.Name); err != nil {
+			return err
+		}
+		values["name"] = *c.Name
+	}
+	if c.Disabled != nil {
+		values["disabled"] = *c.Disabled
+	}
+	if c.PasswordHash != nil {
+		values["password_hash"], values["password_since"], values["password_given"] = *c.PasswordHash, db.Micros(s.core.EngineTime()), c.Given
+	}
+	shuts := c.Disabled != nil && *c.Disabled
+	if shuts {
+		if err := LockAdmins(tx); err != nil {
+			return err
+		}
+	}
+	old, err := userAsIs(tx, id)
+	if err != nil {
+		return err
+	}
+	if c.PasswordHash != nil {
+		if err := s.retirePassword(tx, id); err != nil {
+			return err
+		}
+	}
+	if err := change(tx, &userRow{}, "id", id, values, db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)); err != nil {
+		return err
+	}
+	if shuts && !old.Disabled {
+		if err := s.leavesAdmin(tx, id); err != nil {
+			return err
+		}
+		if err := tx.Where("user_id = ?", id).Delete(&identityRow{}).Error; err != nil {
+			return fmt.Errorf("unbind the identities: %w", err)
+		}
+	}
+	return auditUser(tx, old, c)
+}
+
+// change sets columns of one row; absent is the refusal when there is none.
+func change(tx *gorm.DB, model any, key, id string, values map[string]any, absent error) error {
+	row := tx.Model(model).Where(map[string]any{key: id})
+	if len(values) == 0 {
+		values[key] = id // only whether it is there
+	}
+	result := row.Updates(values)
+	if result.Error != nil {
+		return fmt.Errorf("change %s: %w", key, result.Error)
+	}
+	if result.RowsAffected == 0 {
+		return absent
+	}
+	return nil
+}
+
+// UserByLogin finds an account with all its posts and the hash of its password; CodeUser when there is none.
+func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, string, error) {
+	var row userRow
+	err := r.db.Read(ctx).Where("id = ?", id).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return record.User{}, "", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)
+	}
+	if err != nil {
+		return record.User{}, "", fmt.Errorf("read the user: %w", err)
+	}
+	u := row.user()
+	if u.Posts, err = r.posts(r.postQuery(ctx).Where("posts.user_id = ?", id)); err != nil {
+		return u, "", err
+	}
+	err = r.qualify(ctx, &u, row.Home)
+	return u, row.PasswordHash, err
+}
+
+// Users lists accounts in the order of their logins, with their posts.
+func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User, error) {
+	q := r.db.Read(ctx).Order("id")
+	if f.Limit > 0 {
+		q = q.Limit(f.Limit)
+	}
+	if f.After != "" {
+		q = q.Where("id > ?", f.After)
+	}
+	if f.InUse {
+		q = q.Where("disabled = ?", false)
+	}
+	if f.Unit != "" {
+		q = q.Where("id IN (?)", db.Fresh(q).Table("posts").Select("user_id").Where("unit = ?", f.Unit))
+	}
+	if f.ID != "" {
+		q = q.Where("id = ?", f.ID)
+	}
+	if f.Area != "" {
+		standing := func() *gorm.DB {
+			return db.Fresh(q).Table("posts").Select("user_id").Where("user_id IS NOT NULL AND (to_day = ? OR to_day >= ?)", "", f.Day)
+		}
+		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", store.UnitsUnderPath(q, f.Area))).
+			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", store.UnitsUnderPath(q, f.Area)))
+	}
+	if f.Text != "" {
+		at := worded(held(db.Fresh(q)), f.Text).Select("posts.user_id")
+		q = q.Where(store.Containing(db.Fresh(q), "lower(id)", f.Text).Or(store.Containing(db.Fresh(q), "lower(name)", f.Text)).Or("id IN (?)", at))
+	}
+	var rows []userRow
+	if err := q.Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read users: %w", err)
+	}
+	ids := make([]string, len(rows))
+	for i, row := range rows {
+		ids[i] = row.ID
+	}
+	posts, err := r.posts(r.postQuery(ctx).Where("posts.user_id IN ?", ids))
+	if err != nil {
+		return nil, err
+	}
+	held := map[string][]record.Post{}
+	for _, p := range posts {
+		held[p.User] = append(held[p.User], p)
+	}
+	list := make([]record.User, len(rows))
+	for i, row := range rows {
+		list[i] = row.user()
+		list[i].Posts = held[row.ID]
+	}
+	return list, nil
+}

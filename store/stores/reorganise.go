@@ -1,0 +1,65 @@
+package stores
+
+import (
+	"context"
+	"errors"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/opsstore"
+	"gongzhi/store/peoplestore"
+	"gongzhi/store/systemstore"
+)
+
+// errPreview rolls back the transaction of a preview.
+var errPreview = errors.New("preview")
+
+// Reorganise moves or merges a unit with all that belongs to it, in one transaction. A preview does the same and rolls it back.
+func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error) {
+	var out record.Reorganised
+	err := s.DB().Transaction(ctx, func(tx *gorm.DB) error {
+		if err := peoplestore.LockAdmins(tx); err != nil { // in the order of Staff
+			return err
+		}
+		o, err := s.BeginReorganisation(tx, r)
+		if err != nil {
+			return err
+		}
+		for _, step := range s.reorganisationSteps(o) {
+			if err := step(o); err != nil {
+				return err
+			}
+		}
+		out = o.Out
+		if r.Preview {
+			return errPreview
+		}
+		return nil
+	})
+	switch {
+	case errors.Is(err, errPreview):
+		return out, nil
+	case err != nil:
+		return record.Reorganised{}, err
+	}
+	return out, s.ReadPublished(ctx)
+}
+
+// reorganisationSteps returns what follows from the change of the tree, in the order in which the user reads of it.
+func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorganiser) error {
+	steps := []func(*store.Reorganiser) error{
+		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MovePending, peoplestore.MoveTrust,
+	}
+	switch {
+	case o.Merge:
+		steps = append(steps, store.NameOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
+	case o.Before[o.Unit].Alone():
+		steps = append(steps, store.NameDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules, store.JoinList,
+			store.JoinIndicators, store.JoinDocumentTemplates, peoplestore.JoinCustomPosts, peoplestore.JoinPosts)
+	case o.Before[o.Unit].District != o.After[o.Unit].District:
+		steps = append(steps, store.DescribeNewDistrict)
+	}
+	return append(steps, store.AuditReorganisation)
+}

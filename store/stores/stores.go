@@ -1,0 +1,84 @@
+// Package stores joins package store and the stores below it on one database. Their methods are promoted, so one value satisfies the
+// interface that a service declares for its queries.
+package stores
+
+import (
+	"context"
+
+	"gongzhi/store"
+	"gongzhi/store/idempotencystore"
+	"gongzhi/store/notifystore"
+	"gongzhi/store/opsstore"
+	"gongzhi/store/peoplestore"
+	"gongzhi/store/systemstore"
+	"gongzhi/store/workplacestore"
+)
+
+// Core is the store of the event log and its projections, on which the stores of the features are built.
+type Core = store.Store
+
+// The aliases give the embedded fields distinct names.
+type (
+	keyStore       = idempotencystore.Store
+	notifyStore    = notifystore.Store
+	opsStore       = opsstore.Store
+	peopleStore    = peoplestore.Store
+	systemStore    = systemstore.Store
+	workplaceStore = workplacestore.Store
+
+	notifyReader    = notifystore.Reader
+	opsReader       = opsstore.Reader
+	peopleReader    = peoplestore.Reader
+	systemReader    = systemstore.Reader
+	workplaceReader = workplacestore.Reader
+)
+
+// Store reads and writes all tables but those of the features.
+type Store struct {
+	*Core
+	*keyStore
+	*notifyStore
+	*opsStore
+	*peopleStore
+	*systemStore
+	*workplaceStore
+}
+
+// Reader has the methods of Store that only read.
+type Reader struct {
+	*store.Reader
+	*notifyReader
+	*opsReader
+	*peopleReader
+	*systemReader
+	*workplaceReader
+}
+
+// Open opens a migrated database, like store.Open.
+func Open(ctx context.Context, o store.Options) (*Store, error) {
+	core, err := store.Open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	return join(core), nil
+}
+
+// Unopened returns a store without a database, like store.Unopened.
+func Unopened() *Store { return join(store.Unopened()) }
+
+func join(core *store.Store) *Store {
+	systems := systemstore.New(core)
+	people := peoplestore.New(core, systems.Reader)
+	return &Store{
+		Core: core, keyStore: idempotencystore.New(core), notifyStore: notifystore.New(core, people.Reader), opsStore: opsstore.New(core, people),
+		peopleStore: people, systemStore: systems, workplaceStore: workplacestore.New(core.DB()),
+	}
+}
+
+// Reader returns the part of the store that cannot write.
+func (s *Store) Reader() *Reader {
+	return &Reader{
+		Reader: s.Core.Reader(), notifyReader: s.notifyStore.Reader, opsReader: s.opsStore.Reader, peopleReader: s.peopleStore.Reader,
+		systemReader: s.systemStore.Reader, workplaceReader: s.workplaceStore.Reader,
+	}
+}

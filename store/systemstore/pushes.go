@@ -1,0 +1,231 @@
+package systemstore
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type pushRow struct {
+	Subscription string `gorm:"primaryKey"`
+	ID           string `gorm:"primaryKey"`
+	Place        int64
+	CaseNumber   string
+	Type         string
+	Body         string
+	State        string
+	Failures     int
+	Queued       int64
+	Due          int64
+	Attempts     string
+}
+
+func (pushRow) TableName() string { return "pushes" }
+
+func (r pushRow) push() (record.Push, error) {
+	attempts, err := db.Decode[[]record.PushAttempt](r.Attempts)
+	return record.Push{Subscription: r.Subscription, ID: r.ID, Position: r.Place, Case: r.CaseNumber, Type: procedure.EventType(r.Type), Body: r.Body,
+		State: record.PushState(r.State), Failures: r.Failures, Queued: db.Moment(r.Queued), Due: db.Moment(r.Due), Attempts: attempts}, err
+}
+
+// keptAttempts is how many attempts the log keeps for each push.
+const keptAttempts = 20
+
+func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now time.Time) error {
+	if len(pushes) == 0 {
+		return nil
+	}
+	rows := make([]pushRow, len(pushes))
+	for i, p := range pushes {
+		rows[i] = pushRow{Subscription: subscription, ID: p.ID, Place: p.Position, CaseNumber: p.Case, Type: string(p.Type), Body: p.Body,
+			State: string(record.PushPending), Queued: db.Micros(now), Due: db.Micros(now), Attempts: "[]"}
+	}
+	if err := db.Once(tx, "subscription", "id").Create(&rows).Error; err != nil {
+		return fmt.Errorf("queue the pushes: %w", err)
+	}
+	return nil
+}
+
+// QueuePushes moves a subscription from its position to another, and queues the pushes for the changes in between. It does nothing if
+// another server has moved it first.
+func (s *Store) QueuePushes(ctx context.Context, sub record.Subscription, to int64, pushes []record.Push, now time.Time) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		moved := tx.Model(&subscriptionRow{}).Where("id = ? AND place = ?", sub.ID, sub.Position).Update("place", to)
+		if moved.Error != nil {
+			return fmt.Errorf("advance the subscription: %w", moved.Error)
+		}
+		if moved.RowsAffected == 0 {
+			return nil
+		}
+		return insertPushes(tx, sub.ID, pushes, now)
+	})
+}
+
+// QueueTestPush queues a push that belongs to no case.
+func (s *Store) QueueTestPush(ctx context.Context, account string, p record.Push, now time.Time) error {
+	return s.withSubscription(ctx, account, p.Subscription, "发送测试事件", func(tx *gorm.DB, sub record.Subscription) ([]record.AuditChange, error) {
+		if err := endPause(tx, sub.ID); err != nil {
+			return nil, err
+		}
+		p.Position = sub.Position
+		return nil, insertPushes(tx, sub.ID, []record.Push{p}, now)
+	})
+}
+
+func endPause(tx *gorm.DB, subscription string) error {
+	if err := tx.Model(&subscriptionRow{ID: subscription}).Update("not_before", 0).Error; err != nil {
+		return fmt.Errorf("end the pause of the subscription: %w", err)
+	}
+	return nil
+}
+
+// ClaimPush leases the push of a subscription that has been due longest, until a moment. It returns nil if none is due, or if another
+// server was first. A push whose sender dies is due again when its lease ends.
+func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until time.Time) (*record.Push, error) {
+	var row pushRow
+	err := s.db.Read(ctx).Where("state = ? AND subscription = ? AND due <= ?", string(record.PushPending), subscription, db.Micros(now)).
+		Order("due, place").Limit(1).Find(&row).Error
+	if err != nil {
+		return nil, fmt.Errorf("look for a due push: %w", err)
+	}
+	if row.ID == "" {
+		return nil, nil
+	}
+	claimed := s.db.Write(ctx).Model(&pushRow{}).Where("subscription = ? AND id = ? AND state = ? AND due = ?", subscription, row.ID, row.State, row.Due).
+		Update("due", db.Micros(until))
+	if claimed.Error != nil {
+		return nil, fmt.Errorf("claim the push: %w", claimed.Error)
+	}
+	if claimed.RowsAffected == 0 {
+		return nil, nil
+	}
+	row.Due = db.Micros(until)
+	p, err := row.push()
+	return &p, err
+}
+
+// SettlePush stores the outcome of a claimed push, unless it has been resent or claimed again since.
+func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutcome) error {
+	log := append(p.Attempts[max(0, len(p.Attempts)-keptAttempts+1):], o.Attempt)
+	attempts, err := db.Encode(log)
+	if err != nil {
+		return err
+	}
+	values := map[string]any{"state": string(o.State), "attempts": attempts, "due": db.Micros(o.Attempt.At)}
+	if o.State == record.PushPending {
+		values["due"] = db.Micros(o.Due)
+	}
+	if o.State == record.PushPending || o.State == record.PushFailed {
+		values["failures"] = p.Failures + 1
+	}
+	ofSubscription := map[string]any{}
+	if o.Gone {
+		ofSubscription["state"] = string(record.SubscriptionGone)
+	}
+	if !o.NotBefore.IsZero() {
+		ofSubscription["not_before"] = db.Micros(o.NotBefore)
+	}
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if len(ofSubscription) > 0 {
+			if err := tx.Model(&subscriptionRow{ID: p.Subscription}).Updates(ofSubscription).Error; err != nil {
+				return fmt.Errorf("hold the subscription: %w", err)
+			}
+		}
+		if err := tx.Model(&pushRow{}).Where("subscription = ? AND id = ? AND due = ?", p.Subscription, p.ID, db.Micros(p.Due)).Updates(values).Error; err != nil {
+			return fmt.Errorf("settle the push: %w", err)
+		}
+		return nil
+	})
+}
+
+// ResendPushes makes a push due now with all its attempts ahead, or with an empty id all events that have failed and not arrived since. It
+// returns how many.
+func (s *Store) ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (n int64, err error) {
+	err = s.withSubscription(ctx, account, subscription, "重发事件", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
+		if err := endPause(tx, subscription); err != nil {
+			return nil, err
+		}
+		q := tx.Model(&pushRow{}).Where("subscription = ?", subscription)
+		if id != "" {
+			q = q.Where("id = ?", id)
+		} else {
+			q = q.Where("state IN ? AND failures > 0 AND type <> 'ping'", []record.PushState{record.PushPending, record.PushFailed})
+		}
+		done := q.Updates(map[string]any{"state": string(record.PushPending), "failures": 0, "due": db.Micros(now)})
+		if done.Error != nil {
+			return nil, fmt.Errorf("resend: %w", done.Error)
+		}
+		if n = done.RowsAffected; n == 0 && id != "" {
+			return nil, db.NotFound("delivery.not_found", "没有这条推送记录")
+		}
+		return store.AppendChange(store.AppendChange(nil, "事件", "", id), "条数", "", strconv.FormatInt(n, 10)), nil
+	})
+	return n, err
+}
+
+// Pushes returns a page of the log of a subscription, newest first. state may be empty; after is the id with which the page before ended.
+func (r *Reader) Pushes(ctx context.Context, subscription string, state record.PushState, after string, limit int) (page record.Page[record.Push], err error) {
+	q := r.db.Read(ctx).Where("subscription = ?", subscription)
+	if state != "" {
+		q = q.Where("state = ?", string(state))
+	}
+	if after != "" {
+		q = q.Where("(place, id) < (SELECT place, id FROM pushes WHERE subscription = ? AND id = ?)", subscription, after)
+	}
+	var rows []pushRow
+	if err := q.Order("place DESC, id DESC").Limit(limit + 1).Find(&rows).Error; err != nil {
+		return page, fmt.Errorf("read the pushes: %w", err)
+	}
+	if len(rows) > limit {
+		rows, page.Next = rows[:limit], rows[limit-1].ID
+	}
+	page.Items, err = db.Convert(rows, pushRow.push)
+	return page, err
+}
+
+// PushTroubles counts by subscription the events that have not arrived.
+func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTrouble, error) {
+	var rows []struct {
+		Subscription             string
+		Waiting, Failing, Failed int64
+		Attempts                 string // of the oldest that has failed
+	}
+	err := r.db.Read(ctx).Raw(`SELECT subscription, count(CASE WHEN state = 'pending' THEN 1 END) AS waiting,
+		CASE WHEN sum(CASE WHEN state = 'pending' THEN failures END) > 1 THEN count(CASE WHEN state = 'pending' AND failures > 0 THEN 1 END) ELSE 0 END AS failing,
+		count(CASE WHEN state = 'failed' THEN 1 END) AS failed,
+		coalesce((SELECT attempts FROM pushes AS oldest WHERE oldest.subscription = pushes.subscription AND oldest.state IN ('pending', 'failed')
+			AND oldest.failures > 0 AND oldest.type <> 'ping' ORDER BY oldest.place LIMIT 1), '[]') AS attempts
+		FROM pushes WHERE state IN ('pending', 'failed') AND type <> 'ping' GROUP BY subscription`).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("count the pushes: %w", err)
+	}
+	all := map[string]record.PushTrouble{}
+	for _, row := range rows {
+		attempts, err := db.Decode[[]record.PushAttempt](row.Attempts)
+		if err != nil {
+			return nil, err
+		}
+		trouble := record.PushTrouble{Waiting: row.Waiting, Failing: row.Failing, Failed: row.Failed}
+		if n := len(attempts); n > 0 {
+			trouble.Cause = attempts[n-1].Error
+		}
+		all[row.Subscription] = trouble
+	}
+	return all, nil
+}
+
+// ClearPushes removes from the log the pushes that ended before a moment.
+func (s *Store) ClearPushes(ctx context.Context, before time.Time) error {
+	if err := s.db.Write(ctx).Where("state <> ? AND due < ?", string(record.PushPending), db.Micros(before)).Delete(&pushRow{}).Error; err != nil {
+		return fmt.Errorf("clear old pushes: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,118 @@
+package systemstore
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/store"
+	"gongzhi/store/db"
+)
+
+type tokenRow struct {
+	ID         string `gorm:"primaryKey"`
+	Account    string
+	Digest     string
+	Hint       string
+	Issuer     string
+	IssuerName string
+	Issued     int64
+	Expires    int64
+	Revoked    int64
+	Used       int64
+	UsedFrom   string
+}
+
+func (tokenRow) TableName() string { return "service_tokens" }
+
+func (r tokenRow) token() (record.ServiceToken, error) {
+	t := record.ServiceToken{ID: r.ID, Account: r.Account, Digest: r.Digest, Hint: r.Hint, Issuer: r.Issuer, IssuerName: r.IssuerName,
+		Issued: db.Moment(r.Issued), Expires: db.Moment(r.Expires), UsedFrom: r.UsedFrom}
+	if r.Revoked != 0 {
+		t.Revoked = new(db.Moment(r.Revoked))
+	}
+	if r.Used != 0 {
+		t.Used = new(db.Moment(r.Used))
+	}
+	return t, nil
+}
+
+func readTokens(q *gorm.DB) ([]record.ServiceToken, error) {
+	var rows []tokenRow
+	if err := q.Order("issued DESC, id").Find(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read tokens: %w", err)
+	}
+	return db.Convert(rows, tokenRow.token)
+}
+
+// ServiceTokens returns all tokens that an account has had, newest first.
+func (r *Reader) ServiceTokens(ctx context.Context, account string) ([]record.ServiceToken, error) {
+	return readTokens(r.db.Read(ctx).Where("account = ?", account))
+}
+
+// ServiceToken returns the token with a digest, or nil.
+func (r *Reader) ServiceToken(ctx context.Context, digest string) (*record.ServiceToken, error) {
+	found, err := readTokens(r.db.Read(ctx).Where("digest = ?", digest))
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	return &found[0], nil
+}
+
+// AddServiceToken stores a token, unless its account has record.MaxTokens valid ones.
+func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		a, err := lockService(tx, t.Account)
+		if err != nil {
+			return err
+		}
+		inUse, err := readTokens(tx.Where("account = ? AND revoked = 0 AND expires > ?", t.Account, db.Micros(t.Issued)))
+		if err != nil {
+			return err
+		}
+		if len(inUse) >= record.MaxTokens {
+			return db.Conflict("token.many", "同时至多有 %d 个有效的令牌，请先吊销不再使用的那个", record.MaxTokens)
+		}
+		row := tokenRow{ID: t.ID, Account: t.Account, Digest: t.Digest, Hint: t.Hint, Issuer: t.Issuer, IssuerName: t.IssuerName,
+			Issued: db.Micros(t.Issued), Expires: db.Micros(t.Expires)}
+		if err := tx.Create(&row).Error; err != nil {
+			return fmt.Errorf("store the token: %w", err)
+		}
+		return auditService(tx, a, "签发令牌", store.AppendChange(store.AppendChange(nil, "尾号", "", t.Hint), "有效期至", "", calendar.DateOf(t.Expires).String()))
+	})
+}
+
+// RevokeServiceToken ends a token. It is idempotent.
+func (s *Store) RevokeServiceToken(ctx context.Context, account, id string, at time.Time) error {
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		a, err := lockService(tx, account)
+		if err != nil {
+			return err
+		}
+		found, err := readTokens(tx.Where("account = ? AND id = ?", account, id))
+		switch {
+		case err != nil:
+			return err
+		case len(found) == 0:
+			return db.NotFound("token.not_found", "没有这个令牌")
+		case found[0].Revoked != nil:
+			return nil
+		}
+		if err := tx.Model(&tokenRow{ID: id}).Update("revoked", db.Micros(at)).Error; err != nil {
+			return fmt.Errorf("revoke the token: %w", err)
+		}
+		return auditService(tx, a, "吊销令牌", store.AppendChange(nil, "尾号", found[0].Hint, ""))
+	})
+}
+
+// NoteTokenUse stores when and from which address a token was last used.
+func (s *Store) NoteTokenUse(ctx context.Context, id, from string, at time.Time) error {
+	if err := s.db.Write(ctx).Model(&tokenRow{ID: id}).Updates(map[string]any{"used": db.Micros(at), "used_from": from}).Error; err != nil {
+		return fmt.Errorf("note the use of the token: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,151 @@
+package workplacestore
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/workplace"
+	"gongzhi/store/db"
+)
+
+type workplaceFaultRow struct {
+	Part   string `gorm:"primaryKey"`
+	Reason string
+	Until  int64
+}
+
+func (workplaceFaultRow) TableName() string { return "workplace_faults" }
+
+type workplaceSendRow struct {
+	Delivery string
+	N        int
+	UserID   string
+	At       int64
+	Receipt  string
+	Asked    int
+	NextAt   int64
+}
+
+func (workplaceSendRow) TableName() string { return "workplace_sends" }
+
+// microsOrNever stores the zero time as db.Never, and momentOrZero reads it back.
+func microsOrNever(t time.Time) int64 {
+	if t.IsZero() {
+		return db.Never
+	}
+	return db.Micros(t)
+}
+
+func momentOrZero(us int64) time.Time {
+	if us == db.Never {
+		return time.Time{}
+	}
+	return db.Moment(us)
+}
+
+func workplaceError(what string, err error) error {
+	if err != nil {
+		return fmt.Errorf("%s of the workplace app: %w", what, err)
+	}
+	return nil
+}
+
+// CountWorkplaceCall implements workplace.Store.
+func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
+	return workplaceError("count a call", s.db.Write(ctx).Exec(`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
+		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month).Error)
+}
+
+// NoteWorkplaceFault implements workplace.Store.
+func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error {
+	if f.Reason == "" {
+		return workplaceError("clear a fault", s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}).Error)
+	}
+	return workplaceError("note a fault", db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{string(f.Part), f.Reason, db.Micros(f.Until)}).Error)
+}
+
+// WorkplaceStatus implements workplace.Store.
+func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Time) (s workplace.Status, err error) {
+	var faults []workplaceFaultRow
+	if err := r.db.Read(ctx).Where("until > ?", db.Micros(now)).Order("part").Find(&faults).Error; err != nil {
+		return s, workplaceError("read the faults", err)
+	}
+	for _, f := range faults {
+		s.Faults = append(s.Faults, workplace.Fault{Part: workplace.Part(f.Part), Reason: f.Reason, Until: db.Moment(f.Until)})
+	}
+	err = r.db.Read(ctx).Raw(`SELECT COALESCE((SELECT calls FROM workplace_calls WHERE month = ?), 0), count(*), COALESCE(max(reason), '')
+		FROM workplace_todos WHERE reason <> ''`, month).Row().Scan(&s.Calls, &s.StuckTodos, &s.StuckReason)
+	return s, workplaceError("read the status", err)
+}
+
+// WorkplaceSends implements workplace.Store.
+func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error) {
+	var rows []workplaceSendRow
+	err = r.db.Read(ctx).Select("delivery", "n", "at").Where("user_id = ?", user).Order("at DESC").Find(&rows).Error
+	for _, row := range rows {
+		times = append(times, db.Moment(row.At))
+		if row.Delivery == delivery {
+			answered = max(answered, row.N+1)
+		}
+	}
+	return times, answered, workplaceError("read the messages", err)
+}
+
+// NoteWorkplaceSend implements workplace.Store.
+func (s *Store) NoteWorkplaceSend(ctx context.Context, m workplace.Sent) error {
+	row := workplaceSendRow{m.Delivery, m.N, m.User, db.Micros(m.At), m.Receipt, m.Asked, microsOrNever(m.Next)}
+	return workplaceError("note a message", db.Once(s.db.Write(ctx), "delivery", "n").Create(&row).Error)
+}
+
+// ClaimReceipts implements workplace.Store. It waits for the sender to settle a delivery, which would overwrite the outcome.
+func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit int) (list []workplace.Sent, err error) {
+	var rows []workplaceSendRow
+	err = s.db.Read(ctx).Where("next_at <= ?", db.Micros(now)).
+		Where("NOT EXISTS (SELECT 1 FROM deliveries WHERE deliveries.id = workplace_sends.delivery AND deliveries.state = 'sending')").
+		Order("next_at").Limit(limit).Find(&rows).Error
+	if err != nil || len(rows) == 0 {
+		return nil, workplaceError("read the receipts", err)
+	}
+	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		list = nil
+		for _, r := range rows {
+			leased := tx.Exec("UPDATE workplace_sends SET next_at = ? WHERE delivery = ? AND n = ? AND next_at = ?", db.Micros(until), r.Delivery, r.N, r.NextAt)
+			if leased.Error != nil {
+				return leased.Error
+			}
+			if leased.RowsAffected > 0 {
+				list = append(list, workplace.Sent{Delivery: r.Delivery, N: r.N, User: r.UserID, At: db.Moment(r.At), Receipt: r.Receipt, Asked: r.Asked})
+			}
+		}
+		return nil
+	})
+	return list, workplaceError("claim the receipts", err)
+}
+
+// SettleReceipt implements workplace.Store.
+func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
+	return workplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error
+		if err != nil || reason == "" {
+			return err
+		}
+		change := map[string]any{"reason": reason}
+		if failed {
+			change["state"], change["sent_at"] = "failed", db.Never
+		}
+		return tx.Table("deliveries").Where("id = ? AND state = 'sent'", m.Delivery).Updates(change).Error
+	}))
+}
+
+// ForgetWorkplaceSends implements workplace.Store. It writes only if there is something to delete.
+func (s *Store) ForgetWorkplaceSends(ctx context.Context, before time.Time) error {
+	var old []int64
+	err := s.db.Read(ctx).Model(&workplaceSendRow{}).Where("at < ?", db.Micros(before)).Limit(1).Pluck("at", &old).Error
+	if err == nil && len(old) > 0 {
+		err = s.db.Write(ctx).Where("at < ?", db.Micros(before)).Delete(&workplaceSendRow{}).Error
+	}
+	return workplaceError("forget old messages", err)
+}

@@ -1,0 +1,16 @@
+// Package workplacestore persists the messages, to-dos and faults of the app in 企业微信 or 钉钉.
+package workplacestore
+
+import "gongzhi/store/db"
+
+// Reader has the methods that only read.
+type Reader struct{ db *db.Reader }
+
+// Store implements workplace.Store.
+type Store struct {
+	*Reader
+	db *db.DB
+}
+
+// New returns the store on a database.
+func New(d *db.DB) *Store { return &Store{Reader: &Reader{db: d.Reader}, db: d} }

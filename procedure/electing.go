@@ -13,14 +13,9 @@ const Elections = "elections"
 
 // Writer is an Intake whose notices name people. That part of a notice is added to the event log when it is published.
 type Writer interface {
-	// Names returns that part of a notice, from the current application and the earlier events; empty if nobody is named.
-	Names(n Posted, form []byte, before []Event) (string, error)
-}
-
-// OutcomeWriter is a Writer whose notices depend on how stages have ended. Its Names gets StageLeft events too, all in the order of the record.
-type OutcomeWriter interface {
-	Writer
-	ReadsOutcomes()
+	// WriteNotice returns that part of a notice and its facts, from the current application and the earlier events in their order:
+	// the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it follows at once.
+	WriteNotice(n Posted, form []byte, before []Event) (Content, error)
 }
 
 // Counted is the payload of BallotCounted: a ballot's result, in numbers. The recorder adds the result with its names.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/blocks"
 )
 
 // EventType is the type of an event in a case's event log (记录).
@@ -361,6 +362,11 @@ type Posted struct {
 	// one.
 	Least *calendar.Period `json:"least,omitempty"`
 	Basis Basis            `json:"basis,omitzero"`
+	// Body is the notice as blocks. A workflow sets it only where its text is more than paragraphs: see WithBody. Recorded returns the
+	// whole body, with what the recorder has added. Events of earlier releases have none.
+	Body blocks.Body `json:"body,omitempty"`
+	// Facts are what the notice states, in a type of its procedure. Only the recorder adds them: see Recorded and NoticeFacts.
+	Facts json.RawMessage `json:"facts,omitempty"`
 }
 
 // MaxDisplay is the longest that an operator may display a notice again (补公示), in days. It is a product default [D].

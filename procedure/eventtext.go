@@ -249,7 +249,7 @@ var tellings = map[EventType]telling{
 	}),
 	WaitClosed: told("wait", func(_ Event, p Waiting) string { return "等待结束：" + awaited(p.For) + "。" }),
 	NoticePosted: told("notice", func(e Event, p Posted) string {
-		text := "发布公告《" + p.Renamed(e).Title + "》"
+		text := "发布公告《" + p.Recorded(e).Title + "》"
 		if !e.Actor.System() {
 			text = by(e) + "补公示《" + p.Title + "》"
 		}

@@ -1,6 +1,10 @@
 package procedure
 
-import "cmp"
+import (
+	"cmp"
+
+	"gongzhi/procedure/blocks"
+)
 
 // Lister is an Intake whose cases put their own matter on the district's list. Texts of forms and decisions do not pass through the
 // engine: the recorder adds them to what the workflow publishes.
@@ -8,8 +12,8 @@ type Lister interface {
 	// Entry returns the list entry for the matter, from its form and the answers in the case; nil if there is nothing to add to the
 	// workflow's. names resolves unit codes to names.
 	Entry(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
-	// Notice returns the text about it in the notice of the list.
-	Notice(w Work) string
+	// Notice returns what the notice of the list says about it.
+	Notice(w Work) blocks.Body
 }
 
 // Work is what an admitted matter commits a department to towards the communities: the work, its conditions, the communities by

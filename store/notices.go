@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/procedure/blocks"
 	"gongzhi/store/db"
 )
 
@@ -40,7 +41,7 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 // importNotice is the notice of a list that was imported.
 func importNotice(v record.ListVersion) (noticeRow, error) {
 	n := record.Notice{
-		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why,
+		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why, Body: blocks.Text(v.Why),
 		From: db.Clean(v.Published), Version: v.Version,
 	}
 	return newNoticeRow("", n.ID, 0, n)
@@ -175,6 +176,9 @@ func (r *Reader) shown(ctx context.Context, rows []noticeRow) ([]record.Notice, 
 	}
 	list, err := db.Convert(rows, func(row noticeRow) (record.Notice, error) {
 		n, err := db.Decode[record.Notice](row.Body)
+		if n.Body == nil {
+			n.Body, n.Former = blocks.FromFormerText(n.Text), true
+		}
 		n.Kind = kinds[row.CaseNumber]
 		n.ReplacedBy = after[[2]string{row.District, row.Version}]
 		return n, err

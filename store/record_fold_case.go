@@ -199,15 +199,15 @@ func waitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 }
 
 func noticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
-	p = p.Renamed(e)
+	p = p.Recorded(e)
 	text := p.Text
-	if e.Actor.System() && e.Note != "" { // what the recorder added to the notice of a list
+	if e.Actor.System() && e.Note != "" { // what the recorder has added
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
 		ID: p.Notice, Case: f.number, District: cmp.Or(p.District, f.c.District), Title: p.Title, Text: text, From: db.Clean(p.From),
 		Signed: p.Signed, Version: p.Version, Until: p.Until, Objections: p.Objections, What: p.What, Least: p.Least, Basis: p.Basis,
-		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local,
+		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local, Body: p.Body,
 	})
 }
 

@@ -4,66 +4,78 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
-// nameOn adds to a notice whom it names (procedure.Writer). The record keeps it with the event. A notice that is
-// directly followed by the end of its case reads that event too, which has the reason.
-func (s *Store) nameOn(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
+// completeNotice adds to the event of a notice what does not pass through the workflow: the present names of units, the part that
+// names people, and the facts. The event's Note gets the plain text of that part, and its Fields a procedure.NoticeRecord.
+func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
 	var n procedure.Posted
-	if e.Note != "" || json.Unmarshal(e.Data, &n) != nil || n.What == "" {
-		return nil
+	if json.Unmarshal(e.Data, &n) != nil {
+		return nil // the projection refuses it
 	}
-	n = n.Renamed(*e)
-	intake, err := s.intakeOf(tx, e.Case, before)
+	r, err := s.renameUnits(tx, e.Case, n, before)
+	if err != nil {
+		return err
+	}
+	var added procedure.Content
+	switch {
+	case n.Version != "":
+		added.Body, err = s.listedWork(tx, e.Case, n.Version, before)
+	case n.What != "":
+		added, err = s.writeNotice(tx, e.Case, n.Renamed(r.Renaming), before, after)
+	}
+	if err != nil {
+		return err
+	}
+	r.Body = blocks.Join(r.Body, added.Body)
+	if added.Facts != nil {
+		if r.Facts, err = json.Marshal(added.Facts); err != nil {
+			return fmt.Errorf("encode the facts of the notice: %w", err)
+		}
+	}
+	e.Note = added.Body.String()
+	e.Fields, err = json.Marshal(r)
+	return err
+}
+
+// writeNotice returns what the case's procedure.Writer adds to a notice. A notice that is directly followed by the end of its case reads
+// that event too, which has the reason.
+func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
+	var none procedure.Content
+	intake, err := s.intakeOf(tx, number, before)
 	writer, writes := intake.(procedure.Writer)
 	if !writes || err != nil {
-		return err
+		return none, err
 	}
 	var filing filingRow
-	err = tx.Where("case_number = ?", e.Case).Take(&filing).Error
+	err = tx.Where("case_number = ?", number).Take(&filing).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil
+		return none, nil
 	}
 	if err != nil {
-		return fmt.Errorf("read the filing: %w", err)
+		return none, fmt.Errorf("read the filing: %w", err)
 	}
-	answers, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered)
+	past, err := earlierOf(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
+		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded)
 	if err != nil {
-		return err
+		return none, err
 	}
-	form, err := s.openForm(tx, e.Case, corrected(filing.Form, answers))
-	if err = errors.Join(err, s.openEvents(tx, answers)); err != nil {
-		return err
+	if len(after) > 0 && after[0].Type == procedure.CaseClosed {
+		past = append(past, after[0])
 	}
-	if _, reads := writer.(procedure.OutcomeWriter); reads {
-		all, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.ChildEnded)
-		if len(after) > 0 && after[0].Type == procedure.CaseClosed {
-			all = append(all, after[0])
-		}
-		if err = errors.Join(err, s.openEvents(tx, all)); err == nil {
-			e.Note, err = writer.Names(n, form, all)
-		}
-		return err
-	}
-	ballots, err := earlier(tx, e.Case, procedure.BallotCounted, before)
+	form, err := s.openForm(tx, number, corrected(filing.Form, past))
 	if err != nil {
-		return err
+		return none, err
 	}
-	notices, err := earlier(tx, e.Case, procedure.NoticePosted, before)
-	if err != nil {
-		return err
+	if err := s.openEvents(tx, past); err != nil {
+		return none, err
 	}
-	children, err := earlier(tx, e.Case, procedure.ChildEnded, before)
-	if err != nil {
-		return err
-	}
-	e.Note, err = writer.Names(n, form, slices.Concat(answers, ballots, notices, children))
-	return err
+	return writer.WriteNotice(n, form, past)
 }
 
 // detailCount adds the result of a ballot with its names to what the workflow says of it in numbers.

@@ -13,27 +13,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// renameUnits adds a procedure.Renaming to a notice that names units which were renamed or merged since its case began.
-func (s *Store) renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
-	var n procedure.Posted
-	if json.Unmarshal(e.Data, &n) != nil {
-		return nil
-	}
-	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", e.Case))
+// renameUnits returns the workflow's part of a notice with the present names of the units that were renamed or merged since its case began.
+func (s *Store) renameUnits(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
+	r := procedure.NoticeRecord{Body: n.Blocks()}
+	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
-		return err
+		return r, err
 	}
-	past, err := earlierOf(tx, e.Case, before, procedure.CaseStarted, procedure.TaskAnswered)
+	past, err := earlierOf(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered)
 	if err != nil || len(past) == 0 {
-		return err
+		return r, err
 	}
 	var filing filingRow
-	if err := tx.Where("case_number = ?", e.Case).Limit(1).Find(&filing).Error; err != nil {
-		return fmt.Errorf("read the filing: %w", err)
+	if err := tx.Where("case_number = ?", number).Limit(1).Find(&filing).Error; err != nil {
+		return r, fmt.Errorf("read the filing: %w", err)
 	}
-	typed, err := s.openForm(tx, e.Case, corrected(filing.Form, past))
+	typed, err := s.openForm(tx, number, corrected(filing.Form, past))
 	if err != nil {
-		return err
+		return r, err
 	}
 	var form any
 	_ = json.Unmarshal(typed, &form) // a case without a form has no typed texts
@@ -45,15 +42,10 @@ func (s *Store) renameUnits(tx *gorm.DB, e *procedure.Event, before []procedure.
 		return now
 	}
 	anew := func(text string) string { return changed(text, rename.Replace(text)) }
-	r := procedure.Renaming{Title: anew(n.Title), Text: anew(n.Text), Series: anew(n.Series), Subject: anew(n.Subject),
+	r.Renaming = procedure.Renaming{Title: anew(n.Title), Text: anew(n.Text), Series: anew(n.Series), Subject: anew(n.Subject),
 		Signed: changed(n.Signed, record.BySuccessor(rename.Replace(n.Signed), units))}
-	if r == (procedure.Renaming{}) {
-		return nil
-	}
-	if e.Fields, err = json.Marshal(r); err != nil {
-		return fmt.Errorf("rename the units of the notice: %w", err)
-	}
-	return nil
+	r.Body = r.Body.Map(rename.Replace)
+	return r, nil
 }
 
 // renameEscalation adds procedure.UnitNames to an escalation if the superior's unit or the holder's has ever been renamed. The workflow

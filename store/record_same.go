@@ -22,7 +22,7 @@ func same(a, b procedure.Event) bool {
 
 // wording are the parts of a payload that hold the program's own words.
 var wording = []string{
-	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part",
+	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "body",
 }
 
 // later are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // detail adds to a list on which a case puts its own matter, and to its notice, what the communities are to do and on what terms
@@ -25,12 +26,7 @@ func (s *Store) detail(tx *gorm.DB, parts []part) error {
 			case e.Type == procedure.ListPublished:
 				err = s.detailList(tx, e, p.list[:i])
 			case e.Type == procedure.NoticePosted:
-				if err = s.detailNotice(tx, e, p.list[:i]); err == nil {
-					err = s.renameUnits(tx, e, p.list[:i])
-				}
-				if err == nil {
-					err = s.nameOn(tx, e, p.list[:i], p.list[i+1:])
-				}
+				err = s.completeNotice(tx, e, p.list[:i], p.list[i+1:])
 			case e.Type == procedure.TaskReminded:
 				err = renameEscalation(tx, e)
 			case e.Type == procedure.BallotCounted:
@@ -119,27 +115,24 @@ func corrected(filed string, answers []procedure.Event) []byte {
 	return form
 }
 
-func (s *Store) detailNotice(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
-	var n procedure.Posted
-	if json.Unmarshal(e.Data, &n) != nil || n.Version == "" {
-		return nil
-	}
-	lister, err := s.lister(tx, e.Case, before)
+// listedWork returns what the notice of a list's version says about the matter that the case has put on that list.
+func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
+	lister, err := s.lister(tx, number, before)
 	if lister == nil || err != nil {
-		return err
+		return nil, err
 	}
-	lists, err := earlier(tx, e.Case, procedure.ListPublished, before)
+	lists, err := earlier(tx, number, procedure.ListPublished, before)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	for _, l := range lists {
+	for _, l := range slices.Backward(lists) {
 		var p procedure.Published
 		var w procedure.Work
-		if json.Unmarshal(l.Data, &p) == nil && p.Version == n.Version && len(l.Fields) > 0 && json.Unmarshal(l.Fields, &w) == nil {
-			e.Note = lister.Notice(w)
+		if json.Unmarshal(l.Data, &p) == nil && p.Version == version && json.Unmarshal(l.Fields, &w) == nil {
+			return lister.Notice(w), nil
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // earlier are the events of a kind on record and those about to be, in order.

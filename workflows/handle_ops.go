@@ -63,7 +63,7 @@ func later(a, b time.Time) time.Time {
 func (c Case) republish(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: fmt.Sprintf("%s.n%d", c.filing.Case, c.seq+1),
-		Title: cmd.Notice.Title, Text: cmd.Notice.Text, Signed: cmd.Notice.Signed, What: cmd.Notice.What, Least: cmd.Notice.Least,
+		Title: cmd.Notice.Title, Text: cmd.Notice.Text, Body: cmd.Notice.Body, Signed: cmd.Notice.Signed, What: cmd.Notice.What, Least: cmd.Notice.Least,
 		Basis: cmd.Notice.Basis, From: now, Until: calendar.DateOf(now).AddDays(cmd.Days).String()})
 }
 

@@ -321,7 +321,7 @@ func (m Loaded) republishing(o Action, id string, days int) (*procedure.Posted, 
 		return nil, 0, procedure.Invalidf("notice.choice", "请选择要补公示的公告。")
 	}
 	n := m.Notices[i]
-	return &procedure.Posted{Title: n.Title, Text: n.Text, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
+	return &procedure.Posted{Title: n.Title, Text: n.Text, Body: n.Body, Signed: n.Signed, What: n.What, Least: n.Least, Basis: n.Basis}, days, nil
 }
 
 // Target resolves the target of an action to a holder: an existing post of a unit, or an active person in it.

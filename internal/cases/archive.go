@@ -92,7 +92,7 @@ func (s *Service) ownFiles(ctx context.Context, m Loaded, list *Archive) error {
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				return []byte(n.Title + "\n\n" + s.noticeText(m.proc, n.Text) + "\n"), nil
+				return []byte(n.Title + "\n\n" + s.displayedNotice(m.proc, n).Text + "\n"), nil
 			}})
 	}
 	return err

@@ -65,7 +65,7 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 		return c, err
 	}
 	for i, n := range c.Notices {
-		c.Notices[i].Text = s.noticeText(m.proc, n.Text)
+		c.Notices[i] = s.displayedNotice(m.proc, n)
 	}
 	c.Units, err = s.Access.Units(ctx)
 	return c, err

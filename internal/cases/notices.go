@@ -6,7 +6,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
-	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
@@ -38,10 +37,9 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	views := make([]NoticeView, 0, len(notices))
 	for _, n := range notices {
 		p, _ := s.Procedure(n.Kind)
-		n.Text = s.noticeText(p, n.Text)
+		n = s.displayedNotice(p, n)
 		v := NoticeView{
 			Notice: n, DistrictName: units[n.District].Name, Open: n.Open(today), MayObject: n.MayObject(today), CaseVisible: visible[n.Case],
-			Body: noticedoc.Blocks(n.Text),
 		}
 		v.PublicPage = ObjectionPage(p, n)
 		if p.Board != "" {
@@ -80,12 +78,13 @@ func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Not
 	return one[0], err
 }
 
-// noticeText returns the text of a notice as it is shown and printed.
-func (s *Service) noticeText(p procedure.Procedure, text string) string {
+// displayedNotice returns a notice as it is shown and printed.
+func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
 	if complete := s.extension(p).NoticeText; complete != nil {
-		return complete(text)
+		n.Text, n.Body = complete(n.Text), n.Body.Map(complete)
 	}
-	return text
+	n.Body = n.Body.Layout()
+	return n
 }
 
 // recorded returns the opinion that an answer leaves in the event log. A notice states the facts, whatever is added to them.

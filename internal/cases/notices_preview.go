@@ -1,15 +1,16 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
 
-	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // PreviewInput is an answer that the user is about to give, with the form as currently filled in.
@@ -21,13 +22,13 @@ type PreviewInput struct {
 
 // NoticePreview is the preview of a notice, shown to the person about to publish it.
 type NoticePreview struct {
-	Series string            `json:"series,omitempty"`
-	No     string            `json:"no,omitempty"`
-	Title  string            `json:"title"`
-	Body   []noticedoc.Block `json:"body"`
-	Signed string            `json:"signed"`
-	Day    string            `json:"day" doc:"civil day on which it would be published"`
-	HTML   string            `json:"html" doc:"the page as it would be printed, without its QR code"`
+	Series string      `json:"series,omitempty"`
+	No     string      `json:"no,omitempty"`
+	Title  string      `json:"title"`
+	Body   blocks.Body `json:"body"`
+	Signed string      `json:"signed"`
+	Day    string      `json:"day" doc:"civil day on which it would be published"`
+	HTML   string      `json:"html" doc:"the page as it would be printed, without its QR code"`
 }
 
 // PreviewNotices returns the notices that an answer would publish, with the workflow's text and the names that the
@@ -106,22 +107,19 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, err
 	}
 	for _, n := range posted {
-		text := n.Text
+		body := n.Blocks()
 		n.From = on.Now
-		if writer, names := announcer.(procedure.Writer); names {
-			named, err := writer.Names(n, form, before)
+		if writer, writes := announcer.(procedure.Writer); writes {
+			added, err := writer.WriteNotice(n, form, before)
 			if err != nil {
 				return nil, err
 			}
-			text = strings.Trim(text+"\n"+named, "\n")
+			body = blocks.Join(body, added.Body)
 		}
-		text = s.noticeText(m.proc, text)
-		p := NoticePreview{Series: n.Series, No: n.No, Title: n.Title, Body: noticedoc.Blocks(text), Signed: n.Signed, Day: s.Clock.Today()}
-		if n.Subject != "" {
-			p.Title = n.Subject
-		}
-		filled, err := s.FillNotice(ctx, record.Notice{Case: m.Case.Number, District: m.Case.District, Series: n.Series, No: n.No, Title: p.Title, Text: text,
-			Signed: n.Signed, From: on.Now}, "")
+		shown := s.displayedNotice(m.proc, record.Notice{Case: m.Case.Number, District: m.Case.District, Series: n.Series, No: n.No,
+			Title: cmp.Or(n.Subject, n.Title), Body: body, Signed: n.Signed, From: on.Now})
+		p := NoticePreview{Series: n.Series, No: n.No, Title: shown.Title, Body: shown.Body, Signed: n.Signed, Day: s.Clock.Today()}
+		filled, err := s.FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err
 		}
@@ -131,7 +129,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	return previews, nil
 }
 
-// wouldBeRecorded is what the record will hold when the notices of an answer are written: the filing, the earlier answers, this one with its opinion, and
+// wouldBeRecorded is what the record will hold when the notices of an answer are written: the earlier events, this answer with its opinion, and
 // the last count with its names.
 func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, s.Clock.Now(), procedure.SystemEngine, "", procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer})
@@ -139,10 +137,8 @@ func (s *Service) wouldBeRecorded(ctx context.Context, p procedure.Procedure, t 
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err
 	}
-	_, readsAll := s.Intakes[p.Kind].(procedure.OutcomeWriter)
-	before = append(slices.DeleteFunc(before, func(e procedure.Event) bool {
-		return !readsAll && e.Type != procedure.TaskAnswered && e.Type != procedure.CaseStarted
-	}), answered)
+	isCount := func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }
+	before = append(slices.DeleteFunc(before, isCount), answered)
 	lastCount := s.extension(p).LastCount
 	if lastCount == nil {
 		return before, nil, nil

@@ -3,7 +3,6 @@ package cases
 import (
 	"encoding/json"
 
-	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -257,5 +256,4 @@ type NoticeView struct {
 	CaseVisible  bool                `json:"case_visible" doc:"the session may open the case"`
 	PublicPage   string              `json:"public_page,omitempty" doc:"where everybody reads the vote or the election that the notice belongs to; empty: it belongs to none"`
 	PublicLink   string              `json:"public_link,omitempty" doc:"the same as a whole address, for a code on paper; only of a single notice"`
-	Body         []noticedoc.Block   `json:"body" doc:"the text as it is laid out"`
 }

@@ -1,3 +1,4 @@
+// Package noticedoc defines the kind of document that prints a notice by 党政机关公文格式 (GB/T 9704-2012).
 package noticedoc
 
 import (
@@ -18,6 +19,7 @@ import (
 	"gongzhi/internal/document"
 	"gongzhi/internal/document/docx"
 	"gongzhi/internal/record"
+	"gongzhi/procedure/blocks"
 )
 
 //go:embed notice.txt
@@ -34,7 +36,7 @@ type Sheet struct {
 	Scan   string         `doc:"二维码说明" help:"扫码能做什么：看全部公告，或者提异议"`
 }
 
-// Part is a Block as a template sees it: exactly one field is set.
+// Part is a block as a template sees it: exactly one field is set.
 type Part struct {
 	Heading   string   `doc:"小标题,required" help:"“一、……”这样的小标题"`
 	Text      string   `doc:"段落,required" help:"一段文字"`
@@ -43,7 +45,7 @@ type Part struct {
 	Rows      []Line   `doc:"表格,required" help:"连续几行“项目：内容”"`
 }
 
-// Line is a Row as a template sees it.
+// Line is a row as a template sees it.
 type Line struct {
 	Head string `doc:"项目,required" help:"冒号前面的字"`
 	Text string `doc:"内容,required" help:"冒号后面的字"`
@@ -53,7 +55,8 @@ type Line struct {
 // as texts, which can be redacted, so their Word files stay out of it.
 func Kind(link func(context.Context, document.Case, record.Notice) string) document.Kind {
 	sample, _ := SheetOf(record.Notice{Series: "示例社区第 7 届居民委员会换届选举公告", No: "9", Title: "正式候选人公告", Signed: "示例社区居民选举委员会",
-		Text: "经资格审查，现将正式候选人公布如下。\n一、委员候选人\n丁一、于二、王三、刘四、陈五\n选举日：2026年11月22日\n投票时间：8:00 至 18:00"},
+		Body: blocks.Join(blocks.Text("经资格审查，现将正式候选人公布如下。"), blocks.Heading("一、委员候选人"),
+			blocks.Names([]string{"丁一", "于二", "王三", "刘四", "陈五"}), blocks.Pair("选举日", "2026年11月22日"), blocks.Pair("投票时间", "8:00 至 18:00"))},
 		nil, "https://example.org/gs") // a short link fits into a code
 	return document.Define(document.Spec[Sheet]{
 		Key: "notice", Title: "公告", Template: template, Sample: sample, OnePage: true, NoArchive: true,
@@ -70,11 +73,11 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 // SheetOf lays out a notice. Without a signature it is the district's, under the name that the district had then.
 func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
-	s = Sheet{Series: closeUp(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
-	for _, b := range Blocks(n.Text) {
+	s = Sheet{Series: blocks.CloseUp(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
+	for _, b := range n.Body.Layout() {
 		var p Part
 		switch {
-		case b.Kind == Heading:
+		case b.Kind == blocks.KindHeading:
 			p.Heading = b.Text
 		case slices.ContainsFunc(b.Names, func(name string) bool { return docx.HalfWidths(name) > widest }):
 			p.LongNames = b.Names

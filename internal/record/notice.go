@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // Notice is a published text (公告): of a case, or that a list was imported. Days are civil days, inclusive.
@@ -31,6 +32,10 @@ type Notice struct {
 	Basis procedure.Basis  `json:"basis,omitzero"`
 	// Kind is the procedure of the case; it is read with the notice, and empty where there is no case.
 	Kind procedure.Kind `json:"kind,omitempty"`
+	// Body has the blocks of which Text is the plain text.
+	Body blocks.Body `json:"body" doc:"the text as blocks"`
+	// Former is set if an earlier release recorded the notice without blocks. Its Body is then inferred from its Text.
+	Former bool `json:"-"`
 }
 
 // MayObject reports whether objections are still taken on a day.

@@ -254,7 +254,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	}
 	work := form.Work(names[1:], conditions)
 	item := work.On(form.Facts(names[0]).Item(number))
-	view := procedure.PreviewList(why+"："+form.Title, i.Notice(work))
+	view := procedure.PreviewList(why+"："+form.Title, i.Notice(work).String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil
 }

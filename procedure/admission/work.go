@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // Work returns what the form asks for, with the conditions of the decision.
@@ -39,18 +40,17 @@ func (intake) Entry(form []byte, answers []procedure.Event, names func([]string)
 }
 
 // Notice implements procedure.Lister: what the notice of the change says about the work, a line each.
-func (intake) Notice(w procedure.Work) string {
-	lines := []string{"社区做什么：" + w.Content}
+func (intake) Notice(w procedure.Work) blocks.Body {
+	var conditions blocks.Body
 	if w.Conditions != "" {
-		lines = append(lines, "准入条件："+w.Conditions)
+		conditions = blocks.Pair("准入条件", w.Conditions)
 	}
-	lines = append(lines, "涉及社区："+strings.Join(w.Communities, "、"))
-	if w.Until == "" {
-		lines = append(lines, "时间："+long(w.From)+"起，长期")
-	} else {
-		lines = append(lines, "时间："+long(w.From)+"至 "+long(w.Until)+"，到期自动退出")
+	period := long(w.From) + "起，长期"
+	if w.Until != "" {
+		period = long(w.From) + "至 " + long(w.Until) + "，到期自动退出"
 	}
-	return strings.Join(lines, "\n")
+	return blocks.Join(blocks.Pair("社区做什么", w.Content), conditions,
+		blocks.Pair("涉及社区", strings.Join(w.Communities, "、")), blocks.Pair("时间", period))
 }
 
 func long(day string) string {

@@ -18,7 +18,7 @@ import (
 var optional = []reflect.Type{
 	reflect.TypeFor[procedure.Announcer](), reflect.TypeFor[procedure.AnswerGuard](), reflect.TypeFor[procedure.Comparer](),
 	reflect.TypeFor[procedure.DayPlanner](), reflect.TypeFor[procedure.FieldLocker](), reflect.TypeFor[procedure.Lister](),
-	reflect.TypeFor[procedure.OutcomeWriter](), reflect.TypeFor[procedure.PartyNamer](), reflect.TypeFor[procedure.Publisher](),
+	reflect.TypeFor[procedure.PartyNamer](), reflect.TypeFor[procedure.Publisher](),
 	reflect.TypeFor[procedure.Recaller](), reflect.TypeFor[procedure.RecordPlanner](), reflect.TypeFor[procedure.SubjectNamer](),
 	reflect.TypeFor[procedure.Inheritor](), reflect.TypeFor[procedure.Supposer](), reflect.TypeFor[procedure.Writer](),
 	reflect.TypeFor[procedure.Continuer](),

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -128,20 +129,20 @@ func (k *incident) additions() (subject, text string) {
 	return subject, text + "每位选民只能在一处领票。"
 }
 
-// Names returns what the recorder adds to the notice of a decision: the reason, and where people vote. See procedure.Writer.
-func (p Polling) Names(n procedure.Posted, before []procedure.Event) string {
-	lines := []string{"理由：" + incidentAt(n.What).LastOpinion(before)}
+// NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See procedure.Writer.
+func (p Polling) NoticeBody(n procedure.Posted, before []procedure.Event) blocks.Body {
+	body := blocks.Pair("理由", incidentAt(n.What).LastOpinion(before))
 	switch {
 	case n.What == AddStation.Name:
-		lines = append(lines, Places(p.Hours, p.Stations))
+		body = blocks.Join(body, Places(p.Hours, p.Stations))
 	case n.What == SuspendPoll.Name:
-		lines = append(lines, "封存情况："+p.Seal)
+		body = blocks.Join(body, blocks.Pair("封存情况", p.Seal))
 	case n.What == Repoll.Name, n.What == PollRuling.Name && p.Outcome != electing.VoidBox:
 		for _, s := range p.Stations {
 			if hasName(p.Boxes, s.Name) && !p.EveryBox {
-				lines = append(lines, s.Name+"："+s.Place)
+				body = blocks.Join(body, blocks.Pair(s.Name, s.Place))
 			}
 		}
 	}
-	return strings.Join(lines, "\n")
+	return body
 }

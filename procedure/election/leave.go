@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -185,7 +186,7 @@ func (k *checker) retirement(h history) {
 }
 
 // departures is the part of a notice that says who has just withdrawn and who has died.
-func (f Form) departures(before []procedure.Event) string {
+func (f Form) departures(before []procedure.Event) blocks.Body {
 	var earlier, latest, late, back []string // late: who left by LateLeave; back: whom the last answer has reinstated
 	for _, e := range before {
 		var a procedure.Answered
@@ -204,20 +205,12 @@ func (f Form) departures(before []procedure.Event) string {
 			earlier, late = except(earlier, back), union(except(late, back), except(latest, earlier)...)
 		}
 	}
-	var lines []string
-	if names := except(f.Withdrawn, slices.Concat(earlier, f.Died)); len(names) > 0 {
-		lines = append(lines, "退出："+strings.Join(names, "、"))
-	}
-	if names := except(f.Died, earlier); len(names) > 0 {
-		lines = append(lines, "去世："+strings.Join(names, "、"))
-	}
-	if len(back) > 0 {
-		lines = append(lines, "此前登记有误，现予撤销，得票照常计入当选："+strings.Join(back, "、"))
-	}
-	if _, struck := offBallotCorrections(before); len(struck) > 0 {
-		lines = append(lines, "此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选："+strings.Join(struck, "、"))
-	}
-	return strings.Join(lines, "\n")
+	_, struck := offBallotCorrections(before)
+	return blocks.Join(
+		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(earlier, f.Died))),
+		blocks.NamesRow("去世", except(f.Died, earlier)),
+		blocks.NamesRow("此前登记有误，现予撤销，得票照常计入当选", back),
+		blocks.NamesRow("此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选", struck))
 }
 
 // calledOff is the line of a notice which says that the latest LateLeave has cancelled an announced ballot; empty: it has not.
@@ -234,7 +227,7 @@ func (f Form) calledOff(before []procedure.Event) (line string) {
 		case EarlyLeave.Name, LateLeave.Name:
 			line = ""
 			if announced && calendar.DateOf(e.At).Before(f.Next) {
-				line = "\n原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
+				line = "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 			}
 			announced = false
 		}
@@ -243,22 +236,21 @@ func (f Form) calledOff(before []procedure.Event) (line string) {
 }
 
 // changedBallot is the part of a notice that says who has left, and who stands now.
-func (f Form) changedBallot(what string, before []procedure.Event) (string, error) {
+func (f Form) changedBallot(what string, before []procedure.Event) (blocks.Body, error) {
 	last, err := lastCount(before)
 	contests := f.contests()
 	if !last.wholeList() {
 		list, _ := f.Election(nil) // the rule plays no part
 		contests = last.next(list)
 	}
-	text := strings.TrimSpace(f.departures(before) + "\n" + f.alsoChanged(before) + listed(contests))
-	text += f.namesakeNote()
+	next := ""
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
-		text += "\n候选人不多于应选名额，随即补充提名，名单另行公布。"
+		next = "候选人不多于应选名额，随即补充提名，名单另行公布。"
 		if what == PaperReprinted {
-			text += "现在不发票，何时投票另行公告。"
+			next += "现在不发票，何时投票另行公告。"
 		}
 	} else if what == PaperReprinted {
-		text += "\n投票照常进行，使用更改后的选票。"
+		next = "投票照常进行，使用更改后的选票。"
 	}
-	return text, err
+	return blocks.Join(f.departures(before), f.alsoChanged(before), listed(contests), blocks.Text(f.namesakeNote(), next)), err
 }

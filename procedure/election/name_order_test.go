@@ -15,9 +15,9 @@ func TestNomineesAreInStrokeOrder(t *testing.T) {
 	for _, name := range []string{"潘明", "丁明", "葛明", "于明"} {
 		f.People = append(f.People, Person{Name: name, Office: rules.Member})
 	}
-	names, err := f.Names(procedure.Posted{What: PaperNominees}, nil)
+	names, err := f.NoticeBody(procedure.Posted{What: PaperNominees}, nil)
 	require.NoError(t, err)
-	require.Equal(t, "委员（应选 3 人）：丁明、于明、葛明、潘明", names)
+	require.Equal(t, "委员（应选 3 人）：丁明、于明、葛明、潘明", names.String())
 }
 
 func TestVoidBallotNoticeFollowsTheLocalRule(t *testing.T) {

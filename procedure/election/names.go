@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -30,56 +31,56 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// Names implements procedure.Writer: who is on a list, and who was elected. Lines of the form 项目：内容 are printed as a table, names
-// between 、 as columns (package noticedoc).
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: who is on a list, and who was elected.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
-	return f.Names(n, before)
+	body, err := f.NoticeBody(n, before)
+	return procedure.Content{Body: body}, err
 }
 
-// Names returns the part of an election's or by-election's notice that names people: see procedure.Writer.
-func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error) {
+// NoticeBody returns the part of an election's or by-election's notice that names people: see procedure.Writer.
+func (f Form) NoticeBody(n procedure.Posted, before []procedure.Event) (blocks.Body, error) {
 	if IsIncident(n.What) {
-		return f.Polling().Names(n, before), nil
+		return f.Polling().NoticeBody(n, before), nil
 	}
 	switch n.What {
 	case PaperAudit:
-		return Audit.LastOpinion(before), nil
+		return blocks.Text(Audit.LastOpinion(before)), nil
 	case PaperCorrected:
-		return cmp.Or(f.resizedWhy(before), Objections.LastOpinion(before)), nil
+		return blocks.Text(cmp.Or(f.resizedWhy(before), Objections.LastOpinion(before))), nil
 	case PaperCommittee:
-		return strings.Join(f.Organisers, "、"), nil
+		return blocks.Names(f.Organisers), nil
 	case PaperDelegates:
-		return strings.Join(f.Representatives, "、"), nil
+		return blocks.Names(f.Representatives), nil
 	case PaperReplaced:
-		left := strings.Join(f.stepping(), "、")
 		if next := f.successors(); len(next) > 0 {
-			return "不再担任：" + left + "\n递补：" + strings.Join(next, "、"), nil
+			return blocks.Join(blocks.NamesRow("不再担任", f.stepping()), blocks.NamesRow("递补", next)), nil
 		}
-		return left, nil
+		return blocks.Names(f.stepping()), nil
 	case PaperNominees:
 		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
-		return strings.TrimSpace(f.listed() + "\n" + f.quota()), nil
+		return blocks.Join(f.listed(), blocks.Text(f.quota())), nil
 	case PaperFinal:
-		return f.listed() + "\n" + f.orderNote() + f.quota(), nil
+		return blocks.Join(f.listed(), blocks.Text(f.orderNote()+f.quota())), nil
 	case PaperPreselected:
-		return strings.TrimSpace(strings.TrimSpace(f.listed()+"\n"+f.quota()) + "\n" + f.preselectionResult()), nil
+		return blocks.Join(f.listed(), blocks.Text(f.quota()), f.preselectionResult()), nil
 	case PaperDay:
-		return f.quota(), nil
+		return blocks.Text(f.quota()), nil
 	case PaperNewDay:
-		return f.withOpenSeats(reason(before), before)
+		seats, err := f.openSeats(before)
+		return blocks.Join(reason(before), seats), err
 	case PaperRenominated:
 		list, err := f.nextBallot(n.What, before)
-		return f.alsoChanged(before) + list, err
+		return blocks.Join(f.alsoChanged(before), list), err
 	case PaperAgain:
 		return f.again(before)
 	case PaperStoodDown, PaperReprinted:
 		return f.changedBallot(n.What, before)
 	case PaperRetired:
-		return f.departures(before) + f.calledOff(before), nil
+		return blocks.Join(f.departures(before), blocks.Text(f.calledOff(before))), nil
 	case PaperPlace:
 		return Places(f.Hours, f.Stations), nil
 	case PaperStaff:
@@ -87,39 +88,41 @@ func (f Form) Names(n procedure.Posted, before []procedure.Event) (string, error
 	case PaperMobile:
 		return f.boxes(), nil
 	case PaperWriters:
-		return strings.Join(f.with(WriterFor), "、"), nil
+		return blocks.Names(f.with(WriterFor)), nil
 	case PaperProxies:
-		lines := []string{"委托人：受托人"}
-		for _, p := range f.Proxies {
-			lines = append(lines, electing.WithRollNumber(p.Voter, p.VoterNo)+"："+electing.WithRollNumber(p.Agent, p.AgentNo))
-		}
 		if len(f.Proxies) == 0 {
-			return "没有人委托他人投票。", nil
+			return blocks.Text("没有人委托他人投票。"), nil
 		}
-		return strings.Join(lines, "\n"), nil
+		rows := []blocks.Row{{Head: "委托人", Text: "受托人"}}
+		for _, p := range f.Proxies {
+			rows = append(rows, blocks.Row{Head: electing.WithRollNumber(p.Voter, p.VoterNo), Text: electing.WithRollNumber(p.Agent, p.AgentNo)})
+		}
+		return blocks.Table("", rows...), nil
 	case PaperBarred:
 		return f.newlyBarred(before)
 	case PaperLeaders:
-		return strings.Join(f.Supervisors, "、"), nil
+		return blocks.Names(f.Supervisors), nil
 	case PaperResult:
 		return Result(before)
 	}
-	return "", nil
+	return nil, nil
 }
 
 // listed are the people of the ballot, by office.
-func (f Form) listed() string { return listed(f.contests()) + f.namesakeNote() }
+func (f Form) listed() blocks.Body {
+	return blocks.Join(listed(f.contests()), blocks.Text(f.namesakeNote()))
+}
 
-func listed(contests []rules.Contest) string {
-	lines := make([]string, len(contests))
-	for i, c := range contests {
-		lines[i] = fmt.Sprintf("%s（应选 %d 人）：%s", c.Office.Label(), c.Seats, cmp.Or(strings.Join(c.Candidates, "、"), "没有候选人，选民可以另选他人"))
+func listed(contests []rules.Contest) (rows blocks.Body) {
+	for _, c := range contests {
+		candidates := cmp.Or(strings.Join(c.Candidates, "、"), "没有候选人，选民可以另选他人")
+		rows = blocks.Join(rows, blocks.Pair(fmt.Sprintf("%s（应选 %d 人）", c.Office.Label(), c.Seats), candidates))
 	}
-	return strings.Join(lines, "\n")
+	return rows
 }
 
 // nextBallot lists the seats and the candidates of the coming ballot.
-func (f Form) nextBallot(what string, before []procedure.Event) (string, error) {
+func (f Form) nextBallot(what string, before []procedure.Event) (blocks.Body, error) {
 	last, err := lastCount(before)
 	if err != nil || what != PaperAgain && last.wholeList() {
 		return f.listed(), err
@@ -129,51 +132,52 @@ func (f Form) nextBallot(what string, before []procedure.Event) (string, error) 
 }
 
 // again is the part of a notice that says what a further ballot is about, and how people vote in it.
-func (f Form) again(before []procedure.Event) (string, error) {
+func (f Form) again(before []procedure.Event) (blocks.Body, error) {
 	last, err := lastCount(before)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	list, err := f.nextBallot(PaperAgain, before)
+	var scope, proxies string
 	switch {
 	case last == nil:
 	case last.Result.Next == rules.NextRevote:
-		list = "这次只在得票相同的人之间投票。\n" + list
+		scope = "这次只在得票相同的人之间投票。"
 	case len(last.elected()) > 0:
-		list = "这次是另行选举，只选缺额，已经当选的不受影响。\n" + list
+		scope = "这次是另行选举，只选缺额，已经当选的不受影响。"
 	}
-	text := strings.TrimSpace(reason(before) + "\n" + list + "\n" + Places(f.Hours, f.Stations))
 	if len(f.Proxies) > 0 {
-		text += "\n已经公布的委托仍然有效，不办理新的委托。"
+		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
-	return text, err
+	return blocks.Join(reason(before), blocks.Text(scope), list, Places(f.Hours, f.Stations), blocks.Text(proxies)), err
 }
 
-// withOpenSeats adds to the text of a notice what is voted on, once there has been a ballot.
-func (f Form) withOpenSeats(text string, before []procedure.Event) (string, error) {
+// openSeats says what is voted on, once there has been a ballot.
+func (f Form) openSeats(before []procedure.Event) (blocks.Body, error) {
 	last, err := lastCount(before)
 	if err != nil || last == nil {
-		return text, err
+		return nil, err
 	}
+	scope := ""
 	if len(last.elected()) > 0 {
-		text += "\n已经当选的不受影响，这次只选缺额。"
+		scope = "已经当选的不受影响，这次只选缺额。"
 	}
 	list, err := f.nextBallot(PaperNewDay, before)
-	return strings.TrimSpace(text + "\n" + list), err
+	return blocks.Join(blocks.Text(scope), list), err
 }
 
 // newlyBarred are those whose election the latest ruling voids.
-func (f Form) newlyBarred(before []procedure.Event) (string, error) {
+func (f Form) newlyBarred(before []procedure.Event) (blocks.Body, error) {
 	last, err := lastCount(before)
 	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !hasName(last.elected(), name) })
 	if len(names) == 0 {
 		names = f.Barred
 	}
-	return strings.Join(names, "、"), err
+	return blocks.Names(names), err
 }
 
 // reason is why the day of a ballot was moved by an amendment; empty: it was set after a vote.
-func reason(before []procedure.Event) (text string) {
+func reason(before []procedure.Event) (row blocks.Body) {
 	for _, e := range before {
 		var a procedure.Answered
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &a) != nil || a.Answer != procedure.Submit {
@@ -181,14 +185,14 @@ func reason(before []procedure.Event) (text string) {
 		}
 		switch a.Stage {
 		case MoveDay.Name:
-			text = "理由：" + e.Note
+			row = blocks.Pair("理由", e.Note)
 		case MoveNext.Name:
-			text = "改期理由：" + e.Note
+			row = blocks.Pair("改期理由", e.Note)
 		case NewDay.Name, Arrange.Name:
-			text = ""
+			row = nil
 		}
 	}
-	return text
+	return row
 }
 
 // with are those who have a duty.
@@ -202,42 +206,33 @@ func (f Form) with(d Duty) (names []string) {
 }
 
 // serving is who does what on the election day. Those who write for others have a notice of their own.
-func (f Form) serving() string {
-	var lines []string
+func (f Form) serving() (rows blocks.Body) {
 	for _, d := range duties {
-		if names := f.with(d.duty); len(names) > 0 && d.duty != WriterFor {
-			lines = append(lines, d.label+"："+strings.Join(names, "、"))
+		if d.duty != WriterFor {
+			rows = blocks.Join(rows, blocks.NamesRow(d.label, f.with(d.duty)))
 		}
 	}
-	return strings.Join(lines, "\n")
+	return rows
 }
 
 // boxes are the mobile boxes, each with its way and the reason for it, and who goes with them.
-func (f Form) boxes() string {
-	var lines []string
+func (f Form) boxes() (rows blocks.Body) {
 	for _, s := range f.Stations {
-		if s.Mobile == 0 {
-			continue
+		if s.Mobile > 0 {
+			why := cmp.Or(s.Why, "行动不便，不能到投票站投票")
+			rows = blocks.Join(rows, blocks.Pair(s.Name, fmt.Sprintf("%s；%d 人；理由：%s", s.Place, s.Mobile, why)))
 		}
-		why := s.Why
-		if why == "" {
-			why = "行动不便，不能到投票站投票"
-		}
-		lines = append(lines, fmt.Sprintf("%s：%s；%d 人；理由：%s", s.Name, s.Place, s.Mobile, why))
 	}
-	if names := f.with(MobileBox); len(names) > 0 {
-		lines = append(lines, "工作人员："+strings.Join(names, "、"))
-	}
-	return strings.Join(lines, "\n")
+	return blocks.Join(rows, blocks.NamesRow("工作人员", f.with(MobileBox)))
 }
 
-// Places formats the polling hours and stations for a notice.
-func Places(hours string, stations []Station) string {
-	lines := []string{electing.PollingHours + "：" + hours}
+// Places returns the table of the polling hours and stations for a notice.
+func Places(hours string, stations []Station) blocks.Body {
+	rows := []blocks.Row{{Head: "投票时间", Text: hours}}
 	for _, s := range stations {
-		lines = append(lines, s.Name+"："+s.Place)
+		rows = append(rows, blocks.Row{Head: s.Name, Text: s.Place})
 	}
-	return strings.Join(lines, "\n")
+	return blocks.Table(electing.BlockPolling, rows...)
 }
 
 // replacing says that the last result takes the place of an earlier one of the same ballot; empty: it is the first.
@@ -269,22 +264,22 @@ func replacing(before []procedure.Event) (note string) {
 }
 
 // Result formats the last result with its names, one office per line, followed by everybody's votes.
-func Result(before []procedure.Event) (string, error) {
+func Result(before []procedure.Event) (blocks.Body, error) {
 	r, err := lastCount(before)
 	if r == nil {
-		return "", err
+		return nil, err
 	}
 	text := r.Result.String()
 	for _, o := range r.Result.Offices {
 		text = strings.Replace(text, o.String(), strings.TrimSuffix(o.String(), "。")+"\n", 1)
 	}
-	lines := []string{strings.TrimSuffix(text, "\n")}
+	body := blocks.Text(strings.TrimSuffix(text, "\n"))
 	elected := 0
 	for _, o := range r.Result.Offices {
 		elected += len(o.Elected)
 	}
 	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
-		lines = append(lines, r.standing()...)
+		body = blocks.Join(body, r.standing())
 	}
 	for _, o := range r.Sheet.Offices {
 		var votes []string
@@ -294,22 +289,17 @@ func Result(before []procedure.Event) (string, error) {
 				votes[len(votes)-1] += fmt.Sprintf("（反对 %d 票，弃权 %d 票）", v.Against, v.Abstain)
 			}
 		}
-		if len(votes) > 0 {
-			lines = append(lines, o.Office.Label()+"得票："+strings.Join(votes, "、"))
-		}
+		body = blocks.Join(body, blocks.NamesRow(o.Office.Label()+"得票", votes))
 	}
 	for _, o := range r.Result.Offices {
 		if o.Office == rules.Recalled && r.Result.State == rules.ElectionValid && o.Need > 0 {
-			lines = append(lines, fmt.Sprintf("罢免通过所需：至少 %d 票赞成", o.Need))
+			body = blocks.Join(body, blocks.Pair("罢免通过所需", fmt.Sprintf("至少 %d 票赞成", o.Need)))
 		}
 		if o.Open > 0 && o.Settled && o.Office != rules.Recalled && o.Need != rules.Unreachable {
-			lines = append(lines, fmt.Sprintf("%s当选所需：至少 %d 票", o.Office.Label(), o.Need))
+			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
-	lines = append(lines, r.Incidents...)
-	if note := replacing(before); note != "" {
-		lines = append(lines, note)
-	}
+	lines := append(slices.Clone(r.Incidents), replacing(before))
 	if len(r.Void) > 0 {
 		lines = append(lines, strings.Join(r.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
 	}
@@ -319,12 +309,12 @@ func Result(before []procedure.Event) (string, error) {
 	for _, q := range r.Doubts {
 		lines = append(lines, q.String())
 	}
-	return strings.Join(lines, "\n"), nil
+	return blocks.Join(body, blocks.Text(lines...)), nil
 }
 
 // standing says who has a seat and which seats are open. Some have theirs from an earlier ballot, and a ruling or the election to a higher
 // office can vacate a seat that was not on the last one.
-func (c *counted) standing() (lines []string) {
+func (c *counted) standing() blocks.Body {
 	var seated, open []string
 	for _, s := range c.Result.Seated {
 		if s.Office == rules.WomanMember { // the quota is no office
@@ -340,11 +330,5 @@ func (c *counted) standing() (lines []string) {
 			open = append(open, fmt.Sprintf("%s缺 1 人（%s改任）", s.Office.Label(), s.Name))
 		}
 	}
-	if len(seated) > 0 {
-		lines = append(lines, "现有成员："+strings.Join(seated, "、"))
-	}
-	if len(open) > 0 {
-		lines = append(lines, "现有缺额："+strings.Join(open, "、"))
-	}
-	return lines
+	return blocks.Join(blocks.NamesRow("现有成员", seated), blocks.NamesRow("现有缺额", open))
 }

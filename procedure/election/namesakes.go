@@ -38,7 +38,7 @@ func (f Form) namesakeNote() string {
 	if len(notes) == 0 {
 		return ""
 	}
-	return "\n本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
+	return "本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
 }
 
 // staffName adds the number on the roll to the name of a staff member who could be taken for a candidate or for another voter.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
@@ -116,7 +117,7 @@ func (k *checker) preselect(h history) {
 	k.derive("pre_voters", k.form.Voters)
 	k.derive("ranking", k.form.Ranking)
 	k.keepPeople(func(p Person) bool { return !p.among(out) })
-	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.listed(), "\n", "；"))
+	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.listed().String(), "\n", "；"))
 }
 
 // withoutVotes checks a form that has the remaining people and no votes, as clients of earlier releases send it. The votes of an
@@ -285,11 +286,11 @@ func (k *checker) inVoteOrder(h history) {
 }
 
 // preselectionResult is the part of a notice that says who took part in the pre-selection, and everybody's votes.
-func (f Form) preselectionResult() string {
+func (f Form) preselectionResult() blocks.Body {
 	if len(f.PreVotes) == 0 {
-		return ""
+		return nil
 	}
-	lines := []string{fmt.Sprintf("预选由%s参加，应参加 %d 人，发出选票 %d 张，收回 %d 张。", f.Mode.Label(), f.PreVoters, f.PreIssued, f.PreReturned)}
+	body := blocks.Text(fmt.Sprintf("预选由%s参加，应参加 %d 人，发出选票 %d 张，收回 %d 张。", f.Mode.Label(), f.PreVoters, f.PreIssued, f.PreReturned))
 	for _, c := range f.offices() {
 		ranked := slices.DeleteFunc(slices.Clone(f.PreVotes), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
@@ -297,9 +298,7 @@ func (f Form) preselectionResult() string {
 		for i, v := range ranked {
 			said[i] = v.String()
 		}
-		if len(said) > 0 {
-			lines = append(lines, c.Office.Label()+"得票："+strings.Join(said, "、"))
-		}
+		body = blocks.Join(body, blocks.NamesRow(c.Office.Label()+"得票", said))
 	}
-	return strings.Join(lines, "\n")
+	return body
 }

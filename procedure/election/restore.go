@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 )
 
 // A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
@@ -116,7 +117,7 @@ func (h history) mistaken() string {
 
 // alsoChanged are the lines of a notice that name those whom the latest change of the candidates has put back, and those who have left
 // during its further nomination.
-func (f Form) alsoChanged(before []procedure.Event) (text string) {
+func (f Form) alsoChanged(before []procedure.Event) blocks.Body {
 	var left, back, meanwhile []string
 	for _, e := range before {
 		var a procedure.Answered
@@ -140,18 +141,9 @@ func (f Form) alsoChanged(before []procedure.Event) (text string) {
 		}
 		left = union(still, form.Withdrawn...)
 	}
-	line := func(label string, names []string) {
-		if len(names) > 0 {
-			text += label + "：" + strings.Join(names, "、") + "\n"
-		}
-	}
 	withdrew := except(meanwhile, f.Died)
-	line("退出", withdrew)
-	line("去世", except(meanwhile, withdrew))
-	line("此前登记退出或者去世有误，现予撤销，仍是候选人", back)
-	offList, _ := offBallotCorrections(before)
-	line("此前登记退出或者去世有误，现予撤销", offList)
-	return text
+	return blocks.Join(blocks.NamesRow("退出", withdrew), blocks.NamesRow("去世", except(meanwhile, withdrew)),
+		blocks.NamesRow("此前登记退出或者去世有误，现予撤销，仍是候选人", back))
 }
 
 // notStanding returns those of some names that are not on the list of candidates.

@@ -53,7 +53,7 @@ func (k *checker) decline(h history) {
 	list, _ := k.form.Election(nil) // the rule plays no part
 	next := h.last.next(list)
 	for _, c := range next {
-		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}))
+		k.Fine("election.runners", "runners", "这次投票：%s", listed([]rules.Contest{c}).String())
 	}
 	if names := k.form.staffAmong(next); len(names) > 0 {
 		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",

@@ -112,9 +112,9 @@ func TestNoticesNamePeople(t *testing.T) {
 	})
 	require.NoError(t, err)
 	names := func(what string) string {
-		text, err := intake{}.Names(procedure.Posted{What: what}, raw, nil)
+		text, err := intake{}.WriteNotice(procedure.Posted{What: what}, raw, nil)
 		require.NoError(t, err)
-		return text
+		return text.Body.String()
 	}
 	require.Equal(t, "监票人：戊、辛\n流动票箱工作人员：庚", names(PaperStaff))
 	require.Equal(t, "流动票箱：幸福路；12 人；理由：卧床\n工作人员：庚", names(PaperMobile))

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
@@ -197,25 +198,25 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	}, nil
 }
 
-// Names implements procedure.Writer: who is to be elected, and who was.
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: who is to be elected, and who was.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
 	switch n.What {
 	case PaperMoved:
-		return "新的日期：" + f.Day.Long() + "\n理由：" + MoveDay.LastOpinion(before), nil
+		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", MoveDay.LastOpinion(before)))}, nil
 	case PaperCandidates:
-		return strings.Join(strokes.Sorted(f.People), "、") + "\n按姓氏笔画排列。", nil
+		return procedure.Content{Body: blocks.Join(blocks.Names(strokes.Sorted(f.People)), blocks.Text("按姓氏笔画排列。"))}, nil
 	case PaperResult:
 		filed, err := procedure.FilingOf(before)
 		if err != nil {
-			return "", err
+			return procedure.Content{}, err
 		}
 		pack, err := filed.Load(PackID)
 		if err != nil {
-			return "", err
+			return procedure.Content{}, err
 		}
 		history, err := historyOf(before)
 		members := f.members(pack.Values(), history.Ruling)
@@ -227,7 +228,7 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")
 		}
-		return text, err
+		return procedure.Content{Body: blocks.Text(text)}, err
 	}
-	return "", nil
+	return procedure.Content{}, nil
 }

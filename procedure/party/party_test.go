@@ -138,8 +138,8 @@ func TestAnnounce(t *testing.T) {
 		}
 		require.Len(t, posted, 1)
 		require.Equal(t, c.title, posted[0].Title)
-		names, err := i.Names(posted[0], form, nil)
+		names, err := i.WriteNotice(posted[0], form, nil)
 		require.NoError(t, err)
-		require.Contains(t, names, c.names)
+		require.Contains(t, names.Body.String(), c.names)
 	}
 }

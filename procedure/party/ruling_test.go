@@ -61,9 +61,9 @@ func blocked(t *testing.T, f Form, stage string, events ...procedure.Event) (cod
 
 func result(t *testing.T, f Form, events ...procedure.Event) string {
 	t.Helper()
-	text, err := intake{}.Names(procedure.Posted{What: PaperResult}, encoded(t, f), events)
+	text, err := intake{}.WriteNotice(procedure.Posted{What: PaperResult}, encoded(t, f), events)
 	require.NoError(t, err)
-	return text
+	return text.Body.String()
 }
 
 func TestTheRulingDecidesWhoSits(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -165,7 +166,7 @@ func (d *discloser) terms(n *purchasing.Notice, p purchasing.Posting) error {
 	if n.Step != purchasing.Amended {
 		return nil
 	}
-	n.Change = joined("\n", Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
+	changes := blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
 	for _, c := range []struct{ title, old, now string }{
 		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
 		{"地点", oneLine(was.Place), oneLine(f.Place)},
@@ -173,9 +174,10 @@ func (d *discloser) terms(n *purchasing.Notice, p purchasing.Posting) error {
 		{"评审办法", criteria(was), n.Criteria},
 	} {
 		if c.old != c.now {
-			n.Change = joined("\n", n.Change, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
+			changes = blocks.Join(changes, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
 		}
 	}
+	n.Change = changes.String()
 	return nil
 }
 

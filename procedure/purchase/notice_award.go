@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -74,7 +75,7 @@ const (
 const partField = "本次验收"
 
 // consortium lists the members of the consortium that made an offer; empty: a single firm did.
-func (f Form) consortium(o Offer) string {
+func (f Form) consortium(o Offer) blocks.Body {
 	var names []string
 	for i, m := range f.MembersOf(o) {
 		role := ""
@@ -96,7 +97,7 @@ func (n *notice) result(place int) error {
 	n.Item("项目名称", n.title())
 	won, found := f.candidate(n.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
-		n.Section(award+"信息", "没有可以"+award+"的供应商")
+		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
 		return nil
 	}
 	standings, err := f.Standings(n.history.Pinned, nil)
@@ -119,9 +120,9 @@ func (n *notice) result(place int) error {
 	}
 	n.Item("代理服务收费标准及金额", f.feeLine())
 	if Lawful(f.Channel) {
-		n.Section("公告期限", n.period("result_notice"))
+		n.Section("公告期限", blocks.Text(n.period("result_notice")))
 	} else {
-		n.Section("公告期限", n.period("display"))
+		n.Section("公告期限", blocks.Text(n.period("display")))
 	}
 	var notes []string
 	if place > 1 {
@@ -139,7 +140,7 @@ func (n *notice) result(place int) error {
 	if Lawful(f.Channel) {
 		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.pack.Figures["challenge"].Value))
 	}
-	n.Section("其他补充事宜", append(notes, Field(declarationField, won.Declared))...)
+	n.Section("其他补充事宜", blocks.Text(notes...), Field(declarationField, won.Declared))
 	n.contacts()
 	return nil
 }
@@ -187,7 +188,7 @@ func (n *notice) contractChange(title string, stage procedure.Stage) {
 	if stage.Name == TerminationNotice.Name { // the ledger's line is public, the clerk's opinion below it is not
 		text, _, _ = strings.Cut(text, "\n")
 	}
-	n.Section(title, text)
+	n.Section(title, blocks.Text(text))
 	n.Item("公告日期", calendar.DateOf(n.posted.From).Long())
 }
 
@@ -207,11 +208,11 @@ func (n *notice) acceptance() {
 		users = fmt.Sprintf("服务对象 %d 人参加验收，%d 人满意。", b.Asked, b.Satisfied)
 	}
 	n.Item("验收日期", day)
-	n.Section("验收组成员（应当邀请服务对象参与）", strings.Join(b.Group, "、"), users)
-	n.Section("验收意见", append(Verdicts(f.Checked), Field("服务对象的意见", b.Opinion))...)
+	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Text(strings.Join(b.Group, "、"), users))
+	n.Section("验收意见", VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion))
 	rework := ""
 	if f.refused() > 0 {
 		rework = "不合格的项目整改后再次验收，另行公告。"
 	}
-	n.Section("其他补充事宜", rework)
+	n.Section("其他补充事宜", blocks.Text(rework))
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -28,10 +29,10 @@ func (f Form) correctionText(m purchasing.BookedMilestone, events []procedure.Ev
 		}
 		if _, rest, found := strings.Cut(e.Note, "\n"+now+"：“"+m.Name+"”"); found && p.What == PaperCorrected {
 			line, _, _ := strings.Cut(rest, "\n")
-			since = Field(day+"曾更正为", "“"+m.Name+"”"+line)
+			since = Field(day+"曾更正为", "“"+m.Name+"”"+line).String()
 		}
 	}
-	return joined("\n", Field("首次公告日期", first), Field("原内容", was), since, Field(now, correctedResult(m)))
+	return blocks.Join(Field("首次公告日期", first), Field("原内容", was), blocks.Text(since), Field(now, correctedResult(m))).String()
 }
 
 // publishedVerdicts returns the verdicts in the body of a notice of acceptance, in one line. Earlier releases wrote nothing else there.
@@ -60,7 +61,7 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	if m.Asked > 0 {
 		text += fmt.Sprintf("服务对象 %d 人参加，%d 人满意。", m.Asked, m.Satisfied)
 	}
-	if opinion := Field("服务对象的意见", m.Opinion); opinion != "" {
+	if opinion := Field("服务对象的意见", m.Opinion).String(); opinion != "" {
 		text += procedure.FullStop(opinion)
 	}
 	return oneLine(text)
@@ -69,6 +70,6 @@ func correctedResult(m purchasing.BookedMilestone) string {
 // correctedAcceptance writes the notice of the latest correction.
 func (n *notice) correctedAcceptance() {
 	n.contractHead()
-	n.Section("更正信息", n.form.Corrected[max(len(n.form.Corrected)-1, 0):]...)
+	n.Section("更正信息", blocks.Text(n.form.Corrected[max(len(n.form.Corrected)-1, 0):]...))
 	n.Item("更正日期", calendar.DateOf(n.posted.From).Long())
 }

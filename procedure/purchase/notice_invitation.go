@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
@@ -17,13 +18,13 @@ import (
 func (n *notice) need() {
 	f := n.form
 	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", n.title()), Field("拟定服务期限", n.term()))
-	n.Section("采购需求（草案）", f.Need, f.lotNeeds())
+	n.Section("采购需求（草案）", blocks.Text(f.Need, f.lotNeeds()))
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
 		until = "即日起至 " + day.Long()
 	}
-	n.Section("征求意见期限", until)
-	n.Section("怎样提出意见", "任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。", Field("采购人", n.posted.Signed), f.Contact.Lines())
+	n.Section("征求意见期限", blocks.Text(until))
+	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"), Field("采购人", n.posted.Signed), f.Contact.Lines())
 }
 
 // lotNeeds lists what each lot buys, without its money.
@@ -39,7 +40,7 @@ func (f Form) lotNeeds() string {
 func (n *notice) intent() {
 	f := n.form
 	n.Item("采购项目名称", n.title())
-	n.Section("采购需求概况", f.Need, f.lotNeeds(), Field("服务期限", n.term()))
+	n.Section("采购需求概况", blocks.Text(f.Need, f.lotNeeds()), Field("服务期限", n.term()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
 	if first := calendar.DateOf(n.posted.From).AddDays(int(n.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {
@@ -75,13 +76,13 @@ func (n *notice) invitation() {
 	documents := channels[f.Channel].papers
 	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingMoment(), offer), again)
 	n.Section("项目基本情况", Field("项目编号", n.number()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
-		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), f.LotsText(),
+		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), blocks.Text(f.LotsText()),
 		Field("合同履行期限", n.term()), n.place(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
 	if Lawful(f.Channel) {
-		n.Section("申请人的资格要求", "1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
-			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents)))
+		n.Section("申请人的资格要求", blocks.Text("1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
+			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents))))
 	} else {
-		n.Section("申请人的资格要求", cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents+"。"))
+		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents+"。")))
 	}
 	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page), Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
@@ -94,8 +95,8 @@ func (n *notice) invitation() {
 	if f.Channel == rules.Tender {
 		period = n.period("tender_notice")
 	}
-	n.Section("公告期限", period)
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), n.depositTerms(), Field("代理服务费", f.feeLine()), f.scoringNotice(n.rule, n.pack))
+	n.Section("公告期限", blocks.Text(period))
+	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringNotice(n.rule, n.pack)))
 	n.contacts()
 }
 
@@ -168,13 +169,14 @@ func (n *notice) soleSource() {
 		Field("服务期限", n.term()), n.place(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
 	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("地址", oneLine(f.Sole.Address)))
-	n.Section("公示期限", n.period("single_notice"))
+	n.Section("公示期限", blocks.Text(n.period("single_notice")))
 	lines := []string{"有异议的，请在公示期内书面向采购人提出，同时抄送财政部门。"}
 	for _, e := range f.SoleExperts {
 		lines = append(lines, fmt.Sprintf("专业人员%s（%s，%s）的论证意见：%s", e.Name, e.Employer, e.Title, procedure.FullStop(e.Opinion)))
 	}
-	n.Section("其他补充事宜", lines...)
-	n.Section("联系方式", "1. 采购人", cmp.Or(f.Contact.Lines(), none), "2. 财政部门", cmp.Or(f.Finance.Lines(), none), "3. 采购代理机构", cmp.Or(f.Agency.lines(), none))
+	n.Section("其他补充事宜", blocks.Text(lines...))
+	n.Section("联系方式", blocks.Text("1. 采购人"), f.Contact.Lines().Or(none), blocks.Text("2. 财政部门"), f.Finance.Lines().Or(none),
+		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(none))
 }
 
 // correction has the old and the new wording: of the documents as typed, and of the notice by comparing the forms.
@@ -184,18 +186,18 @@ func (n *notice) correction() error {
 	if err != nil {
 		return err
 	}
-	lines := []string{Field("原内容", f.ChangeWas), Field("更正内容", f.Change)}
+	changes := blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change))
 	what := "采购文件"
 	for _, c := range []struct{ title, old, now string }{
 		{"截止和开启时间", was.closingMoment(), f.closingMoment()},
 		{"地点", oneLine(was.Place), oneLine(f.Place)},
 		{"最高限价", was.ceilingText(), f.ceilingText()},
-		{"联系方式", oneLine(was.Contact.Lines()), oneLine(f.Contact.Lines())},
+		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
 		{"评审办法", strings.TrimPrefix(was.scoringNotice(n.rule, n.pack), scoringHeading), strings.TrimPrefix(f.scoringNotice(n.rule, n.pack), scoringHeading)},
 	} {
 		if c.old != c.now {
 			what = "采购公告、采购文件"
-			lines = append(lines, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
+			changes = blocks.Join(changes, Field(c.title+"原为", cmp.Or(c.old, none)), Field(c.title+"现为", cmp.Or(c.now, none)))
 		}
 	}
 	first := ""
@@ -206,12 +208,12 @@ func (n *notice) correction() error {
 		}
 	}
 	n.Section("项目基本情况", Field("原公告的采购项目编号", n.number()), Field("原公告的采购项目名称", n.title()), Field("首次公告日期", first))
-	n.Section("更正信息", slices.Concat([]string{Field("更正事项", what)}, lines, []string{Field("更正日期", calendar.DateOf(n.posted.From).Long())})...)
+	n.Section("更正信息", Field("更正事项", what), changes, Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
 	if f.statesScoring() || n.history.ScoringPublished {
 		scoring = f.scoringNotice(n.rule, n.pack)
 	}
-	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), scoring)
+	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingMoment()), blocks.Text(scoring))
 	n.contacts()
 	return nil
 }
@@ -233,11 +235,11 @@ const refundLead = "应当退还的保证金"
 
 func (n *notice) cancellation() {
 	n.Section("项目基本情况", Field("采购项目编号", n.number()), Field("采购项目名称", n.title()))
-	n.Section("项目终止的原因", n.form.voidReason(n.before))
+	n.Section("项目终止的原因", blocks.Text(n.form.voidReason(n.before)))
 	deposits := ""
 	if n.form.Deposit > 0 {
 		deposits = fmt.Sprintf("%s，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", refundLead, n.pack.Figures[Losers.Within.Figure].Value)
 	}
-	n.Section("其他补充事宜", n.history.voidedResult(), deposits)
+	n.Section("其他补充事宜", blocks.Text(n.history.voidedResult(), deposits))
 	n.contacts()
 }

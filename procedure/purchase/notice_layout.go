@@ -5,13 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
-// Layout builds a text in the numbered sections of 政府采购公告和公示信息格式规范（2020年版）. What is not known is left out.
+// Layout builds a body in the numbered sections of 政府采购公告和公示信息格式规范（2020年版）. What is not known is left out.
 type Layout struct {
-	lines    []string
+	Body     blocks.Body
 	sections int
 }
 
@@ -20,21 +22,17 @@ const none = "/"
 
 var numerals = []string{"一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"}
 
-// Text adds the lines that are not empty.
-func (l *Layout) Text(lines ...string) {
-	if text := joined("\n", lines...); text != "" {
-		l.lines = append(l.lines, text)
-	}
-}
+// Text adds paragraphs outside the sections.
+func (l *Layout) Text(texts ...string) { l.Body = append(l.Body, blocks.Text(texts...)...) }
 
-// Section adds a numbered heading with lines below it.
-func (l *Layout) Section(title string, lines ...string) {
-	l.Text(l.heading(title), cmp.Or(joined("\n", lines...), none))
+// Section adds a numbered heading with parts below it.
+func (l *Layout) Section(title string, parts ...blocks.Body) {
+	l.Body = blocks.Join(l.Body, blocks.Heading(l.heading(title)), blocks.Join(parts...).Or(none))
 }
 
 // Item adds a numbered heading with its value on the same line.
 func (l *Layout) Item(title, value string) {
-	l.Text(l.heading(title) + "：" + cmp.Or(oneLine(value), none))
+	l.Body = blocks.Join(l.Body, blocks.Heading(l.heading(title)+"："+cmp.Or(oneLine(value), none)))
 }
 
 func (l *Layout) heading(title string) string {
@@ -42,14 +40,13 @@ func (l *Layout) heading(title string) string {
 	return numerals[l.sections-1] + "、" + title
 }
 
-func (l *Layout) String() string { return strings.Join(l.lines, "\n") }
-
-// Field returns the line “name：value”, or nothing without a value.
-func Field(name, value string) string {
-	if value = strings.TrimSpace(value); value == "" {
-		return ""
+// Field returns a row of a table, or nothing without a value.
+func Field(name, value string) blocks.Body {
+	value = strings.TrimSpace(value)
+	if value == "" {
+		return nil
 	}
-	return name + "：" + value
+	return blocks.Pair(name, value)
 }
 
 // fieldOf returns the value of the last line of a body that Field has written under a name.
@@ -62,9 +59,18 @@ func fieldOf(body, name string) string {
 	return strings.TrimPrefix(line, name+"：")
 }
 
-// Lines returns the lines of a contact in a notice.
-func (c Contact) Lines() string {
-	return joined("\n", Field("联系人", oneLine(c.Name)), Field("联系电话", oneLine(c.Phone)), Field("联系地址", oneLine(c.Address)))
+// DisplayRow states the period of a notice's display, or nothing if its end is not known yet.
+func DisplayRow(n procedure.Posted) blocks.Body {
+	last, err := calendar.ParseDate(n.Until)
+	if err != nil {
+		return nil
+	}
+	return blocks.Pair("公示期", calendar.DateOf(n.From).Long()+"至 "+last.Long())
+}
+
+// Lines returns the rows of a contact in a notice.
+func (c Contact) Lines() blocks.Body {
+	return blocks.Join(Field("联系人", oneLine(c.Name)), Field("联系电话", oneLine(c.Phone)), Field("联系地址", oneLine(c.Address)))
 }
 
 func joined(separator string, texts ...string) string {
@@ -120,19 +126,19 @@ func (n *notice) title() string { return oneLine(n.form.Title) }
 
 func (n *notice) term() string { return n.form.From.Long() + "至 " + n.form.Until.Long() }
 
-func (n *notice) place() string { return Field("服务地点", n.form.Served) }
+func (n *notice) place() blocks.Body { return Field("服务地点", n.form.Served) }
 
 // contacts adds the closing section of most notices.
 func (n *notice) contacts() {
 	c, a := n.form.Contact, n.form.Agency
 	n.Section("凡对本次公告内容提出询问，请按以下方式联系",
-		"1. 采购人信息", Field("名称", n.posted.Signed), Field("地址", oneLine(c.Address)), Field("联系方式", oneLine(c.Phone)),
-		"2. 采购代理机构信息", cmp.Or(a.lines(), none),
-		"3. 项目联系方式", cmp.Or(joined("\n", Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))), none))
+		blocks.Text("1. 采购人信息"), Field("名称", n.posted.Signed), Field("地址", oneLine(c.Address)), Field("联系方式", oneLine(c.Phone)),
+		blocks.Text("2. 采购代理机构信息"), a.lines().Or(none),
+		blocks.Text("3. 项目联系方式"), blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(none))
 }
 
-func (a Agency) lines() string {
-	return joined("\n", Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
+func (a Agency) lines() blocks.Body {
+	return blocks.Join(Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
 }
 
 // awardWord is the official word for winning: a tender has its own.

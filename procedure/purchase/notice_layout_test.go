@@ -23,9 +23,9 @@ func encoded(t *testing.T, f Form) []byte {
 // written is the body of a notice that is published on 23 October.
 func written(t *testing.T, f Form, what string, before ...procedure.Event) string {
 	t.Helper()
-	text, err := intake{}.Names(procedure.Posted{What: what, Signed: "梧桐里街道", From: day(t, "2026-10-23").Start(), Until: "2026-10-30"}, encoded(t, f), before)
+	text, err := intake{}.WriteNotice(procedure.Posted{What: what, Signed: "梧桐里街道", From: day(t, "2026-10-23").Start(), Until: "2026-10-30"}, encoded(t, f), before)
 	require.NoError(t, err)
-	return text
+	return text.Body.String()
 }
 
 func says(t *testing.T, text string, all ...string) {

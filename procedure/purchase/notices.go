@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -27,7 +28,7 @@ const (
 	PaperCorrected      = "corrected"       // 验收结果更正公告
 )
 
-// Paper returns a notice of the purchase. Names and sums are added when it is recorded: see Names.
+// Paper returns a notice of the purchase. Names and sums are added when it is recorded: see WriteNotice.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -69,14 +70,11 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// ReadsOutcomes implements procedure.OutcomeWriter.
-func (intake) ReadsOutcomes() {}
-
-// Names implements procedure.Writer: the body of a notice, in the layout of the official platform.
-func (intake) Names(posted procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: the body of a notice, in the layout of the official platform.
+func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	n, err := newNotice(posted, raw, before)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
 	switch kind, _, _ := strings.Cut(posted.What, "-"); kind {
 	case PaperNeed:
@@ -102,7 +100,7 @@ func (intake) Names(posted procedure.Posted, raw []byte, before []procedure.Even
 	case PaperAccepted:
 		n.acceptance()
 	}
-	return n.String(), err
+	return procedure.Content{Body: n.Body}, err
 }
 
 // voidReason says why a round has come to nothing (政府采购法第三十六条): by the last event that can end one.
@@ -158,8 +156,16 @@ func (h History) voidedResult() string {
 // said is an acceptance in words: 送餐：合格；助浴：不合格（人手不足）.
 func said(checked []Checked) string { return strings.Join(Verdicts(checked), "；") }
 
-// Verdicts formats the items of an acceptance. One accepted at a reduced price is not labelled as passed.
+// Verdicts formats each item of an acceptance as a line.
 func Verdicts(checked []Checked) (items []string) {
+	for _, row := range VerdictRows(checked) {
+		items = append(items, row.String())
+	}
+	return items
+}
+
+// VerdictRows has a row for each item of an acceptance. One accepted at a reduced price is not labelled as passed.
+func VerdictRows(checked []Checked) (rows blocks.Body) {
 	for _, c := range checked {
 		verdict := "合格"
 		if !c.Passed {
@@ -171,9 +177,9 @@ func Verdicts(checked []Checked) (items []string) {
 		case c.Note != "":
 			verdict += "（" + c.Note + "）"
 		}
-		items = append(items, c.Item+"："+verdict)
+		rows = append(rows, blocks.Pair(c.Item, verdict)...)
 	}
-	return items
+	return rows
 }
 
 // publishes are the notices that answers publish.

@@ -19,9 +19,9 @@ func TestNoticeVoidsTheEarlierResult(t *testing.T) {
 	}
 	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{Stage: Signed, Answer: procedure.Submit})
 	says := func(what string, before ...procedure.Event) string {
-		text, err := intake{}.Names(procedure.Posted{What: what}, form, before)
+		text, err := intake{}.WriteNotice(procedure.Posted{What: what}, form, before)
 		require.NoError(t, err)
-		return text
+		return text.Body.String()
 	}
 	first := posted("result-1")
 	require.Contains(t, says("result-2", first), "2026年10月23日（周五）公告的采购结果作废。")

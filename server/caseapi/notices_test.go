@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"
@@ -42,8 +41,8 @@ func TestNotices(t *testing.T) {
 	}
 	page, _ := list("")
 	require.Equal(t, cases.NoticeView{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
-		ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}, Body: []noticedoc.Block{}}, page.Items[0])
-	require.Equal(t, cases.NoticeView{Notice: page.Items[2].Notice, DistrictName: "星梧区", Body: []noticedoc.Block{}}, page.Items[2])
+		ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}}, page.Items[0])
+	require.Equal(t, cases.NoticeView{Notice: page.Items[2].Notice, DistrictName: "星梧区"}, page.Items[2])
 
 	for login, visible := range map[string]bool{"clerk": true, "stranger": false} {
 		n := servertest.Read[cases.NoticeView](t, w.As(login).Do(http.MethodGet, "/notices/XW-ZR-2026-014.n6", nil))

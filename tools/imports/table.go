@@ -170,7 +170,7 @@ var Table = []Rule{
 	{Folder: "internal/features/purchases/store", Ours: join(featureStores, []string{"internal/features/purchases/placement", "internal/features/purchases/bidding", "internal/features/purchases/committee", "internal/features/purchases/contracts"}), Never: []string{temporal, gin}},
 	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/features/polls/ballot", "internal/notify", "internal/personal", "internal/roll"}), Never: []string{temporal, gorm}},
 	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/features/polls/ballot"}), Never: frameworks},
-	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/papers", "internal/noticedoc", "internal/roll"}), Never: []string{temporal, gorm}},
+	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/papers", "internal/roll"}), Never: []string{temporal, gorm}},
 	// The papers only read: the record of a case, its counts and its roll.
 	{Folder: "internal/features/elections/papers", Ours: join(pure, []string{"internal/document", "internal/features/elections/count", "internal/features/elections/electorate", "internal/roll"}), Never: join(frameworks, effects)},
 	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/features/elections/count"}), Never: frameworks},

@@ -217,13 +217,14 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Names implements procedure.Writer.
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
-	return f.Names(n, before)
+	body, err := f.NoticeBody(n, before)
+	return procedure.Content{Body: body}, err
 }
 
 // ResolveWriteIns implements electing.WriteInResolver.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 )
@@ -118,10 +119,10 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return []procedure.Posted{f.Paper(committee.Vacancy(f.Serving-1, on.Figures))}, nil
 }
 
-// Names implements procedure.Writer: who has left.
-func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: who has left.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
-	return f.Name, err
+	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }
 
 // MembersLeft implements electing.Vacater.

@@ -31,8 +31,8 @@ const (
 	SecondBallotStep = "second_ballot"
 )
 
-// PollingHours heads the line of a notice that says when people vote. The lines below it say where.
-const PollingHours = "投票时间"
+// BlockPolling is the code of the table in a notice that says when and where people vote.
+const BlockPolling = "polling"
 
 // Station is a place where ballots are cast and counted: a polling station or a mobile box (流动票箱).
 type Station struct {

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
@@ -231,14 +232,19 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return nil, nil
 }
 
-// Names implements procedure.Writer: who is to be recalled, why, what he says to it, and where people vote.
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: who is to be recalled, why, what he says to it, and where people vote.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
+	body, err := f.noticeBody(n, before)
+	return procedure.Content{Body: body}, err
+}
+
+func (f Form) noticeBody(n procedure.Posted, before []procedure.Event) (blocks.Body, error) {
 	if election.IsIncident(n.What) {
-		return f.polling().Names(n, before), nil
+		return f.polling().NoticeBody(n, before), nil
 	}
 	switch n.What {
 	case PaperVote:
@@ -246,11 +252,12 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 		if strings.TrimSpace(said) == "" {
 			said = "没有提出"
 		}
-		voters := fmt.Sprintf("有权投票：%d 人", f.Voters)
+		voters := fmt.Sprintf("%d 人", f.Voters)
 		if note := strings.TrimSpace(f.RollNote); note != "" {
 			voters += "（" + note + "）"
 		}
-		return strings.Join([]string{"被提出罢免的成员：" + f.listed(), "事实和理由：" + f.Reasons, "本人申辩：" + said, voters, election.Places(f.Hours, f.Stations)}, "\n"), nil
+		return blocks.Join(blocks.Pair("被提出罢免的成员", f.listed()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
+			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations)), nil
 	case PaperAgain:
 		return election.Places(f.Hours, f.Stations), nil
 	case electing.PaperResult:
@@ -258,11 +265,11 @@ func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (s
 	case committee.PaperChange:
 		return recalled(before)
 	}
-	return "", nil
+	return nil, nil
 }
 
 // recalled are those whom the last vote has recalled.
-func recalled(before []procedure.Event) (string, error) {
+func recalled(before []procedure.Event) (blocks.Body, error) {
 	var names []string
 	for _, e := range before {
 		if e.Type != procedure.BallotCounted || len(e.Fields) == 0 {
@@ -270,13 +277,13 @@ func recalled(before []procedure.Event) (string, error) {
 		}
 		b, err := committee.Ballot(e)
 		if err != nil {
-			return "", err
+			return nil, err
 		}
 		for _, o := range b.Result.Offices {
 			names = o.Elected
 		}
 	}
-	return strings.Join(names, "、"), nil
+	return blocks.Names(names), nil
 }
 
 // PlanDays implements procedure.DayPlanner: a recall has one day, that of the vote.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -195,17 +196,14 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return f.Papers(stage, answer, on.Figures), nil
 }
 
-// Names implements procedure.Writer: the reason of an annulment, and who loses a seat.
-func (intake) Names(n procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: the reason of an annulment, and who loses a seat.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil || n.What != electing.PaperAnnulled {
-		return "", err
+		return procedure.Content{}, err
 	}
-	text := "理由：" + f.Reason
-	if len(f.Winners) > 0 {
-		text += "\n当选无效：" + strings.Join(f.Winners, "、")
-	}
-	return text, nil
+	body := blocks.Join(blocks.Pair("理由", f.Reason), blocks.NamesRow("当选无效", f.Winners))
+	return procedure.Content{Body: body}, nil
 }
 
 // Suppose implements procedure.Supposer. Nobody can foresee what will be declared void, or the day of the new vote.

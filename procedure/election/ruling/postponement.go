@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
@@ -309,8 +310,8 @@ func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _
 	return []procedure.Posted{p.Paper()}, nil
 }
 
-// Names implements procedure.Writer: the reason.
-func (postponer) Names(_ procedure.Posted, raw []byte, _ []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: the reason.
+func (postponer) WriteNotice(_ procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := procedure.Decode[Request](raw)
-	return "理由：" + f.Reason, err
+	return procedure.Content{Body: blocks.Pair("理由", f.Reason)}, err
 }

@@ -54,8 +54,8 @@ func neighbours(t *testing.T) Form {
 	return f
 }
 
-// blocks are what stands against a form, in one text.
-func blocks(f Form, stage string, c Context) string {
+// refusals are what stands against a form, in one text.
+func refusals(f Form, stage string, c Context) string {
 	var said []string
 	for _, found := range Check(f, stage, c) {
 		if found.Level == procedure.Block {
@@ -131,7 +131,7 @@ func TestCheck(t *testing.T) {
 		context.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"}}
 		context.Screened = neighbours(t).Proposals
 		c.spoil(&f)
-		said := blocks(f, c.stage, context)
+		said := refusals(f, c.stage, context)
 		if c.says == "" {
 			require.Empty(t, said, "%s %s", c.stage, c.today)
 		} else {
@@ -148,13 +148,13 @@ func TestCheck_BelowTheMark(t *testing.T) {
 	mark := c.Pack.Figures["pass_score"]
 	mark.Value = 75
 	c.Pack.Figures["pass_score"] = mark
-	require.Contains(t, blocks(f, Selection.Name, c), "不能候补")
+	require.Contains(t, refusals(f, Selection.Name, c), "不能候补")
 	f.Grants[2].Fen = 10_000_00
-	require.Contains(t, blocks(f, Selection.Name, c), "低于 75 分")
+	require.Contains(t, refusals(f, Selection.Name, c), "低于 75 分")
 	f.Grants = nil
 	f.Grants = proposed(f, Selection.Name, c)["grants"].([]Grant)
 	require.Equal(t, Grant{Name: "丙", Points: "70.00", Why: "得分低于 75 分"}, f.Grants[2])
-	require.Empty(t, blocks(f, Selection.Name, c))
+	require.Empty(t, refusals(f, Selection.Name, c))
 }
 
 // TestProposed: the weights are ours, and proposals that came in an extension are added to those that stand there.
@@ -190,7 +190,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	f, c := neighbours(t), contextOf(t, "2026-09-02")
 	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"}, {Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"}}
 	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
-	require.Contains(t, blocks(f, Screening.Name, c), "91510100MA0000004X")
+	require.Contains(t, refusals(f, Screening.Name, c), "91510100MA0000004X")
 	f.Proposals = nil
 	f.Proposals = proposed(f, Screening.Name, c)["proposals"].([]Proposal)
 	for i := range f.Proposals {
@@ -199,9 +199,9 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 			f.Sheets = append(f.Sheets, purchase.Sheet{Expert: judge.Name, Bidder: f.label(f.Proposals[i]), Marks: "50 30", Total: "80"})
 		}
 	}
-	require.Empty(t, blocks(f, Review.Name, c))
+	require.Empty(t, refusals(f, Review.Name, c))
 	f.Grants = []Grant{{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00}, {Name: "甲（52510100MJ0000018W）", Points: "80.00"}}
-	require.Empty(t, blocks(f, Selection.Name, c))
+	require.Empty(t, refusals(f, Selection.Name, c))
 	doubt := func(f procedure.Finding) bool { return f.Doubt && f.Code == "grant.tie" }
 	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c), doubt))
 	f.Grants[0].Why = "抽签确定"
@@ -255,11 +255,11 @@ func TestNames(t *testing.T) {
 		PaperCall: "1. 为老：独居老人没人说话", PaperList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", PaperResult: "经核实不成立",
 		PaperNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", PaperSummary: "乙《助行》：项目完成",
 	} {
-		said, err := intake{}.Names(procedure.Posted{What: what}, raw, []procedure.Event{ended})
+		said, err := intake{}.WriteNotice(procedure.Posted{What: what}, raw, []procedure.Event{ended})
 		require.NoError(t, err)
-		require.Contains(t, said, want, what)
+		require.Contains(t, said.Body.String(), want, what)
 	}
-	said, err := intake{}.Names(procedure.Posted{What: PaperList}, raw, nil)
+	said, err := intake{}.WriteNotice(procedure.Posted{What: PaperList}, raw, nil)
 	require.NoError(t, err)
-	require.Contains(t, said, "3. 丙《义诊》，70.00 分，候补")
+	require.Contains(t, said.Body.String(), "3. 丙《义诊》，70.00 分，候补")
 }

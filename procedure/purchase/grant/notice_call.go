@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
@@ -17,20 +18,18 @@ const (
 )
 
 // callText tells an organisation what is wanted, who may apply, where, and how proposals are scored.
-func (f Form) callText(n procedure.Posted, filing procedure.Filing) (string, error) {
+func (f Form) callText(n procedure.Posted, filing procedure.Filing) (blocks.Body, error) {
 	pack, err := filing.Load(PackID)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	conditions := f.Conditions
 	if f.Social {
 		conditions = "只限民政部门登记的社会组织。" + conditions
 	}
-	var text purchase.Layout
-	text.Text("需求：", f.needLines(n), purchase.Field("申报条件", conditions),
-		fmt.Sprintf("总预算：%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected),
-		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case))
-	return text.String(), nil
+	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
+	return blocks.Join(blocks.Text("需求：", f.needLines(n)), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
+		purchase.Field("资金来源", f.Source), f.termLine(), f.scoringLine(pack.Figures["pass_score"].Value), applyLine(filing.Case)), nil
 }
 
 // needLines lists the needs with their communities. The form has only their codes: the names are in the notice's first line, in the order
@@ -49,20 +48,22 @@ func (f Form) needLines(n procedure.Posted) string {
 	return strings.Join(lines, "\n")
 }
 
-func (f Form) termLine() string { return "项目时间：" + f.From.Long() + "至 " + f.Until.Long() }
+func (f Form) termLine() blocks.Body {
+	return blocks.Pair("项目时间", f.From.Long()+"至 "+f.Until.Long())
+}
 
-func (f Form) scoringLine(pass int64) string {
+func (f Form) scoringLine(pass int64) blocks.Body {
 	var criteria []string
 	for _, c := range f.Criteria {
 		criteria = append(criteria, fmt.Sprintf("%s %d 分", c.Name, c.Most))
 	}
-	line := "评分表：" + strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
+	line := strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
 	if pass > 0 {
 		line += fmt.Sprintf("，低于 %d 分的不资助", pass)
 	}
-	return line + "。"
+	return blocks.Pair("评分表", line+"。")
 }
 
-func applyLine(number string) string {
-	return "申报方式：在网页 " + purchase.PagePath + number + " 下载申报书格式，注册、登录后网上递交。"
+func applyLine(number string) blocks.Body {
+	return blocks.Pair("申报方式", "在网页 "+purchase.PagePath+number+" 下载申报书格式，注册、登录后网上递交。")
 }

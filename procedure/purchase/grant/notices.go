@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
@@ -24,7 +24,7 @@ const (
 	PaperSummary = "summary" // 全部项目的结果
 )
 
-// Paper returns a notice of the call. Names and sums are added when it is recorded: see Names.
+// Paper returns a notice of the call. Names and sums are added when it is recorded: see WriteNotice.
 func (f Facts) Paper(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -48,71 +48,54 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// ReadsOutcomes implements procedure.OutcomeWriter.
-func (intake) ReadsOutcomes() {}
-
-// Names implements procedure.Writer: what a notice says of organisations and money, and whom to ask about it.
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: what a notice says of organisations and money, and whom to ask about it.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
 	filing, err := procedure.FilingOf(before)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
 	body, err := f.noticeBody(n, filing, before)
-	var text purchase.Layout
-	text.Text(body, purchase.Field("征集编号", filing.Case), f.Contact.Lines())
-	return text.String(), err
+	return procedure.Content{Body: blocks.Join(body, purchase.Field("征集编号", filing.Case), f.Contact.Lines())}, err
 }
 
-func (f Form) noticeBody(n procedure.Posted, filing procedure.Filing, before []procedure.Event) (string, error) {
+func (f Form) noticeBody(n procedure.Posted, filing procedure.Filing, before []procedure.Event) (blocks.Body, error) {
 	if place, is := strings.CutPrefix(n.What, PaperNext+"-"); is {
 		at, err := strconv.Atoi(place)
 		p, there := f.At(at)
 		if err != nil || !there {
-			return "", err
+			return nil, err
 		}
-		return fmt.Sprintf("%s递补：第 %d 名 %s《%s》，资助 %s 元\n此前公布的资助名单与本公告不一致的，以本公告为准。",
-			f.declined(before), at, p.Name, p.Title, rules.Yuan(p.Price)), nil
+		return blocks.Join(f.declined(before), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
+			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
 	}
 	switch n.What {
 	case PaperCall:
 		return f.callText(n, filing)
 	case PaperChange:
-		return f.Change + "\n" + f.termLine() + "\n" + applyLine(filing.Case), nil
+		return blocks.Join(blocks.Text(f.Change), f.termLine(), applyLine(filing.Case)), nil
 	case PaperList:
-		return strings.TrimSpace(f.lines()+"\n"+voidedList(before)) + displayLine(n), nil
+		return blocks.Join(blocks.Text(f.lines(), voidedList(before)), purchase.DisplayRow(n)), nil
 	case PaperVoid:
 		var closed procedure.Closed
 		if last := len(before) - 1; last >= 0 && before[last].Type == procedure.CaseClosed && json.Unmarshal(before[last].Data, &closed) == nil {
-			return "理由：" + purchase.AbortReason("征集", closed.Outcome, before[last].Note), nil
+			return blocks.Pair("理由", purchase.AbortReason("征集", closed.Outcome, before[last].Note)), nil
 		}
 	case PaperNobody:
-		return voidedList(before), nil
+		return blocks.Text(voidedList(before)), nil
 	case PaperResult:
-		if strings.TrimSpace(f.Answers) == "" {
-			return f.lines(), nil
-		}
-		return f.lines() + "\n公示期内的异议和处理：" + f.Answers, nil
+		return blocks.Join(blocks.Text(f.lines()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
 	case PaperSummary:
 		return f.results(before)
 	}
-	return "", nil
+	return nil, nil
 }
 
-// displayLine states the period of a display on a new line; empty: its end is not known yet.
-func displayLine(n procedure.Posted) string {
-	last, err := calendar.ParseDate(n.Until)
-	if err != nil {
-		return ""
-	}
-	return "\n公示期：" + calendar.DateOf(n.From).Long() + "至 " + last.Long()
-}
-
-// declined has a line for each organisation that has given up its grant so far.
-func (f Form) declined(events []procedure.Event) (lines string) {
+// declined has a row for each organisation that has given up its grant so far.
+func (f Form) declined(events []procedure.Event) (rows blocks.Body) {
 	for _, e := range events {
 		var child procedure.Child
 		if e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil || child.Outcome == nil || child.Outcome.Asks != purchase.Next {
@@ -120,10 +103,10 @@ func (f Form) declined(events []procedure.Event) (lines string) {
 		}
 		place, _ := strconv.Atoi(child.Key)
 		if p, there := f.At(place); there {
-			lines += fmt.Sprintf("放弃资助：第 %d 名 %s《%s》\n", place, p.Name, p.Title)
+			rows = blocks.Join(rows, blocks.Pair("放弃资助", fmt.Sprintf("第 %d 名 %s《%s》", place, p.Name, p.Title)))
 		}
 	}
-	return lines
+	return rows
 }
 
 // voidedList declares void a list against which an objection was upheld; empty: there is none.
@@ -138,22 +121,22 @@ func voidedList(before []procedure.Event) string {
 }
 
 // results are what the projects have come to, by the record of the call.
-func (f Form) results(events []procedure.Event) (string, error) {
-	var lines []string
+func (f Form) results(events []procedure.Event) (blocks.Body, error) {
+	var rows blocks.Body
 	for _, e := range events {
 		if e.Type != procedure.ChildEnded {
 			continue
 		}
 		var child procedure.Child
 		if err := json.Unmarshal(e.Data, &child); err != nil {
-			return "", err
+			return nil, err
 		}
 		place, _ := strconv.Atoi(child.Key)
 		if p, there := f.At(place); there && child.Outcome != nil {
-			lines = append(lines, fmt.Sprintf("%s《%s》：%s", p.Name, p.Title, child.Outcome.Result))
+			rows = blocks.Join(rows, blocks.Pair(p.Name+"《"+p.Title+"》", child.Outcome.Result))
 		}
 	}
-	return strings.Join(lines, "\n"), nil
+	return rows, nil
 }
 
 // publishes are the notices that answers publish.

@@ -16,9 +16,9 @@ func TestNoticeVoidsTheEarlierList(t *testing.T) {
 	for _, what := range []string{PaperList, PaperNobody} {
 		for answer, want := range map[procedure.Answer]string{purchase.Hold: "因异议成立，此前公示的拟资助名单作废。", procedure.Agree: ""} {
 			left := procedure.NewEvent(procedure.StageLeft, time.Time{}, procedure.SystemEngine, "", procedure.Left{Stage: Objections.Name, Answer: answer})
-			text, err := intake{}.Names(procedure.Posted{What: what}, []byte(`{}`), []procedure.Event{left})
+			text, err := intake{}.WriteNotice(procedure.Posted{What: what}, []byte(`{}`), []procedure.Event{left})
 			require.NoError(t, err)
-			require.Equal(t, want, text)
+			require.Equal(t, want, text.Body.String())
 		}
 	}
 }
@@ -30,9 +30,9 @@ func noticeText(t *testing.T, n procedure.Posted, f Form, before ...procedure.Ev
 	pack := contextOf(t, "2026-08-05").Pack
 	started := procedure.NewEvent(procedure.CaseStarted, time.Time{}, procedure.SystemEngine, "",
 		procedure.Started{Filing: procedure.Filing{Case: "CT-1", Pack: PackID, Figures: pack.Values()}})
-	text, err := intake{}.Names(n, raw, append([]procedure.Event{started}, before...))
+	text, err := intake{}.WriteNotice(n, raw, append([]procedure.Event{started}, before...))
 	require.NoError(t, err)
-	return text
+	return text.Body.String()
 }
 
 func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {

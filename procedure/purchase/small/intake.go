@@ -17,11 +17,11 @@ import (
 type intake struct{ purchasing.Reads }
 
 var (
-	_ procedure.Announcer     = intake{}
-	_ procedure.AnswerGuard   = intake{}
-	_ procedure.Rechecker     = intake{}
-	_ procedure.Supposer      = intake{}
-	_ procedure.OutcomeWriter = intake{}
+	_ procedure.Announcer   = intake{}
+	_ procedure.AnswerGuard = intake{}
+	_ procedure.Rechecker   = intake{}
+	_ procedure.Supposer    = intake{}
+	_ procedure.Writer      = intake{}
 )
 
 // Intake returns the validator of small purchases.

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
@@ -22,7 +23,7 @@ const (
 // DisplayTitle names the period of a public display.
 const DisplayTitle = "采购公示"
 
-// Paper returns a notice that is displayed until a day. Supplier and sums are added when it is recorded: see Names.
+// Paper returns a notice that is displayed until a day. Supplier and sums are added when it is recorded: see WriteNotice.
 func (f Facts) Paper(what, until string) procedure.Posted {
 	text := "下列小额采购已经批准，公示期满后购买。"
 	if what == PaperOverrun {
@@ -36,44 +37,44 @@ func (f Facts) Termination() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
-// ReadsOutcomes implements procedure.OutcomeWriter.
-func (intake) ReadsOutcomes() {}
-
-// Names implements procedure.Writer.
-func (intake) Names(n procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer.
+func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
-	amount := "金额：" + rules.Yuan(f.Amount) + " 元"
-	if n.What == PaperOverrun {
-		amount = "原来批准的" + amount + "\n实际金额：" + rules.Yuan(f.Final) + " 元\n超支的原因：" + f.WhyOver
-	}
-	var lines []string
+	var body blocks.Body
+	row := func(head, text string) { body = blocks.Join(body, blocks.Pair(head, text)) }
 	if len(before) > 0 {
-		lines = append(lines, "项目编号："+before[0].Case)
+		row("项目编号", before[0].Case)
 	}
-	lines = append(lines, "品目："+f.Item, "供应商："+f.Supplier, amount)
+	row("品目", f.Item)
+	row("供应商", f.Supplier)
+	if n.What == PaperOverrun {
+		row("原来批准的金额", rules.Yuan(f.Amount)+" 元")
+		row("实际金额", rules.Yuan(f.Final)+" 元")
+		row("超支的原因", f.WhyOver)
+	} else {
+		row("金额", rules.Yuan(f.Amount)+" 元")
+	}
 	if n.What == purchase.PaperVoid {
-		return strings.Join(append(lines, "终止的理由："+endReason(before)), "\n"), nil
+		row("终止的理由", endReason(before))
+		return procedure.Content{Body: body}, nil
 	}
-	lines = append(lines, fmt.Sprintf("报价的供应商：%d 家", len(f.Quotes)+1))
+	row("报价的供应商", fmt.Sprintf("%d 家", len(f.Quotes)+1))
 	if strings.TrimSpace(f.WhyFew) != "" {
-		lines = append(lines, "报价不足的理由："+f.WhyFew)
+		row("报价不足的理由", f.WhyFew)
 	}
 	if f.PassesOverLowest() {
-		lines = append(lines, "不选最低报价的理由："+f.WhyChosen)
+		row("不选最低报价的理由", f.WhyChosen)
 	}
 	if n.What == PaperOverrun && f.WhyUnmet != "" {
 		if strings.Contains(f.Variance, noContract) {
-			lines = append(lines, "按实际金额"+noContract)
+			body = blocks.Join(body, blocks.Text("按实际金额"+noContract))
 		}
-		lines = append(lines, "没有比价、签合同的理由："+f.WhyUnmet)
+		row("没有比价、签合同的理由", f.WhyUnmet)
 	}
-	if last, err := calendar.ParseDate(n.Until); err == nil {
-		lines = append(lines, "公示期："+calendar.DateOf(n.From).Long()+"至 "+last.Long())
-	}
-	return strings.Join(lines, "\n"), nil
+	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(n))}, nil
 }
 
 // endReason says why a purchase has ended early. An approver's opinion is not public.

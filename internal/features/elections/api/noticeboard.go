@@ -15,10 +15,10 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/noticedoc"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
 )
@@ -40,13 +40,12 @@ type boardPage struct {
 type votingDay struct {
 	Today bool
 	Day   string
-	Rows  []noticedoc.Row
+	Rows  []blocks.Row
 }
 
 type boardNotice struct {
 	record.Notice
 	Anchor string // its place on the page
-	Body   []noticedoc.Block
 	Day    string
 	Object string // last day on which one may object; empty: one may not
 	Masked bool   // names are shortened to the surname
@@ -125,9 +124,12 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 		return nil
 	}
 	for _, n := range slices.Backward(notices) {
-		for _, b := range noticedoc.Blocks(n.Text) {
-			if i := slices.IndexFunc(b.Rows, func(r noticedoc.Row) bool { return r.Head == electing.PollingHours }); i >= 0 {
-				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows[i:]}
+		if n.Former {
+			n.Body = formerPolling(n.Body)
+		}
+		for _, b := range n.Body.Map(blocks.CloseUp) {
+			if b.What == electing.BlockPolling {
+				return &votingDay{Today: day == today, Day: day.Long(), Rows: b.Rows}
 			}
 		}
 	}
@@ -137,7 +139,8 @@ func calls(notices []record.Notice, day, today calendar.Date) *votingDay {
 func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, today calendar.Date) error {
 	page := boardPage{Title: kase.Title, Now: today.Long(), Voting: calls(notices, day, today)}
 	for _, n := range slices.Backward(notices) {
-		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Body: noticedoc.Blocks(n.Text), Day: calendar.DateOf(n.From).Long()}
+		n.Body = n.Body.Layout()
+		shown := boardNotice{Notice: n, Anchor: n.ID[strings.LastIndexByte(n.ID, '.')+1:], Day: calendar.DateOf(n.From).Long()}
 		if shown.Subject == "" {
 			shown.Subject = n.Title
 		}
@@ -159,7 +162,7 @@ func boardFor(g *gin.Context, kase record.Case, notices []record.Notice, day, to
 }
 
 // mask hides the given names of residents, and tells whether there were any. The first row of a table says what its columns are.
-func mask(body []noticedoc.Block) (hid bool) {
+func mask(body blocks.Body) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1
 		for i := range b.Names {
@@ -167,7 +170,7 @@ func mask(body []noticedoc.Block) (hid bool) {
 		}
 		for i := range b.Rows {
 			if i > 0 {
-				b.Rows[i] = noticedoc.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
+				b.Rows[i] = blocks.Row{Head: identity.MaskName(b.Rows[i].Head), Text: identity.MaskName(b.Rows[i].Text)}
 			}
 		}
 	}

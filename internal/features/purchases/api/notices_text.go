@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -38,19 +39,23 @@ func (p published) voidMark(n record.Notice) string {
 	return "（已作废）"
 }
 
-// text is that of a notice, headed by the reason if it no longer stands.
-func (p published) text(n record.Notice) string {
+// voidLine says why a notice no longer stands; empty: it stands.
+func (p published) voidLine(n record.Notice) string {
 	if why := p.duties[n.ID].Void; why != "" {
-		return "已作废：" + why + "。\n" + n.Text
+		return "已作废：" + why + "。"
 	}
-	return n.Text
+	return ""
 }
+
+// text is that of a notice, headed by the reason if it no longer stands.
+func (p published) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
 
 // markNotices implements cases.Extension.MarkNotices.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	p, err := s.published(ctx, c)
 	for i, n := range notices {
 		notices[i].Title, notices[i].Text = n.Title+p.voidMark(n), p.text(n)
+		notices[i].Body = blocks.Join(blocks.Text(p.voidLine(n)), n.Body)
 	}
 	return err
 }

@@ -22,10 +22,10 @@ type reads interface {
 type intake struct{ reads }
 
 var (
-	_ procedure.Announcer     = intake{}
-	_ procedure.OutcomeWriter = intake{}
-	_ procedure.Supposer      = intake{}
-	_ procedure.Writer        = intake{}
+	_ procedure.Announcer = intake{}
+	_ procedure.Writer    = intake{}
+	_ procedure.Supposer  = intake{}
+	_ procedure.Writer    = intake{}
 )
 
 // Intake returns the validator of projects.

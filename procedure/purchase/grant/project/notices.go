@@ -3,9 +3,9 @@ package project
 import (
 	"encoding/json"
 	"fmt"
-	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
@@ -13,35 +13,32 @@ import (
 // PaperResult is the code of the notice of the project's result.
 const PaperResult = "result"
 
-// Paper returns that notice. Figures are added when it is recorded: see Names.
+// Paper returns that notice. Figures are added when it is recorded: see WriteNotice.
 func (f Facts) Paper() procedure.Posted {
 	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
-// ReadsOutcomes implements procedure.OutcomeWriter.
-func (intake) ReadsOutcomes() {}
-
-// Names implements procedure.Writer: an early end, the verdict on each item, who was heard, and the money.
-func (intake) Names(_ procedure.Posted, raw []byte, before []procedure.Event) (string, error) {
+// WriteNotice implements procedure.Writer: an early end, the verdict on each item, who was heard, and the money.
+func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
-		return "", err
+		return procedure.Content{}, err
 	}
-	var lines []string
+	ended := ""
 	refunded := false
 	for _, e := range before {
 		var left procedure.Left
 		switch {
 		case e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil:
 		case left.Stage == Termination.Name && left.Answer == procedure.Submit:
-			lines = []string{"项目提前终止"}
+			ended = "项目提前终止"
 		case left.Stage == Midterm.Name && left.Answer == procedure.Revoke:
-			lines = []string{"项目没有通过中期评估，提前终止"}
+			ended = "项目没有通过中期评估，提前终止"
 		case left.Stage == Refund.Name && left.Answer == procedure.Received:
 			refunded = true
 		}
 	}
-	lines = append(lines, purchase.Verdicts(f.Checked)...)
+	var lines []string
 	if f.Heard > 0 {
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
 	}
@@ -51,7 +48,7 @@ func (intake) Names(_ procedure.Posted, raw []byte, before []procedure.Event) (s
 	if refunded {
 		lines = append(lines, "已拨付而没有用完的资助款已经退回")
 	}
-	return strings.Join(lines, "\n"), nil
+	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil
 }
 
 // Announce implements procedure.Announcer.

@@ -20,8 +20,8 @@ func TestResultNamesTerminationAndRefund(t *testing.T) {
 		"项目提前终止\n" + money: {left(Termination, procedure.Submit)},
 		"项目没有通过中期评估，提前终止\n" + money + "\n已拨付而没有用完的资助款已经退回": {left(Midterm, procedure.Revoke), left(Refund, procedure.Received)},
 	} {
-		text, err := intake{}.Names(procedure.Posted{}, []byte(`{"fen":100000,"spent":20000}`), events)
+		text, err := intake{}.WriteNotice(procedure.Posted{}, []byte(`{"fen":100000,"spent":20000}`), events)
 		require.NoError(t, err)
-		require.Equal(t, want, text)
+		require.Equal(t, want, text.Body.String())
 	}
 }

@@ -1,0 +1,62 @@
+package blocks
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+)
+
+const (
+	longestName = 14
+	longestHead = 20
+)
+
+var heading = regexp.MustCompile(`^[一二三四五六七八九十]+、`)
+
+// FromFormerText infers the blocks of a notice that an earlier release recorded as plain text only: consecutive lines of the form
+// 项目：内容 without a full stop are a table, and a line of only names separated by 、 is a list.
+func FromFormerText(text string) Body {
+	all := Body{}
+	lines := strings.Split(strings.TrimSpace(CloseUp(text)), "\n")
+	for i := 0; i < len(lines); i++ {
+		line := strings.TrimSpace(lines[i])
+		rows := rowsFrom(lines[i:])
+		names := namesIn(line)
+		switch {
+		case line == "":
+		case heading.MatchString(line):
+			all = append(all, Block{Kind: KindHeading, Text: line})
+		case len(rows) > 1:
+			all = append(all, Block{Kind: KindRows, Rows: rows})
+			i += len(rows) - 1
+		case len(names) > 1:
+			all = append(all, Block{Kind: KindNames, Names: names})
+		default:
+			all = append(all, Block{Kind: KindText, Text: line})
+		}
+	}
+	return all
+}
+
+func rowsFrom(lines []string) (rows []Row) {
+	for _, line := range lines {
+		line = strings.TrimSpace(line)
+		head, text, ok := strings.Cut(line, "：")
+		if !ok || head == "" || text == "" || utf8.RuneCountInString(head) > longestHead || strings.ContainsAny(head, "，。；、") ||
+			strings.HasSuffix(text, "。") || heading.MatchString(line) {
+			break
+		}
+		rows = append(rows, Row{head, text})
+	}
+	return rows
+}
+
+func namesIn(line string) []string {
+	names := strings.Split(line, "、")
+	for _, name := range names {
+		if name == "" || utf8.RuneCountInString(name) > longestName || strings.ContainsAny(name, "，。；：！？（") {
+			return nil
+		}
+	}
+	return names
+}

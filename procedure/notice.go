@@ -1,0 +1,93 @@
+package procedure
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"gongzhi/procedure/blocks"
+)
+
+// Content is what a Writer adds to a notice when it is recorded. It may name people, so it does not pass through the workflow.
+type Content struct {
+	Body blocks.Body // follows the workflow's text
+	// Facts are the data that the notice states, such as a winner and a price, in a type that the procedure defines. Later steps read
+	// them, never the text. Everybody who may read the case can read them, so they hold only what the notice publishes. nil: none.
+	Facts any
+}
+
+// NoticeRecord is what the recorder stores in the Fields of a notice's event.
+type NoticeRecord struct {
+	Renaming
+	Body  blocks.Body     `json:"body,omitempty"` // of the whole notice
+	Facts json.RawMessage `json:"facts,omitempty"`
+}
+
+// Renaming holds the parts of a notice that differ from the workflow's, which knows the units' names of the filing day only.
+type Renaming struct {
+	Title   string `json:"title,omitempty"`
+	Text    string `json:"text,omitempty"`
+	Signed  string `json:"signed,omitempty"`
+	Series  string `json:"series,omitempty"`
+	Subject string `json:"subject,omitempty"`
+}
+
+// WithBody returns the notice with a body, and with the plain text of that body.
+func (p Posted) WithBody(parts ...blocks.Body) Posted {
+	p.Body = blocks.Join(parts...)
+	p.Text = p.Body.String()
+	return p
+}
+
+// Blocks returns the body of a notice that is being published: its blocks, or else its text as paragraphs.
+func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
+
+// Recorded returns the notice of event e as it was published: with its whole body, its facts, and the names that the units had then.
+// Its Text remains the workflow's part, and the event's Note is the plain text of the rest.
+func (p Posted) Recorded(e Event) Posted {
+	var r NoticeRecord
+	if !e.Actor.System() || json.Unmarshal(e.Fields, &r) != nil {
+		return p
+	}
+	p = p.Renamed(r.Renaming)
+	p.Body, p.Facts = r.Body, r.Facts
+	return p
+}
+
+// Renamed returns the notice with the parts that r replaces.
+func (p Posted) Renamed(r Renaming) Posted {
+	p.Title = cmp.Or(r.Title, p.Title)
+	p.Text = cmp.Or(r.Text, p.Text)
+	p.Signed = cmp.Or(r.Signed, p.Signed)
+	p.Series = cmp.Or(r.Series, p.Series)
+	p.Subject = cmp.Or(r.Subject, p.Subject)
+	return p
+}
+
+// NoticeFacts returns the facts that were recorded with the notice of event e. It returns nil if there are none: the notice states no
+// facts, an operator has only displayed it again, or an earlier release recorded it.
+func NoticeFacts[F any](e Event) (*F, error) {
+	if !e.Actor.System() || len(e.Fields) == 0 {
+		return nil, nil
+	}
+	var r struct{ Facts *F }
+	if err := json.Unmarshal(e.Fields, &r); err != nil {
+		return nil, fmt.Errorf("the facts of the notice in event %d: %w", e.Seq, err)
+	}
+	return r.Facts, nil
+}
+
+// UnitNames holds the present names of the renamed units that an escalation concerns, by their codes. The recorder stores it in the event's
+// Fields.
+type UnitNames struct {
+	Units map[string]string `json:"units"`
+}
+
+// Renamed returns a holder of the escalation e with the name that its unit had then.
+func (h Holder) Renamed(e Event) Holder {
+	var names UnitNames
+	if e.Actor.System() && json.Unmarshal(e.Fields, &names) == nil && names.Units[h.Unit] != "" && !h.Missing() {
+		h.UnitName = names.Units[h.Unit]
+	}
+	return h
+}

@@ -10,8 +10,9 @@ func TestAnswersBuiltOnOneFormKeepEachOthersParts(t *testing.T) {
 	t.Parallel()
 	units := Lane{Scope: Scope{Units: "all"}, Own: true, Beside: []string{"fire"}}
 	p := Procedure{Schema: []byte(`{"properties":{"places":{},"width":{},"homes":{},"Sets_count":{}}}`),
-		Stages: []Stage{{Name: "count", Asks: []string{"homes"}, Lane: units}, {Name: "fire", Asks: []string{"width"}, Lane: Lane{Own: true, Beside: []string{"count"}}}},
-		Tables: []Table{{Name: "Sets_count", Stage: "count", Fields: []string{"homes"}, Of: "places"}}}
+		Stages: []Stage{{Name: "count", Editing: Editing{Asks: []string{"homes"}},
+			Lane: units}, {Name: "fire", Editing: Editing{Asks: []string{"width"}}, Lane: Lane{Own: true, Beside: []string{"count"}}}},
+		FieldRules: FieldRules{Tables: []Table{{Name: "Sets_count", Stage: "count", Fields: []string{"homes"}, Of: "places"}}}}
 	stored := []byte(`{"places":["a","b"]}`)
 	answers := []struct{ stage, unit, sent string }{{"count", "b", `{"homes":0,"width":9}`}, {"fire", "", `{"width":4,"homes":9}`}, {"count", "a", `{"homes":3}`}}
 	for first := range answers {

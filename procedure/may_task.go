@@ -227,7 +227,7 @@ func (d Snapshot) mayTakeBack(t TaskSnapshot, by Actor) *Error {
 		return lateAfter(d.Tasks[i])
 	}
 	switch {
-	case !t.Stage.Recall:
+	case !t.Stage.CanTakeBack:
 		return Errorf(Conflict, "take_back.binding", "「%s」已经结束，答复已经生效，不能撤回。", t.Stage.Title)
 	case d.Passed(t):
 		return Errorf(Conflict, "take_back.late", "办件已经走到后面的环节，不能撤回。")

@@ -23,24 +23,24 @@ func TestMayTakeBack(t *testing.T) {
 		by     Actor
 		code   string
 	}{
-		"the next has not acted":            {Stage{Recall: true}, []TaskSnapshot{next}, li, ""},
-		"the next has acted":                {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round = 2 }), next}, li, "take_back.late"},
-		"one of the next let its time pass": {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Done = 2, false }), {Task: "t9", Round: 3, Live: true}}, li, ""},
-		"work beside it went on":            {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.2" }), next}, li, ""},
-		"work below it has begun":           {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.1.3" }), next}, li, "take_back.late"},
-		"work above it went on":             {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1" }), next}, li, ""},
-		"a lane with a like number":         {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.10" }), next}, li, ""},
-		"a neighbour has acted later":       {Stage{Recall: true}, []TaskSnapshot{with(func(*TaskSnapshot) {}), next}, li, ""},
-		"somebody signed before":            {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Parent, o.Added = "t1", "before" }), next}, li, ""},
-		"somebody signed after":             {Stage{Recall: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Parent, o.Added = "t1", "after" }), next}, li, "take_back.late"},
-		"the next in turn has acted":        {Stage{Recall: true, Sign: InTurn}, []TaskSnapshot{with(func(*TaskSnapshot) {}), next}, li, "take_back.late"},
+		"the next has not acted":            {Stage{CanTakeBack: true}, []TaskSnapshot{next}, li, ""},
+		"the next has acted":                {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round = 2 }), next}, li, "take_back.late"},
+		"one of the next let its time pass": {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Done = 2, false }), {Task: "t9", Round: 3, Live: true}}, li, ""},
+		"work beside it went on":            {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.2" }), next}, li, ""},
+		"work below it has begun":           {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.1.3" }), next}, li, "take_back.late"},
+		"work above it went on":             {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1" }), next}, li, ""},
+		"a lane with a like number":         {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Round, o.Lane = 2, "1.10" }), next}, li, ""},
+		"a neighbour has acted later":       {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(*TaskSnapshot) {}), next}, li, ""},
+		"somebody signed before":            {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Parent, o.Added = "t1", "before" }), next}, li, ""},
+		"somebody signed after":             {Stage{CanTakeBack: true}, []TaskSnapshot{with(func(o *TaskSnapshot) { o.Parent, o.Added = "t1", "after" }), next}, li, "take_back.late"},
+		"the next in turn has acted":        {Stage{CanTakeBack: true, Sign: InTurn}, []TaskSnapshot{with(func(*TaskSnapshot) {}), next}, li, "take_back.late"},
 		"the round goes on":                 {Stage{}, []TaskSnapshot{{Task: "t2", Round: 1, Live: true}}, li, ""},
 		"another stage beside it goes on":   {Stage{}, []TaskSnapshot{{Task: "t2", Round: 1, Live: true}, with(func(o *TaskSnapshot) { o.Round = 2 })}, li, ""},
 		"the round has ended for good":      {Stage{}, []TaskSnapshot{next}, li, "take_back.binding"},
 		"what takes effect at once":         {Stage{Binding: true}, []TaskSnapshot{{Task: "t2", Round: 1, Live: true}}, li, "take_back.binding"},
-		"somebody else's":                   {Stage{Recall: true}, []TaskSnapshot{next}, Actor{User: "wang", Unit: "XW-CZ", Role: AdmissionMember}, "take_back.other"},
-		"a stranger's":                      {Stage{Recall: true}, []TaskSnapshot{next}, Actor{User: "wang", Unit: "XW-SF", Role: AdmissionMember}, "task.not_holder"},
-		"nobody":                            {Stage{Recall: true}, []TaskSnapshot{next}, Actor{}, "task.not_holder"},
+		"somebody else's":                   {Stage{CanTakeBack: true}, []TaskSnapshot{next}, Actor{User: "wang", Unit: "XW-CZ", Role: AdmissionMember}, "take_back.other"},
+		"a stranger's":                      {Stage{CanTakeBack: true}, []TaskSnapshot{next}, Actor{User: "wang", Unit: "XW-SF", Role: AdmissionMember}, "task.not_holder"},
+		"nobody":                            {Stage{CanTakeBack: true}, []TaskSnapshot{next}, Actor{}, "task.not_holder"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

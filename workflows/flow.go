@@ -154,7 +154,7 @@ func (c flowCase) walk(f *frame) flow.Walk {
 		case r.answer == procedure.Silent && c.silenceConsents(line, values): // it was asked by older code
 			f.last = step{}
 			continue
-		case r.stage.Recall && r.answer != procedure.Silent:
+		case r.stage.CanTakeBack && r.answer != procedure.Silent:
 			answered = step{f.Walk, r}
 		}
 		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.form(), Filled: asked != nil && asked.facts != nil,

@@ -28,7 +28,7 @@ var (
 
 // trialStage is a stage of five working days with an early reminder and a superior.
 func trialStage(name string, seat procedure.Seat, sign procedure.Sign) procedure.Stage {
-	return procedure.Stage{Name: name, Title: name, Seat: seat, Sign: sign, Recall: true, Within: fiveDays, RemindDays: 2, EscalateTo: superiorSeat,
+	return procedure.Stage{Name: name, Title: name, Seat: seat, Sign: sign, CanTakeBack: true, Within: fiveDays, RemindDays: 2, EscalateTo: superiorSeat,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward},
 			{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true},

@@ -26,8 +26,9 @@ func amendable(t *testing.T) *servertest.World {
 	w := servertest.Correcting(t)
 	w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`), []byte(`{}`)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
-	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期", Corrects: true, Optional: true, Binding: true,
-		Writes: []string{"day"}, Options: procedure.AmendmentOptions("改期"), Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期",
+		Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}}, Optional: true, Binding: true,
+		Options: procedure.AmendmentOptions("改期"), Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
 		Amends: &procedure.Amendment{During: []string{"correction"}, Closed: "已经受理，不能改期，请撤销后重新申请"}})
 	return w
 }

@@ -37,7 +37,7 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 	t.Parallel()
 	first := calendar.Date{Year: 2027, Month: 4, Day: 20}.Start()
 	now := first.AddDate(0, 0, -5)
-	p := procedure.Procedure{Beginnings: []string{"start"}}
+	p := procedure.Procedure{WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}}}
 	waits := waitViews(p, []record.Wait{{What: "start", Until: &first}, {What: "display", Until: &first}}, now)
 	require.Equal(t, []string{"2027-04-20", ""}, []string{waits[0].Begins, waits[1].Begins})
 	said := procedure.Situation{Now: now, State: procedure.Running, Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}}}.Say()

@@ -25,6 +25,7 @@ func TestTheUnitsOfASchedule(t *testing.T) {
 		for _, code := range c.named {
 			s.Units = append(s.Units, flow.NamedUnit{Code: code})
 		}
-		require.Equal(t, c.want, scheduledUnits(&s, procedure.Procedure{District: "XW", Initiator: procedure.CommunityDirector}, units), c.named)
+		require.Equal(t, c.want, scheduledUnits(&s, procedure.Procedure{Origin: procedure.Origin{District: "XW"},
+			Initiator: procedure.CommunityDirector}, units), c.named)
 	}
 }

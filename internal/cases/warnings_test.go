@@ -24,6 +24,6 @@ func TestKeptWarnings(t *testing.T) {
 	private := []byte(`{"only":{"people":["review"]}}`)
 	require.Equal(t, []string{"public", "private", "general"}, codes(procedure.Procedure{}))
 	require.Equal(t, []string{"public"}, codes(procedure.Procedure{UI: private}))
-	require.Empty(t, codes(procedure.Procedure{UI: private, Definition: "digest"}))
+	require.Empty(t, codes(procedure.Procedure{UI: private, Origin: procedure.Origin{Definition: "digest"}}))
 	require.NotNil(t, keptWarnings(procedure.Procedure{}, nil), "no warning is not the same as none kept")
 }

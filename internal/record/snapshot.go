@@ -20,7 +20,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	var halted []string
 	for _, t := range d.Tasks {
 		stage, _ := of.Stage(t.Stage)
-		if of.Sealed != "" && (t.Stage == of.Sealed || t.Stage == of.SealedToo) && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
+		if of.IsSealedBy(t.Stage) && (t.State == TaskDone || t.WhyClosed == procedure.WhySilent) {
 			snapshot.Sealed = true
 		}
 		snapshot.Sealed = snapshot.Sealed || t.Paid()

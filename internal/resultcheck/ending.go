@@ -43,7 +43,7 @@ func (c *checker) checkEnding() {
 		case a.option.Pays:
 			c.report("ending.paid", closed, "「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登", a.Title, a.option.Label, a.Seq)
 			return
-		case a.Stage == c.Procedure.Sealed || a.Stage == c.Procedure.SealedToo:
+		case c.Procedure.IsSealedBy(a.Stage):
 			c.report("ending.sealed", closed, "「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理", a.Title, a.option.Label, a.Seq)
 			return
 		}

@@ -55,7 +55,8 @@ func TestCheckEnding(t *testing.T) {
 		"sealed and withdrawn":          {events{ask("1", "vote", procedure.Single), says("vote", "pass"), withdrawn}, "ending.sealed"},
 		"an amendment is dropped":       {events{ask("1", "change", procedure.Single), says("change", "object"), withdrawn}, ""},
 	} {
-		p := procedure.Procedure{Sealed: "vote", Stages: []procedure.Stage{{Name: "change", Amends: new(procedure.Amendment)}}}
+		p := procedure.Procedure{Withdrawal: procedure.Withdrawal{Sealed: "vote"},
+			Stages: []procedure.Stage{{Name: "change", Amends: new(procedure.Amendment)}}}
 		found, err := Check(Case{Events: append(events{event(procedure.CaseStarted, procedure.Started{})}, c.events...), Procedure: p})
 		require.NoError(t, err, name)
 		codes := ""

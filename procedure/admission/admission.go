@@ -52,7 +52,7 @@ var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环
 
 // The stages. Their order is defined in workflows/admission.go.
 var (
-	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", Recall: true, Many: true,
+	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", CanTakeBack: true, Many: true,
 		Basis: procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"}, Seat: office,
 		Clock: AcceptanceClock, Within: span(AcceptancePeriod), RemindDays: 2, EscalateTo: government,
 		Options: []procedure.Option{
@@ -60,9 +60,9 @@ var (
 			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
 			{Answer: procedure.Refuse, Label: "不予受理", After: "办件结束，申请单位可以看到理由", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Correction = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", Recall: true, Corrects: true, Halts: AcceptanceClock,
-		Writes: []string{procedure.Application},
-		Basis:  procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
+	Correction = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", CanTakeBack: true,
+		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}}, Halts: AcceptanceClock,
+		Basis: procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
 		Undated: "补正没有法定期限，审查期限在此期间暂停计时",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "提交补正材料（恢复计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},
@@ -77,7 +77,7 @@ var (
 		Within: span(HearingPeriod), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		Silence: procedure.Noted, Options: opinions}
 	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
-	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", Recall: true,
+	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All,
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 5, EscalateTo: government,
@@ -89,7 +89,8 @@ var (
 		}}
 	// With 附条件准入 the meeting may change the scope. All that follows reads the form in force, and the earlier version stays on record.
 	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Corrects: true, Decides: true, Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"},
+		Editing: procedure.Editing{Corrects: true,
+			Writes: []string{"content", "communities", "term", "start", "end", "fen", "payer", "systems", "demands"}, Decides: true},
 		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
 		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Clock: DecisionClock, Within: span(DecisionPeriod), RemindDays: 3, EscalateTo: government,
@@ -165,15 +166,15 @@ func Target() procedure.Seat { return community }
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "社区工作准入",
-		Summary:    "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
-		Duration:   "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
-		Prepare:    []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
-		Beginnings: []string{"start"},
-		Prefix:     "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
-		Ends:    map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
-		Bears:   &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
-		Fixed:   []string{"urgent", "reapplies"},
-		Decides: []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
+		Summary:   "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
+		Duration:  "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
+		Prepare:   []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
+		WaitTexts: procedure.WaitTexts{Beginnings: []string{"start"}},
+		Prefix:    "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
+		Ends:       map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
+		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
+		FieldRules: procedure.FieldRules{Fixed: []string{"urgent", "reapplies"}},
+		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
 		Stages: []procedure.Stage{FormalReview, Correction, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
 			Funding, Handover, Progress, Inquiry},
 		Segments: []string{"受理", "听取意见", "评估会审", "审定", "公布", "下达", "执行"},

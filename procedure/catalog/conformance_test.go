@@ -50,8 +50,9 @@ func lawful() procedure.Procedure {
 			"parts":{"items":{"properties":{"fen":{"type":"integer","title":"金额"}}}}}}`),
 		Stages: []procedure.Stage{
 			{Name: "review", Seat: street, Options: append(slices.Clone(submit), procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})},
-			{Name: "report", Corrects: true, Asks: []string{"parts"}, Options: submit},
-			{Name: "move", Seat: street, Corrects: true, Optional: true, Binding: true, Writes: []string{"day"}, Options: procedure.AmendmentOptions("改期"),
+			{Name: "report", Editing: procedure.Editing{Corrects: true, Asks: []string{"parts"}}, Options: submit},
+			{Name: "move", Seat: street, Editing: procedure.Editing{Corrects: true, Writes: []string{"day"}},
+				Optional: true, Binding: true, Options: procedure.AmendmentOptions("改期"),
 				Amends: &procedure.Amendment{During: []string{"review"}, Closed: "请重新申请"}},
 		}}
 }

@@ -247,7 +247,7 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 		return fmt.Sprintf(`{%q:%s}`, path[0], nest(f.Properties[path[0]], path[1:]))
 	}
 	p, path := s.Procedure, strings.Split(name, ".")
-	p.Stages = []procedure.Stage{{Name: "any", Corrects: true, Writes: path[:1]}}
+	p.Stages = []procedure.Stage{{Name: "any", Editing: procedure.Editing{Corrects: true, Writes: path[:1]}}}
 	w, err := p.Write("any", []byte(`{}`), []byte(nest(root, path)))
 	return err == nil && len(w.Refused) == 1
 }

@@ -61,9 +61,10 @@ const (
 
 // The stages. Their order is defined in workflows/consent.go.
 var (
-	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true, Advises: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  secretary, Within: days(AdvicePeriod), RemindDays: 1, EscalateTo: street,
+	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
+		RecusalRule: procedure.RecusalRule{Advises: true},
+		Basis:       procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
+		Seat:        secretary, Within: days(AdvicePeriod), RemindDays: 1, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意提交表决，核定清册", Effect: procedure.Forward, Then: []string{"roll"}},
 			{Answer: procedure.Object, Label: "不宜提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -190,11 +191,10 @@ func Procedure() procedure.Procedure {
 		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
 		Prepare:  []string{"业主或居民（户）清册（可下载模板）", "改造方案、预算和费用分摊", "提议书（业主联名的，附签名并备齐联名和全体的人数、面积）", "协商记录（居民表决）"},
 		Decides:  []string{"社区党组织、居委会提出意见", "业主或居民表决", "居务监督委员会监票", "居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）"},
-		Voters:   "业主或居民",
-		Sealed:   Scheme.Name, SealedWhy: "表决公告发布后不能撤销，只能由有权的机关终止。",
-		Board:      procedure.Polls,
-		Organisers: []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice},
-		Witnesses:  []procedure.Role{procedure.PartySecretary, procedure.Witness},
+		Voting: procedure.Voting{Voters: "业主或居民", Board: procedure.Polls,
+			Organisers: []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice},
+			Witnesses:  []procedure.Role{procedure.PartySecretary, procedure.Witness}},
+		Withdrawal: procedure.Withdrawal{Sealed: Scheme.Name, SealedWhy: "表决公告发布后不能撤销，只能由有权的机关终止。"},
 		Pauses:     procedure.AdmissionOffice,
 		Prefix:     "BJ", Pack: PackID, Initiator: procedure.CommunityDirector, Also: []procedure.Role{procedure.OwnersCommittee},
 		Stages: []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify, Witnessing,

@@ -48,24 +48,26 @@ var (
 
 // The stages. Their order is defined in workflows/convention.go.
 var (
-	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true, Advises: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
-		Seat:  secretary, Within: &procedure.Span{Figure: StudyPeriod, Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
+	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
+		RecusalRule: procedure.RecusalRule{Advises: true},
+		Basis:       procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
+		Seat:        secretary, Within: &procedure.Span{Figure: StudyPeriod, Unit: calendar.Workday}, RemindDays: 2, EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意，公示草案征求意见", Effect: procedure.Forward, Then: []string{"draft"}},
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true, Corrects: true,
-		Basis: procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
-		Seat:  committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限", Asks: []string{"body"}, Writes: []string{procedure.Application},
+	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
+		Basis:   procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
+		Seat:    committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已定稿，通知开会表决", Said: "已定稿", Effect: procedure.Forward, Opinion: true, Then: []string{"assembly"}},
 			{Answer: procedure.Abandon, Label: "不再修订", Said: "不再修订", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}}
-	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true, Corrects: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
-		Seat:  committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定", Lengthy: true,
-		Asks: []string{"held", "eligible", "present", "yes"}, Anew: true,
+	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"held", "eligible", "present", "yes"}, Anew: true},
+		Basis:   procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
+		Seat:    committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定", Lengthy: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"report"}},
 		}}
@@ -101,13 +103,13 @@ var (
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
 		Kind: Kind, Version: 1, Name: "居民公约修订",
-		Summary:  "修订居民公约：听取居民意见，由居民会议决定，报街道备案后公布。",
-		Duration: "草案公示 7 日；居民会议提前 10 日通知；备案后公布，公示不少于 15 日",
-		Prepare:  []string{"公约草案全文", "为什么修订、改了什么", "由谁表决：全体居民、户代表，或者受居民会议授权的居民代表"},
-		Decides:  []string{"社区党组织先行研究", "居民会议或居民代表会议决定", "街道备案"},
-		Voters:   "居民会议",
-		Early:    []string{"body"},
-		Prefix:   "GY", Pack: PackID, Initiator: procedure.CommunityDirector, Pauses: street.Role,
+		Summary:    "修订居民公约：听取居民意见，由居民会议决定，报街道备案后公布。",
+		Duration:   "草案公示 7 日；居民会议提前 10 日通知；备案后公布，公示不少于 15 日",
+		Prepare:    []string{"公约草案全文", "为什么修订、改了什么", "由谁表决：全体居民、户代表，或者受居民会议授权的居民代表"},
+		Decides:    []string{"社区党组织先行研究", "居民会议或居民代表会议决定", "街道备案"},
+		Voting:     procedure.Voting{Voters: "居民会议"},
+		FieldRules: procedure.FieldRules{Early: []string{"body"}},
+		Prefix:     "GY", Pack: PackID, Initiator: procedure.CommunityDirector, Pauses: street.Role,
 		Stages: []procedure.Stage{Study, Draft, Assembly, Report, Filing, Publication},
 		Displays: []procedure.Display{
 			{What: PaperOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},

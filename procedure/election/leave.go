@@ -22,7 +22,7 @@ const SameDay int64 = 1
 
 // leaving returns an amendment that records a withdrawal or a death from the polling day on.
 func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage {
-	s.Segment, s.Undated, s.Seat, s.Excludes = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
+	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
 	s.Corrects, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
 	s.Amends = &procedure.Amendment{During: during, Closed: closed, Figure: "leave_decider",
@@ -31,13 +31,15 @@ func leaving(s procedure.Stage, closed string, during ...string) procedure.Stage
 }
 
 // EarlyLeave changes the ballot on the polling day, while no ballot paper has been handed out.
-var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票", Writes: []string{"people", "reinstated"},
-	Basis: procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
+var EarlyLeave = leaving(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票",
+	Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
+	Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
 	"只在投票日发票以前办理。投票日以前的，请办理待办「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
 
 // LateLeave leaves the ballot as it is: the person's votes are counted, and he takes no seat.
-var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人", Asks: []string{"reinstated"},
-	Basis: procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
+var LateLeave = leaving(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
+	Editing: procedure.Editing{Asks: []string{"reinstated"}},
+	Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
 	"从发票到备案以前办理。投票日以前的，请办理待办「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
 	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
 

@@ -14,10 +14,10 @@ import (
 const Candidate procedure.PartyKind = "candidate"
 
 // candidatesRecuse marks the stages in which a candidate has no part (art. 15, 四川 art. 26).
-var candidatesRecuse = []procedure.PartyKind{Candidate}
+var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate}}
 
 // communityRecuses marks the stages in which the street judges the election, or the outgoing committee.
-var communityRecuses = []procedure.PartyKind{Candidate, procedure.Electing}
+var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
 // Parties implements procedure.PartyNamer.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {

@@ -16,8 +16,10 @@ const StandDownFigure = "stand_down"
 var StandDown = procedure.Stage{Name: "stand_down", Title: "候选人退出", Segment: "投票", Does: "登记书面退出或者去世的候选人和递补的人（没有的，不用办理）", Optional: true,
 	Undated: "有人退出才办理，到投票日自动结束",
 	Basis:   procedure.Basis{Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" + lawCommittee + "第十八条）", Tag: string(rules.Default)},
-	Seat:    organisers, EscalateTo: street, Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}, Excludes: candidatesRecuse,
-	Options: submit("公布候选人变动")}
+	Seat:    organisers, EscalateTo: street,
+	Editing:     procedure.Editing{Corrects: true, Asks: []string{"withdrawn", "deceased"}, Writes: []string{"people", "reinstated"}},
+	RecusalRule: candidatesRecuse,
+	Options:     submit("公布候选人变动")}
 
 // standDown checks those who still stand. Whether they are enough depends on who could step in: see withdrawal.
 func (k *checker) standDown() {

@@ -24,7 +24,8 @@ func sendBack(stage string) procedure.Option {
 
 // WriteInVetting comes before the filing when somebody is elected who was not on the list of candidates (四川 art. 33).
 var WriteInVetting = vetting(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
-	Undated: "须在备案以前办完", Basis: law(lawCommittee+"第十八条", "T"), Seat: street, Excludes: communityRecuses, Irrevocable: true,
+	Undated: "须在备案以前办完", Basis: law(lawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
+	Editing: procedure.Editing{Irrevocable: true},
 	Options: []procedure.Option{{Answer: procedure.Agree, Label: "提交复核结论", Said: "已复核", Effect: procedure.Forward, Then: []string{"review"}}}})
 
 // Decision is the result of vetting one person.

@@ -80,11 +80,11 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 	}
 	out.Corrects, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
 	out.Binding = s.Binding || out.Corrects || s.pays() || s.System != ""
-	out.Recall = !out.Binding && s.Sign == procedure.Single
+	out.CanTakeBack = !out.Binding && s.Sign == procedure.Single
 	for _, a := range s.Answers {
 		o, next := d.option(a, list, i, around)
 		out.Options = append(out.Options, o)
-		out.Recall = out.Recall && next && len(a.Clocks) == 0 && !a.Aside
+		out.CanTakeBack = out.CanTakeBack && next && len(a.Clocks) == 0 && !a.Aside
 	}
 	out.Lane = d.lane(name)
 	s.compileReporting(&out)
@@ -95,7 +95,7 @@ func (d *Definition) stage(list []Line, i int, around []Line) procedure.Stage {
 		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
 	}
 	for _, back := range s.Back {
-		out.Recall = out.Recall && index(list, back) >= 0 && len(list[index(list, back)].When) == 0
+		out.CanTakeBack = out.CanTakeBack && index(list, back) >= 0 && len(list[index(list, back)].When) == 0
 	}
 	return out
 }

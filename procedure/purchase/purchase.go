@@ -84,7 +84,8 @@ var (
 		}}
 	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within: span("needing", calendar.Workday), RemindDays: 3, Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields,
+		Within: span("needing", calendar.Workday), RemindDays: 3,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"qualifications", "survey", "asked", "heard"}, Writes: planFields},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -132,20 +133,20 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"服务对象、内容和标准", "预算项目和金额", "打算什么时候开始采购"},
 		Decides:  []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
 		Prefix:   "CG", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice,
-		Start:  "购买一项服务",
-		Ends:   map[procedure.CaseState]string{procedure.Revoked: "合同解除"},
-		Sealed: Result, SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。",
-		SealedToo: Signed, SealedExecuting: true,
-		Displays:   []procedure.Display{{What: PaperNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
-		Beginnings: []string{WaitBegin, WaitRenewal},
-		Awaits:     map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}},
+		Start: "购买一项服务",
+		Ends:  map[procedure.CaseState]string{procedure.Revoked: "合同解除"},
+		Withdrawal: procedure.Withdrawal{Sealed: Result, SealedToo: Signed, SealedExecuting: true,
+			SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。",
+			AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。"},
+		Displays: []procedure.Display{{What: PaperNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
+		WaitTexts: procedure.WaitTexts{Beginnings: []string{WaitBegin, WaitRenewal},
+			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
 		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Publicity, General, Focused,
 			Invitation, Objections, Change, Opening, Evaluation, FinalCall, Award, Notice, Again, Losers, Retry, RenewalTerms, RenewalFunding, Signature,
 			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Correction, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
-		Segments:  []string{"需求", "审查", "采购", "签约", "履约", "归档"},
-		AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。",
-		Early:     scoringFields, // the earlier the scoring rules are known, the better
-		Computed:  []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "served"},
-		Schema:    schema, UI: ui,
+		Segments: []string{"需求", "审查", "采购", "签约", "履约", "归档"},
+		FieldRules: procedure.FieldRules{Early: scoringFields,
+			Computed: []string{"origin", "final_round", "final_record", "booked", "pay_by", "corrected", "served"}}, // the earlier the scoring rules are known, the better
+		Schema: schema, UI: ui,
 	}
 }

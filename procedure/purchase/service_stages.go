@@ -18,7 +18,8 @@ var (
 		}}
 	Acceptance = procedure.Stage{Name: Accepted, Title: "验收", Segment: "履约", Does: "逐项验收，公布结果", Seat: buyer, EscalateTo: head,
 		Basis:  by(lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为本平台设定的 10 个工作日", "D"),
-		Within: span("acceptance", calendar.Workday), RemindDays: 2, Corrects: true, Asks: []string{"checked"}, Anew: true,
+		Within: span("acceptance", calendar.Workday), RemindDays: 2,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"checked"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记验收结果并公布", Said: "已登记", Effect: procedure.Forward, Then: []string{"payment"},
 			After: "支付，期限按合同的约定从验收日算起；有不合格项目的，先整改"}}}
 	Rectify = procedure.Stage{Name: "rectify", Title: "整改", Segment: "履约", Does: "督促供应商整改没有通过的项目", Seat: buyer, EscalateTo: head,
@@ -44,8 +45,8 @@ const (
 // The stages of a contract that ends early. Ground, day and sums are entered in its book, and read there.
 var (
 	Termination = procedure.Stage{Name: purchasing.TerminationStage, Title: "解除合同", Segment: "履约", Does: "确认合同已经解除，停止后续履行", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T"), Undated: "解除的事由发生时办理", Corrects: true, Optional: true, Binding: true,
-		Asks: []string{"terminated_on"},
+		Basis: by(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T"), Undated: "解除的事由发生时办理",
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"terminated_on"}}, Optional: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已解除，停止履行", Said: "已解除", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"termination_notice"}},
 			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},

@@ -8,8 +8,10 @@ import (
 // The stages from the notice of the purchase to the contract. Those whose names are keys of the plan end that step of it.
 var (
 	Invitation = procedure.Stage{Name: Start, Title: "采购公告", Segment: "采购", Does: "发布采购公告，提供采购文件", Seat: buyer, EscalateTo: head,
-		Basis: by(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: planned, Corrects: true, Anew: true,
-		Asks: append([]string{"open", "open_at", "place", "sole", "sole_experts", "finance"}, noticeScoringFields...), Writes: []string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"},
+		Basis: by(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"), Undated: planned,
+		Editing: procedure.Editing{Corrects: true,
+			Asks: append([]string{"open", "open_at", "place", "sole", "sole_experts", "finance"}, noticeScoringFields...), Anew: true,
+			Writes: []string{"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact"}},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，提供采购文件", Said: "已发布", Effect: procedure.Forward, Then: []string{Open}}}}
 	Objections = procedure.Stage{Name: "argument", Title: "单一来源异议", Segment: "采购", Does: "核对公示期内的异议，有异议的组织补充论证", Seat: buyer, EscalateTo: head,
 		Basis:  by("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
@@ -19,18 +21,21 @@ var (
 			{Answer: Hold, Label: "异议成立，改用其他采购方式", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"again"}},
 		}}
 	Change = procedure.Stage{Name: "change", Title: "澄清和修改", Segment: "采购", Does: "接收响应文件；采购文件须澄清、修改的，公布更正公告", Next: "公布更正公告", Seat: buyer,
-		Basis: by(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正", Corrects: true, Anew: true,
+		Basis: by(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"), Undated: "截止以前都可以更正",
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"change_was", "change"}, Anew: true,
+			Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...)},
 		OptionalDuring: "offers", NoReminders: true,
-		Asks: []string{"change_was", "change"}, Writes: append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...),
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Opening = procedure.Stage{Name: Open, Title: "开标", Segment: "采购", Does: "开标，登记供应商和资格审查", Seat: buyer, EscalateTo: head,
 		Basis: by(lawTender+"第四十一条、第四十三条、第四十四条", "T"), Undated: planned,
-		Corrects: true, Asks: []string{"bidders"}, Anew: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"bidders"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记开标结果", Said: "已登记", Effect: procedure.Forward, Then: []string{Reported}}}}
 	Evaluation = procedure.Stage{Name: Reported, Title: "评审报告", Segment: "采购", Does: "登记评审结果，送交评审报告", Seat: buyer, EscalateTo: head,
 		Basis: by(lawDetail+"第四十三条", "T"), Within: span("report", calendar.Workday), RemindDays: 1,
-		Corrects: true, Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
-		Writes:  scoringFields, // only where the notice stated none: see scoringAsPublished
+		Editing: procedure.Editing{Corrects: true,
+			Asks: []string{"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking"}, Anew: true,
+			Writes: scoringFields},
+		// only where the notice stated none: see scoringAsPublished
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送交评审报告", Said: "已送交", Effect: procedure.Forward, Then: []string{Decided}}}}
 	Award = procedure.Stage{Name: Decided, Title: "确定供应商", Segment: "采购", Does: "按评审报告的顺序确定供应商", Seat: head,
 		Basis:  by(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
@@ -41,10 +46,11 @@ var (
 		}}
 	Notice = procedure.Stage{Name: Result, Title: "结果公告和通知书", Segment: "采购", Does: "公告结果，发出通知书，告知其他供应商得分和排名", Seat: buyer, EscalateTo: head,
 		Basis: by(lawDetail+"第四十三条", "T"), Within: span("result", calendar.Workday), RemindDays: 1,
-		Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true, Options: publish("公告结果，发出通知书")}
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"awardee"}, Anew: true, FormOptional: true},
+		Options: publish("公告结果，发出通知书")}
 	Again = procedure.Stage{Name: "again", Title: "重新采购", Segment: "采购", Does: "决定重新采购、改用其他方式，还是不再采购", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"), Undated: "法律没有规定期限",
-		Corrects: true, Writes: append([]string{"qualifications", "survey", "asked", "heard"}, planFields...),
+		Editing: procedure.Editing{Corrects: true, Writes: append([]string{"qualifications", "survey", "asked", "heard"}, planFields...)},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "重新采购", Said: "重新采购", Effect: procedure.Forward, Then: []string{Start}},
 			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -53,7 +59,9 @@ var (
 		Basis: by(lawDetail+"第三十三条", "T"), Within: span("bond_losers", calendar.Workday), RemindDays: 1, Options: done("已全部退还", "已退还")}
 	Signature = procedure.Stage{Name: Signed, Title: "签订合同", Segment: "签约", Does: "与供应商签订合同", Seat: buyer, EscalateTo: head,
 		Basis: by(lawBuy+"第四十六条", "T"), Within: span("signing", calendar.Day), Clock: SigningClock, RemindDays: 5,
-		Corrects: true, Asks: []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}, Anew: true, Writes: []string{"from", "until"},
+		Editing: procedure.Editing{Corrects: true,
+			Asks: []string{"signed_on", "contract_no", "parts", "advance", "pay_within", "performance_bond"}, Anew: true,
+			Writes: []string{"from", "until"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"contract_notice"}},
 			{Answer: Declined, Label: "供应商拒绝签订，改由下一名", Said: "供应商拒绝签订", Effect: procedure.Stop, Opinion: true, Danger: true, Then: []string{Decided},

@@ -24,7 +24,7 @@ var government = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedu
 
 // The stages.
 var (
-	Hearing = procedure.Stage{Name: "hearing", Title: "听取街道意见", Segment: "征集", Does: "填报对清单调整的意见", Recall: true,
+	Hearing = procedure.Stage{Name: "hearing", Title: "听取街道意见", Segment: "征集", Does: "填报对清单调整的意见", CanTakeBack: true,
 		Basis: procedure.Basis{Text: "本平台设定：5 个工作日内填报意见", Tag: "D"}, Sign: procedure.Collect, Silence: procedure.Noted,
 		Seat:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: true},
 		Within: &procedure.Span{Figure: "hearing", Unit: calendar.Workday}, RemindDays: 2, EscalateTo: government,

@@ -84,7 +84,8 @@ func Correcting(t *testing.T) *World {
 	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
 	w.Kind.Stages[0].Options = review.Options
 	correction := CorrectionTask()
-	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料", Corrects: true, Writes: []string{procedure.Application},
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料",
+		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
 		Options: correction.Options, Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
 	asking := NewCommand("member", SampleNumber)
 	asking.Opinion = "事项写得不清"

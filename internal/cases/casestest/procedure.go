@@ -13,7 +13,7 @@ func Procedure() procedure.Procedure {
 		Pauses: procedure.AdmissionOffice, Bears: &procedure.Bears{Stage: "handover", Answer: procedure.Received},
 		Schema: []byte(`{}`), UI: []byte(`{}`),
 		Stages: []procedure.Stage{{
-			Name: "review", Title: "会审", Does: "填报会审意见", Recall: true, Seat: procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
+			Name: "review", Title: "会审", Does: "填报会审意见", CanTakeBack: true, Seat: procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
 			Within: &procedure.Span{Figure: "review", Unit: calendar.Workday}, Options: Options(), EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice},
 		}, {
 			Name: "handover", Title: "接收任务", Does: "接收任务", Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget},

@@ -27,7 +27,8 @@ const (
 var scheme = []string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"}
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
-var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日", Corrects: true, Asks: scheme,
+var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
+	Editing:    procedure.Editing{Corrects: true, Asks: scheme},
 	Seat:       procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis:      procedure.Basis{Text: lawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
@@ -66,13 +67,16 @@ func Procedure() procedure.Procedure {
 		Duration: "约一个半月；成员不足 5 人的，3 个月内补选",
 		Prepare:  []string{"现任成员和缺额", "由居民会议还是居民代表会议补选", "投票日"},
 		Decides:  []string{"居民选举委员会组织", "居民或者居民代表投票", "街道备案并颁发当选证书"},
-		Voters:   "居民", Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+		Voting: procedure.Voting{Voters: "居民", Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee},
+			Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}},
+		Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 
-		Pauses: procedure.StreetOffice, Start: "发起补选", Early: []string{"day"}, Ends: map[procedure.CaseState]string{election.VoidState: "选举无效"},
-		Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。",
-		Board: procedure.Elections, Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice},
-		Stages: stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, Schema: schema, UI: ui, Computed: election.Computed(),
+		Pauses: procedure.StreetOffice, Start: "发起补选",
+		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.Computed()},
+		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
+		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
+		Stages:     stages(), Segments: []string{"筹备", "登记", "候选人", "投票", "交接"}, Schema: schema, UI: ui,
 	}
 }

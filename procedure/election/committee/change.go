@@ -26,8 +26,9 @@ func Change(segment string) procedure.Stage {
 		Basis:      procedure.DefaultBasis("change_notice", "成员变动，5 日内公布并备案"),
 		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1, Excludes: []procedure.PartyKind{Concerned},
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
+		Within:     &procedure.Span{Figure: "change_notice", Unit: calendar.Day}, RemindDays: 1,
+		RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{Concerned}},
+		Options:     []procedure.Option{{Answer: procedure.Publish, Label: "公布变动，已经备案", Said: "已公布并备案", Effect: procedure.Forward, Last: true}}}
 }
 
 // Short reports whether so few members are left that the vacant seats must be filled (四川 art. 43).

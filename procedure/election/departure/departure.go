@@ -30,21 +30,22 @@ var (
 	director = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 )
 
-var concerned = []procedure.PartyKind{committee.Concerned}
+var concerned = procedure.RecusalRule{Excludes: []procedure.PartyKind{committee.Concerned}}
 
 // The stages. Somebody who resigns goes through Adopt, and whose office ends by law through Verify.
 var (
 	Adopt = procedure.Stage{Name: "adopt", Title: "审议辞职", Segment: "审议", Does: "召开居民（代表）会议审议辞职，登记结果", Seat: director, EscalateTo: street,
 		Basis:   procedure.Basis{Text: lawCommittee + "第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职", Tag: "D", Figure: "resignation"},
-		Undated: "提出书面辞职后 6 个月内审议", Silence: procedure.Noted, Corrects: true, Anew: true,
-		Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Excludes: concerned,
+		Undated: "提出书面辞职后 6 个月内审议", Silence: procedure.Noted,
+		Editing:     procedure.Editing{Corrects: true, Asks: []string{"held", "body", "eligible", "present", "yes", "roll_note"}, Anew: true},
+		RecusalRule: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"change"}},
 			{Answer: procedure.Abandon, Label: "会议通过以前，本人撤回了辞职", Said: "本人撤回辞职", Effect: procedure.Stop, Opinion: true},
 		}}
 	Verify = procedure.Stage{Name: "verify", Title: "核实", Segment: "审议", Does: "核实职务自行终止的事实和文书", Seat: street, EscalateTo: district,
 		Basis:  procedure.Basis{Text: lawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为本平台设定", Tag: "D"},
-		Within: &procedure.Span{Figure: "departure_check", Unit: calendar.Workday}, RemindDays: 1, Excludes: concerned,
+		Within: &procedure.Span{Figure: "departure_check", Unit: calendar.Workday}, RemindDays: 1, RecusalRule: concerned,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "事实清楚，职务终止", Said: "职务终止", Effect: procedure.Forward, Then: []string{"change"}},
 			{Answer: procedure.Object, Label: "事实不成立，继续任职", Said: "事实不成立", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -74,7 +75,7 @@ func Procedure() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Pauses: procedure.StreetOffice, Start: "登记辞职或者职务终止",
-		Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。",
-		Stages: []procedure.Stage{Adopt, Verify, refusable(Change)}, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,
+		Withdrawal: procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
+		Stages:     []procedure.Stage{Adopt, Verify, refusable(Change)}, Segments: []string{"审议", "公布"}, Schema: schema, UI: ui,
 	}
 }

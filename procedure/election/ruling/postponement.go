@@ -45,7 +45,9 @@ func Postponements() procedure.Procedure {
 	return procedure.Procedure{Kind: electing.Postponement, Version: 1, Name: "换届延期", Prefix: "YQ", Start: "请示延期", Pack: election.PackID,
 		Summary:  "一个或者几个社区不能在任期届满前换届的，街道请示，区政府批准。任期以内改日子的，在选举的办件里变更选举日。",
 		Duration: "区政府 10 个工作日内批复", Prepare: []string{"哪些社区，为什么", "延期到哪一天", "正在办的选举改到哪一天"}, Decides: []string{"区政府批准"},
-		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice, Sealed: Approve.Name, SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。",
+		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice,
+		Withdrawal: procedure.Withdrawal{Sealed: Approve.Name,
+			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。"},
 		Stages: []procedure.Stage{Approve, Follow}, Segments: []string{"批复"}, Schema: postponementSchema, UI: postponementUI}
 }
 

@@ -31,7 +31,7 @@ var (
 // Accused is the party kind of somebody whom a complaint is against.
 const Accused procedure.PartyKind = "accused"
 
-var interested = []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}
+var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}}
 
 // The figures of the rule pack.
 const (
@@ -54,7 +54,7 @@ func level(seat procedure.Seat, suffix, prefix string) Level {
 	}
 	const answered = "公布处理结果；意见写进给申诉人的书面答复"
 	decide := procedure.Stage{Name: "decide" + suffix, Title: prefix + "处理申诉", Segment: "处理", Does: "调查申诉，作出处理决定", Seat: seat, EscalateTo: district,
-		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), Excludes: interested,
+		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), RecusalRule: interested,
 		Within: &procedure.Span{Figure: DecisionFigure, Unit: calendar.Day}, RemindDays: 5,
 		Options: []procedure.Option{
 			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
@@ -66,13 +66,15 @@ func level(seat procedure.Seat, suffix, prefix string) Level {
 	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
 	unchanged.Attachment = true
 	recount := procedure.Stage{Name: electing.RecountStage + suffix, Title: prefix + "重新清点", Segment: "处理", Seat: seat, EscalateTo: district,
-		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", Excludes: interested,
+		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interested,
 		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
 		Options: []procedure.Option{unchanged,
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
 	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
 		Basis:   procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
-		Undated: "查清以后及时认定", Excludes: interested, Corrects: true, Irrevocable: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
+		Undated: "查清以后及时认定", RecusalRule: interested,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
+			Irrevocable: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
 			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
@@ -83,8 +85,9 @@ func level(seat procedure.Seat, suffix, prefix string) Level {
 // Repeat sets the day on which a void election is held again.
 var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "重新选举", Does: "登记居民代表会议定下的日期，发起重新选举", Seat: street, EscalateTo: district,
 	Basis:  procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
-	Within: &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1, Corrects: true, Irrevocable: true, Asks: []string{"day"},
-	Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing},
+	Within: &procedure.Span{Figure: "void_scheduling", Unit: calendar.Day}, RemindDays: 1,
+	Editing:     procedure.Editing{Corrects: true, Asks: []string{"day"}, Irrevocable: true},
+	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "发起重新选举，公布选举日", Said: "已定日期", Effect: procedure.Forward, Last: true},
 		{Answer: procedure.Abandon, Label: "已经另行发起选举", Said: "另行发起", Effect: procedure.Stop, Opinion: true},

@@ -67,21 +67,25 @@ var (
 			{Answer: procedure.Supplement, Label: "方案须修改", Said: "须修改", Effect: procedure.Forward, Opinion: true, Then: []string{"revision"}},
 			stop(procedure.Object, "不开展这次征集", "不开展"),
 		}}
-	Revision = procedure.Stage{Name: "revision", Title: "修改方案", Segment: "征集", Does: "按意见修改征集方案", Seat: office, EscalateTo: head, Corrects: true, Writes: scheme,
-		Basis: Ours("改好以后再次审定"), Undated: "改好为止",
+	Revision = procedure.Stage{Name: "revision", Title: "修改方案", Segment: "征集", Does: "按意见修改征集方案", Seat: office, EscalateTo: head,
+		Editing: procedure.Editing{Corrects: true, Writes: scheme},
+		Basis:   Ours("改好以后再次审定"), Undated: "改好为止",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "已修改，再次审定", Said: "已修改", Effect: procedure.Forward, Then: []string{"approval"}},
 			stop(procedure.Abandon, "不再开展", "不再开展"),
 		}}
 	Notice = procedure.Stage{Name: "notice", Title: "征集公告", Segment: "征集", Does: "发布征集公告，提供申报书格式", Seat: office, EscalateTo: head,
-		Basis: Ours("方案审定后 5 个工作日内发布"), Within: workdays("call_notice"), RemindDays: 1, Corrects: true, Asks: []string{"last"}, Anew: true, Writes: term,
+		Basis: Ours("方案审定后 5 个工作日内发布"), Within: workdays("call_notice"), RemindDays: 1,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"last"}, Anew: true, Writes: term},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "发布公告，开始征集", Said: "已发布", Effect: procedure.Forward, Attachment: true, Then: []string{"screening"}}}}
 	Change = procedure.Stage{Name: "change", Title: "更正征集公告", Segment: "征集", Does: "接收申报书；公告须更正的，公布更正公告", Next: "公布更正公告", Seat: office,
 		OptionalDuring: "proposals", NoReminders: true,
-		Basis: Ours("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正", Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, term...),
+		Basis: Ours("临近截止才更正的，顺延截止日"), Undated: "截止以前都可以更正",
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"change"}, Anew: true, Writes: append([]string{"last"}, term...)},
 		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward}}}
 	Screening = procedure.Stage{Name: "screening", Title: "资格初审", Segment: "评审", Does: "开启申报书，逐份初审", Seat: office, EscalateTo: head,
-		Basis: Ours("截止后 5 个工作日内"), Within: workdays("screening"), RemindDays: 1, Corrects: true, Asks: []string{"proposals"},
+		Basis: Ours("截止后 5 个工作日内"), Within: workdays("screening"), RemindDays: 1,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"proposals"}},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "初审完成", Said: "已初审", Effect: procedure.Forward, Then: []string{"review"}},
 			{Answer: procedure.Supplement, Label: "材料不全，通知补正", Said: "通知补正", Effect: procedure.Forward, Opinion: true, Then: []string{"completion"}},
@@ -110,10 +114,12 @@ var (
 // The stages from the judgement to the end.
 var (
 	Review = procedure.Stage{Name: "review", Title: "专家评审", Segment: "评审", Does: "组织专家评审，录入评分表", Seat: office, EscalateTo: head,
-		Basis: Ours("评审人员为单数，按评分表打分"), Within: workdays("review"), RemindDays: 3, Corrects: true, Asks: []string{"judges", "replaced", "signs", "sheets"}, Writes: []string{"proposals"},
+		Basis: Ours("评审人员为单数，按评分表打分"), Within: workdays("review"), RemindDays: 3,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"judges", "replaced", "signs", "sheets"}, Writes: []string{"proposals"}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "评分表已录入", Said: "已评审", Effect: procedure.Forward, Then: []string{"selection"}}}}
 	Selection = procedure.Stage{Name: "selection", Title: "拟定资助名单", Segment: "评审", Does: "按得分拟定资助名单和金额", Seat: office, EscalateTo: head,
-		Basis: Ours("得分高的在前，同分的申请金额低的在前；总额不超过预算"), Within: workdays("decision"), RemindDays: 1, Corrects: true, Asks: []string{"grants"}, Anew: true,
+		Basis: Ours("得分高的在前，同分的申请金额低的在前；总额不超过预算"), Within: workdays("decision"), RemindDays: 1,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"grants"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "送审资助名单", Said: "已送审", Effect: procedure.Forward, Then: []string{"decision"}}}}
 	Decision = procedure.Stage{Name: "decision", Title: "审定资助名单", Segment: "评审", Does: "审定资助名单", Seat: head, EscalateTo: district,
 		Basis: Ours("由街道负责人审定"), Within: workdays("decision"), RemindDays: 1,
@@ -123,7 +129,8 @@ var (
 			stop(procedure.Object, "本次不资助任何项目", "都不资助"),
 		}}
 	Objections = procedure.Stage{Name: "objections", Title: "处理异议", Segment: "公示", Does: "处理公示期内收到的异议", Seat: office, EscalateTo: head,
-		Basis: Ours("公示期满后 5 个工作日内"), Within: workdays("objection"), RemindDays: 1, Corrects: true, Asks: []string{"answers"}, Anew: true,
+		Basis: Ours("公示期满后 5 个工作日内"), Within: workdays("objection"), RemindDays: 1,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"answers"}, Anew: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有异议，或者异议不成立", Said: "名单不变", Effect: procedure.Forward, Then: []string{"result"}},
 			{Answer: purchase.Hold, Label: "异议成立，重新拟定名单", Said: "异议成立", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"review"}},
@@ -157,13 +164,13 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"各社区需要什么", "总预算，每个项目最多资助多少", "谁可以申报，怎样评分"},
 		Decides:  []string{"街道负责人审定方案和资助名单", "评审人员打分"},
 		Prefix:   "CT", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Start: "征集公益项目",
-		Sealed: Result.Name, SealedWhy: "资助名单已经公布，不能撤销征集。",
-		Displays: []procedure.Display{{What: PaperList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}}},
-		Awaits:   map[string]procedure.AwaitedParty{"proposals": {Who: "社会组织", Does: "申报项目"}},
+		Withdrawal: procedure.Withdrawal{Sealed: Result.Name, SealedWhy: "资助名单已经公布，不能撤销征集。",
+			AbortHint: "已经发布征集公告、还没有公布资助名单的，随即发布终止公告，您写的理由在公告里公开。"},
+		Displays:  []procedure.Display{{What: PaperList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}}},
+		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"proposals": {Who: "社会组织", Does: "申报项目"}}},
 		Stages: []procedure.Stage{Approval, Revision, Notice, Change, Screening, Completion, None, Few,
 			Review, Selection, Decision, Objections, Result, Opening, Succession, Summary},
-		Segments:  []string{"征集", "评审", "公示", "实施", "归档"},
-		AbortHint: "已经发布征集公告、还没有公布资助名单的，随即发布终止公告，您写的理由在公告里公开。",
-		Schema:    schema, UI: ui,
+		Segments: []string{"征集", "评审", "公示", "实施", "归档"},
+		Schema:   schema, UI: ui,
 	}
 }

@@ -130,8 +130,8 @@ func Inquiries() procedure.Procedure {
 		Kind: purchase.Inquiry, Version: 1, Name: "采购询问", Summary: "供应商询问采购事项，3 个工作日内答复。", Duration: "收到后 3 个工作日内答复",
 		Prepare: []string{"采购的办件编号", "供应商问了什么，哪天收到"}, Decides: []string{"街道答复"},
 		Prefix: "XN", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记询问",
-		Bound: true, SealedWhy: bound,
-		Stages: []procedure.Stage{Reply}, Segments: []string{"答复"}, Schema: inquirySchema, UI: ui,
+		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: bound},
+		Stages:     []procedure.Stage{Reply}, Segments: []string{"答复"}, Schema: inquirySchema, UI: ui,
 	}
 }
 
@@ -141,8 +141,8 @@ func Challenges() procedure.Procedure {
 		Kind: purchase.Challenge, Version: 1, Name: "采购质疑", Summary: "供应商认为采购损害自己的权益，书面提出质疑；答复以前暂停签约。",
 		Duration: "收到后 7 个工作日内答复", Prepare: []string{"采购的办件编号", "质疑函，哪天收到"}, Decides: []string{"街道负责人书面答复"},
 		Prefix: "ZY", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Start: "登记质疑",
-		Bound: true, SealedWhy: bound,
-		Stages: []procedure.Stage{Receipt, Answer, Dismissal}, Segments: []string{"答复"}, Schema: challengeSchema, UI: ui,
+		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: bound},
+		Stages:     []procedure.Stage{Receipt, Answer, Dismissal}, Segments: []string{"答复"}, Schema: challengeSchema, UI: ui,
 	}
 }
 
@@ -152,7 +152,7 @@ func Complaints() procedure.Procedure {
 		Kind: purchase.Complaint, Version: 1, Name: "采购投诉", Summary: "供应商对质疑答复不满意，向财政部门投诉；财政部门可以暂停采购，并决定采购是否继续。",
 		Duration: "收到后 5 个工作日内审查，30 个工作日内决定", Prepare: []string{"采购和质疑的办件编号", "投诉书，哪天收到"}, Decides: []string{"区财政局处理"},
 		Prefix: "TS", Pack: purchase.PackID, Initiator: procedure.PurchaseOffice, Pauses: procedure.PurchaseOffice, Start: "登记投诉",
-		Bound: true, SealedWhy: bound,
-		Stages: []procedure.Stage{Admission, Correction, Refusal, Copies, Defence, Decision}, Segments: []string{"受理", "处理"}, Schema: complaintSchema, UI: ui,
+		Withdrawal: procedure.Withdrawal{Bound: true, SealedWhy: bound},
+		Stages:     []procedure.Stage{Admission, Correction, Refusal, Copies, Defence, Decision}, Segments: []string{"受理", "处理"}, Schema: complaintSchema, UI: ui,
 	}
 }

@@ -63,16 +63,17 @@ var (
 var (
 	Review = procedure.Stage{Name: "review", Title: "同事审核", Segment: "审批", Does: "审核用途、供应商和金额", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审核"), Within: workdays("tier_approval"), RemindDays: 1,
-		Judges: true, Confirms: []string{revision}, Approves: true, Options: approvalOptions}
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, Judges: true}, Options: approvalOptions}
 	Approval = procedure.Stage{Name: "approval", Title: "负责人审批", Segment: "审批", Does: "审批这次购买", Seat: head, EscalateTo: district,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: workdays("tier_approval"), RemindDays: 1,
-		Confirms: []string{revision}, Approves: true, Options: approvalOptions}
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: approvalOptions}
 	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
 		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
-		Within: workdays("tier_deliberation"), RemindDays: 2, Confirms: []string{revision}, Approves: true, Options: ofMeeting(approvalOptions)}
+		Within: workdays("tier_deliberation"), RemindDays: 2,
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true}, Options: ofMeeting(approvalOptions)}
 	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: workdays("tier_approval"), RemindDays: 1,
-		Corrects: true, Writes: []string{procedure.Application},
+		Editing: procedure.Editing{Corrects: true, Writes: []string{procedure.Application}},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已修改，重新报批", Said: "已修改", Effect: procedure.Forward, After: "按修改后的金额所在的一档重新审批"}, abandon}}
 )
 
@@ -86,7 +87,8 @@ var (
 var (
 	Signing = procedure.Stage{Name: purchasing.SmallSigning, Title: "签订合同", Segment: "购买和验收", Does: "与供应商签订书面合同", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: workdays("tier_signing"), RemindDays: 2,
-		Corrects: true, Asks: []string{"signed_on"}, Anew: true, Writes: []string{"from", "until"}, Binding: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"signed_on"}, Anew: true, Writes: []string{"from", "until"}},
+		Binding: true,
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
 	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里登记合同、验收和支付", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"), Undated: "按合同的期限，合同台账到期提醒", Binding: true,
@@ -102,7 +104,8 @@ var (
 var (
 	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer, EscalateTo: head,
 		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: workdays("acceptance"), RemindDays: 2,
-		Corrects: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true, Binding: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
+		Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "验收合格", Said: "合格", Effect: procedure.Forward, After: "支付；实际金额超过批准的，先重新审批"},
 			{Answer: Rework, Label: "不合格，要求整改", Said: "不合格", Effect: procedure.Stop, Opinion: true, After: "供应商整改以后再次验收，合格以前不付款"},
@@ -116,7 +119,8 @@ var (
 
 	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
 		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
-		Within: &procedure.Span{Figure: "payment", Unit: calendar.Day}, RemindDays: 5, Corrects: true, Asks: []string{"paid_on", "voucher"}, Binding: true,
+		Within: &procedure.Span{Figure: "payment", Unit: calendar.Day}, RemindDays: 5,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"paid_on", "voucher"}}, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
 			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance}},
@@ -148,14 +152,14 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
 		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
 		Prefix:   "XE", Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
-		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
-		AbortHint: reasonIsPublic + "。",
-		Sealed:    Acceptance.Name, SealedToo: Signing.Name,
-		SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
+		Ends: map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
+		Withdrawal: procedure.Withdrawal{Sealed: Acceptance.Name, SealedToo: Signing.Name,
+			SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
+			AbortHint: reasonIsPublic + "。"},
 		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
 			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
-		Segments: []string{"审批", "购买和验收", "支付"},
-		Computed: []string{"assessment", "variance"},
-		Schema:   schema, UI: ui,
+		Segments:   []string{"审批", "购买和验收", "支付"},
+		FieldRules: procedure.FieldRules{Computed: []string{"assessment", "variance"}},
+		Schema:     schema, UI: ui,
 	}
 }

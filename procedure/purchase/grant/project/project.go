@@ -41,7 +41,8 @@ const WaitEnd = "project"
 var (
 	Agreement = procedure.Stage{Name: "agreement", Title: "签订资助协议", Segment: "协议", Does: "与社会组织签订资助协议", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("名单公布后 15 个工作日内"), Within: workdays("signing"), RemindDays: 3,
-		Corrects: true, Asks: []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"}, Anew: true,
+		Editing: procedure.Editing{Corrects: true,
+			Asks: []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"}, Anew: true},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "协议已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"first"}},
 			{Answer: purchase.Declined, Label: "社会组织放弃资助", Said: "放弃资助", Effect: procedure.Stop, Opinion: true, Danger: true},
@@ -67,7 +68,7 @@ var (
 		}}
 	Acceptance = procedure.Stage{Name: "acceptance", Title: "项目验收", Segment: "验收", Does: "请服务对象参加，逐项验收", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("社区提出意见后 15 个工作日内"), Within: workdays("acceptance"), RemindDays: 3,
-		Corrects: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"checked", "heard", "satisfied"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交验收结果", Said: "已验收", Effect: procedure.Forward, Then: []string{"settlement"}}}}
 	Rework = procedure.Stage{Name: "rework", Title: "验收整改", Segment: "验收", Does: "督促社会组织整改不合格的项目", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("15 个工作日内整改，再次验收"), Within: workdays("rectification"), RemindDays: 3,
@@ -76,7 +77,8 @@ var (
 			{Answer: procedure.Keep, Label: "不能整改，结算时核减", Said: "不再整改", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
 		}}
 	Termination = procedure.Stage{Name: "termination", Title: "终止项目", Segment: "实施", Does: "提前终止项目，转入结算", Seat: office, EscalateTo: head,
-		Basis: grant.Ours("社会组织退出或者项目不能继续的，终止并结算"), Undated: "终止的事由发生时办理", Corrects: true, Optional: true, Binding: true,
+		Basis: grant.Ours("社会组织退出或者项目不能继续的，终止并结算"), Undated: "终止的事由发生时办理",
+		Editing: procedure.Editing{Corrects: true}, Optional: true, Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "终止项目，结算", Said: "终止项目", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"settlement"}},
 			{Answer: procedure.Abandon, Label: "不再终止", Said: "不再终止", Effect: procedure.Stop, After: "项目照原样继续"},
@@ -85,7 +87,7 @@ var (
 			Closed: "只有签订了协议、还没有转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」里登记"}}
 	Settlement = procedure.Stage{Name: "settlement", Title: "结算", Segment: "结清", Does: "核对票据，认定项目支出", Seat: office, EscalateTo: head,
 		Basis: grant.Ours("验收后 10 个工作日内；没有用完的退回"), Within: workdays("settlement"), RemindDays: 2,
-		Corrects: true, Asks: []string{"spent"}, Anew: true,
+		Editing: procedure.Editing{Corrects: true, Asks: []string{"spent"}, Anew: true},
 		Options: []procedure.Option{{Answer: procedure.Submit, Label: "支出已认定", Said: "已结算", Effect: procedure.Forward, Attachment: true, Then: []string{"closing"}}}}
 	Rest   = pays("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
 	Refund = procedure.Stage{Name: "refund", Title: "收回结余", Segment: "结清", Does: "收回没有用完的资助款", Seat: office, EscalateTo: head,
@@ -105,7 +107,8 @@ func Procedure() procedure.Procedure {
 		Prepare:  []string{"征集办件公布资助名单以后自动发起"},
 		Decides:  []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:   "XM", Pack: grant.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice, Child: true,
-		Bound: true, SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。",
+		Withdrawal: procedure.Withdrawal{Bound: true,
+			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。"},
 		Ends:     map[procedure.CaseState]string{procedure.Revoked: "终止资助"},
 		Stages:   []procedure.Stage{Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Correction, Termination, Settlement, Rest, Refund, Closing},
 		Segments: []string{"协议", "实施", "验收", "结清"},

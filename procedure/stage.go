@@ -1,0 +1,261 @@
+package procedure
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gongzhi/calendar"
+)
+
+// Sign says how several holders of one stage answer together.
+type Sign string
+
+// The ways of signing.
+const (
+	Single  Sign = ""        // one body decides
+	All     Sign = "all"     // 会签: all must agree; one refusal ends the step
+	Any     Sign = "any"     // 或签: the first answer decides
+	InTurn  Sign = "in_turn" // 依次: B's task opens only after A agreed
+	Collect Sign = "collect" // 征求意见: everyone is heard, nobody decides
+	// ByQuorum is a 会签 that passes when so many agree as Stage.Quorum says, and fails when that can no longer happen.
+	ByQuorum Sign = "quorum"
+)
+
+// Silence says what no answer means once the period is over.
+type Silence string
+
+// What silence means. An automatic approval does not exist.
+const (
+	Duty  Silence = ""      // the duty remains; the case waits, red
+	Noted Silence = "noted" // the step ends; the silence itself is recorded (逾期未反馈), never as consent
+)
+
+// Where selects the units in which a seat's holders are looked up.
+type Where string
+
+// The places a seat may be in, relative to the case.
+const (
+	AtInitiator   Where = "initiator"   // the unit that filed the case
+	AtDistrict    Where = "district"    // every unit of the district that has such a post
+	AtStreets     Where = "streets"     // the streets of the communities concerned
+	AtCommunities Where = "communities" // the communities concerned
+	AtTarget      Where = "target"      // the one unit the step was opened for
+	AtNamed       Where = "named"       // the units that the seat names, or those into which they have been merged
+)
+
+// Seat is who must act: a kind of post and where to look for it.
+type Seat struct {
+	Role  Role     `json:"role"`
+	Where Where    `json:"where"`
+	Units UnitList `json:"units,omitempty" doc:"the codes of the named units, separated by spaces"`
+	// User is asked by name while he holds the post in the named unit. Afterwards the post is asked.
+	User string `json:"user,omitempty"`
+	// Everyone: each person in the post has a task. Otherwise one of them answers for the unit.
+	Everyone bool `json:"everyone,omitempty"`
+	// EveryUnit: AtDistrict means every unit of the role's level. One that has never had the post gets a vacant task.
+	EveryUnit bool `json:"every_unit,omitempty"`
+}
+
+// Span is a period whose number is a figure of the pinned rule pack.
+type Span struct {
+	Figure string        `json:"figure"`
+	Unit   calendar.Unit `json:"unit"`
+}
+
+// Period resolves the span with the figures pinned in the case.
+func (s Span) Period(figures map[string]int64) (calendar.Period, error) {
+	n, ok := figures[s.Figure]
+	if !ok {
+		return calendar.Period{}, fmt.Errorf("rule pack has no figure %q", s.Figure)
+	}
+	return calendar.Period{N: int(n), Unit: s.Unit}, nil
+}
+
+// Stage is one 环节: what one body, or several side by side, must do.
+type Stage struct {
+	Name    string `json:"name"`           // stable: recorded in histories
+	Title   string `json:"title"`          // 形式审查
+	Segment string `json:"segment"`        // the part of the stage bar it belongs to
+	Does    string `json:"does"`           // 填报意见: completes the sentence «现在等 … »
+	Next    string `json:"next,omitempty"` // the same as a button that leads there: 冻结清册; empty: Does
+	Basis   Basis  `json:"basis"`
+
+	// Who answers, and how.
+
+	Seat Seat `json:"seat"`
+	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.
+	System  string   `json:"system,omitempty"`
+	Sign    Sign     `json:"sign,omitempty"`
+	Quorum  *Quorum  `json:"quorum,omitempty"`
+	Lane    Lane     `json:"-"`
+	Options []Option `json:"options"`
+	// Many: an answer that moves forward and needs no input may be given to several cases at once. It is set on stages that check or consult,
+	// not on those that weigh a case.
+	Many bool `json:"many,omitempty"`
+	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage outside of a Chain.
+	Binding bool `json:"binding,omitempty"`
+	// CanTakeBack: an answer can be taken back also when its round has ended, while nobody of the next step has acted. The workflow asks
+	// such a stage as a step of its own in a Chain, and not as the last one.
+	CanTakeBack bool `json:"recall,omitempty"`
+
+	// Whether the case waits for it.
+
+	// Optional: it is done only when something happens, and nobody waits for it.
+	Optional bool `json:"optional,omitempty"`
+	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
+	OptionalDuring string `json:"-"`
+	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
+	Amends *Amendment `json:"-"`
+
+	// Its deadline.
+
+	Within *Span `json:"within,omitempty"` // nil: the stage has no period of its own (see Clock)
+	// Clock names a clock of the case that the stage runs on instead of one of its own: it keeps running over rounds.
+	Clock string `json:"clock,omitempty"`
+	// Halts names a clock of the case that is paused while the stage is open.
+	Halts string `json:"halts,omitempty"`
+	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
+	Undated string `json:"undated,omitempty"`
+	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
+	Lengthy bool `json:"-"`
+	// NoLaterThan names an earlier stage. A task without a deadline is expected on the due day of that stage at the latest.
+	NoLaterThan string `json:"-"`
+	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
+	// NoReminders: the due day only says until when the holder may act. It brings no reminder and no card.
+	NoReminders bool    `json:"-"`
+	EscalateTo  Seat    `json:"escalate_to"`
+	Silence     Silence `json:"silence,omitempty"`
+
+	Editing
+	RecusalRule
+}
+
+// Editing says what the answer to a stage does with the case's form. The zero value leaves the form as it is.
+type Editing struct {
+	// Corrects: the applicant answers with the application itself, corrected (补正).
+	Corrects bool `json:"corrects,omitempty"`
+	// Asks are fields of the application that are asked for here and not before: what the stage itself establishes. Such a stage Corrects.
+	Asks []string `json:"asks,omitempty"`
+	// Anew: the fields in Asks start empty in each round, since another meeting has another result.
+	Anew bool `json:"anew,omitempty"`
+	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
+	Writes []string `json:"writes,omitempty"`
+	// Settled are the read-only fields of a stage that Corrects. Procedure.Described computes them.
+	Settled []string `json:"settled,omitempty"`
+	// FormOptional: an answer may come without the form although the stage Asks, as clients sent it before the stage had fields.
+	FormOptional bool `json:"-"`
+	// Decides: the stage judges the application. It may change the fields in Writes, but is not there to correct them.
+	Decides bool `json:"-"`
+	// Irrevocable: no later answer can undo what its form has recorded, so nobody signs after its holder (后加签).
+	Irrevocable bool `json:"-"`
+}
+
+// RecusalRule says who must not answer a stage (回避), beside what Procedure.ExcludesApplicant derives from its seat.
+type RecusalRule struct {
+	// Excludes are the kinds of party, beside the applicant, who must recuse themselves from the stage (回避).
+	Excludes []PartyKind `json:"-"`
+	// Confirms names the stages whose work this one confirms. Whoever answered one of them last recuses himself.
+	Confirms []string `json:"-"`
+	// Approves: the stage approves what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
+	Approves bool `json:"-"`
+	// Judges: the applicant recuses himself from the stage although it is held by the post that files the case.
+	Judges bool `json:"-"`
+	// Screens: the stage is a first check by one of the posts that file the case. An applicant who filed it in another post recuses himself.
+	Screens bool `json:"-"`
+	// Advises: the Party secretary records his organisation's advice on a matter that residents decide.
+	Advises bool `json:"-"`
+}
+
+// MayBeOptional reports whether the stage is optional, always or during a wait.
+func (s Stage) MayBeOptional() bool { return s.Optional || s.OptionalDuring != "" }
+
+// Option is one answer open to the holder of a task.
+type Option struct {
+	Answer  Answer `json:"answer"`
+	Label   string `json:"label"`          // the button: 「同意并转入会审」
+	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
+	Effect  Effect `json:"effect"`         // what it does to the control flow
+	Opinion bool   `json:"opinion"`        // an opinion is compulsory
+	// Attachment: at least one file is compulsory (拨付凭证).
+	Attachment bool `json:"attachment,omitempty"`
+	Danger     bool `json:"danger,omitempty"`
+	// To: whoever answers names to whom the matter goes (派单). The label leaves the name open: 「受理，派给…」.
+	To *Addressee `json:"to,omitempty"`
+	// Requires is the precondition that must be met before the answer can be given.
+	Requires Precondition `json:"stands,omitempty"`
+	// Then names the stages that follow, so that a person sees who comes next before he answers. The order itself is the workflow's.
+	Then []string `json:"then,omitempty"`
+	// Last: nobody follows, the case is done.
+	Last bool `json:"last,omitempty"`
+	// After says what follows where that is no stage: 公示 15 日.
+	After string `json:"after,omitempty"`
+	// Told: the opinion is shown to the resident who filed the case.
+	Told bool `json:"told,omitempty"`
+	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
+	Resident string `json:"resident,omitempty"`
+	// Applicant: with Resident, the answer belongs to the applicant's own correction (补正) and is no call back.
+	Applicant bool `json:"applicant,omitempty"`
+	// SkipsForm: the answer is given without the fields of its stage, and leaves the form as it is.
+	SkipsForm bool `json:"skips_form,omitempty"`
+	// Revises: this answer, and no other of its stage, comes with the form (更正).
+	Revises bool `json:"revises,omitempty"`
+	// Joins: whoever answers names an earlier case about the same thing (并案).
+	Joins bool `json:"joins,omitempty"`
+	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the person's however it ends.
+	Pays bool `json:"pays,omitempty"`
+	// Opens: the answer comes with the form of a child case, which is filed in the name of whoever answers.
+	Opens *Prefill `json:"opens,omitempty"`
+}
+
+// CallsBack reports whether the answer says what the resident thinks of the result (回访).
+func (o Option) CallsBack() bool { return o.Resident != "" && !o.Applicant }
+
+// TakesForm reports whether the answer comes with the form, at a stage that writes it.
+func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
+
+// Leads reports whether the answer moves the case forward and needs no further input.
+func (o Option) Leads() bool {
+	return o.Effect == Forward && !o.Danger && !o.Opinion && !o.Attachment && o.To == nil && o.Requires == "" && o.Opens == nil
+}
+
+// UnitUntil returns the unit in which a task's deadline counts: hours if it ends within a day, whatever the stage's other tasks use.
+func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
+	if due != nil && !due.Equal(calendar.DateOf(*due).Start()) {
+		return calendar.Hour
+	}
+	return s.Unit()
+}
+
+// Unit returns the unit in which the stage's deadline counts: working days if it has no period of its own.
+func (s Stage) Unit() calendar.Unit {
+	if s.Within == nil {
+		return calendar.Workday
+	}
+	return s.Within.Unit
+}
+
+// AsksOpinion is what an extra signer and a helper are asked for, whatever their stage decides.
+const AsksOpinion = "提出意见"
+
+// HelperOptions returns the answers of somebody to whom a task was delegated (委派): the helper advises, the owner decides.
+func HelperOptions() []Option {
+	return []Option{{Answer: Known, Label: "回复意见，交回决定", Effect: Forward, Opinion: true}}
+}
+
+// SignerOptions returns the answers of an extra signer (加签).
+func SignerOptions() []Option {
+	return []Option{
+		{Answer: Agree, Label: "同意", Effect: Forward},
+		{Answer: Object, Label: "不同意", Effect: Forward, Opinion: true},
+	}
+}
+
+// Option finds an answer among those open to the stage.
+func (s Stage) Option(a Answer) (Option, bool) {
+	i := slices.IndexFunc(s.Options, func(o Option) bool { return o.Answer == a })
+	if i < 0 {
+		return Option{}, false
+	}
+	return s.Options[i], true
+}

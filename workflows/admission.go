@@ -1,8 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
 	"slices"
 
 	"go.temporal.io/sdk/workflow"
@@ -19,23 +17,18 @@ var leaveList = procedure.Cleanup{List: true}
 // Admission is the workflow of a department's application, from filing until the matter leaves the list.
 func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts admission.Facts
-	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: facts.Title, Communities: facts.Communities} }
+	k, err := openWithFacts(ctx, admission.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := admissionCase{openCase(ctx, admission.Procedure(), filing, Facts{Title: facts.Title, Communities: facts.Communities}), &facts, &execution{}}
+	c := admissionCase{k, &facts, &execution{}}
 
 	if filing.Resume != nil { // the execution goes on in a new run
 		c.OnAbort(leaveList)
 		c.resumeHandovers(filing.Resume.Open)
 		return c.carryOut(filing.Resume.Period)
 	}
-
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var corrected admission.Facts
-		err := json.Unmarshal(raw, &corrected)
-		*c.matter = corrected
-		return Facts{Title: corrected.Title, Communities: corrected.Communities}, err
-	})
 
 	// What the government has declared an emergency enters at once; unless it is regularised in time it lapses.
 	regularised := func() {}

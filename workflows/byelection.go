@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"go.temporal.io/sdk/workflow"
@@ -15,16 +14,12 @@ import (
 // ByElection is the workflow of a by-election, from its scheme to the certificate.
 func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter byelection.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	k, err := openWithFacts(ctx, byelection.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := newElectionCase(openCase(ctx, byelection.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended byelection.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
-	})
+	c := newElectionCase(k, &matter)
 
 	if matter.Repeat != nil {
 		c.resume()

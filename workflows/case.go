@@ -29,6 +29,24 @@ type Case struct {
 // over reports whether verbs must do nothing any more.
 func (c Case) over() bool { return !c.aborting && c.caseState.over() }
 
+// openWithFacts decodes the facts of a filing into matter and opens its case. A corrected application replaces matter. describe returns
+// what the case itself needs of matter.
+func openWithFacts[F any](ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts) (Case, error) {
+	read := func(raw json.RawMessage) (Facts, error) {
+		var decoded F
+		err := json.Unmarshal(raw, &decoded)
+		*matter = decoded
+		return describe(), err
+	}
+	facts, err := read(filing.Facts)
+	if err != nil {
+		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	}
+	c := openCase(ctx, def, filing, facts)
+	c.OnAmend(read)
+	return c, nil
+}
+
 // openCase registers the case's update and signal handlers and emits its first event.
 func openCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
 	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -17,10 +16,12 @@ import (
 // of a rejected scheme.
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts consent.Facts
-	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	k, err := openWithFacts(ctx, consent.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := consentCase{openCase(ctx, consent.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), facts, new(int)}
+	c := consentCase{k, facts, new(int)}
 	workflow.Go(ctx, c.receiveRoll)
 	second := new(secondEntry)
 	workflow.Go(ctx, func(ctx workflow.Context) { c.receiveSheets(ctx, second) })

@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
@@ -14,16 +11,12 @@ import (
 // Convention is the workflow of a revision of the residents' convention, from the draft to its publication.
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts convention.Facts
-	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	k, err := openWithFacts(ctx, convention.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := conventionCase{openCase(ctx, convention.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}}), &facts}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) { // the text is settled, the assembly has met
-		var amended convention.Facts
-		err := json.Unmarshal(raw, &amended)
-		facts = amended
-		return Facts{Title: facts.Title, Communities: []string{facts.Community}}, err
-	})
+	c := conventionCase{k, &facts}
 
 	if c.Decide(convention.Study) == procedure.Object {
 		return c.Close(procedure.Rejected, "社区党组织研究认为暂不修订")

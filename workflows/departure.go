@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
@@ -14,16 +11,11 @@ import (
 // one must follow.
 func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter departure.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	c, err := openWithFacts(ctx, departure.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := openCase(ctx, departure.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) { // the meeting was held
-		var amended departure.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
-	})
 
 	if matter.Cause != departure.Resignation {
 		if c.Decide(departure.Verify) == procedure.Object {

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,16 +18,12 @@ import (
 // Election is the workflow of the election of a residents' committee, from the announcement of its day to the handover.
 func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter election.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	k, err := openWithFacts(ctx, election.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := newElectionCase(openCase(ctx, election.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}}), &matter)
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended election.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
-	})
+	c := newElectionCase(k, &matter)
 
 	if matter.Repeat != nil {
 		c.resume()

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -19,10 +18,11 @@ var summaries *count.Summaries
 // all have ended.
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter programme.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := openWithFacts(ctx, programme.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := openCase(ctx, programme.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities})
 	opened, failed := c.openElections(matter)
 	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
 		opened, failed = c.openElections(matter)

@@ -1,8 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
 	"strings"
 
 	"go.temporal.io/sdk/workflow"
@@ -25,20 +23,14 @@ type rulingCase struct {
 }
 
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
-	c := rulingCase{matter: &ruling.Facts{}}
-	read := func(raw json.RawMessage) (Facts, error) {
-		*c.matter = ruling.Facts{}
-		err := json.Unmarshal(raw, c.matter)
-		return Facts{Title: c.matter.Title, Communities: []string{c.matter.Community}}, err
-	}
-	facts, err := read(filing.Facts)
+	var matter ruling.Facts
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	k, err := openWithFacts(ctx, def, filing, &matter, describe)
 	if err != nil {
-		return c, fmt.Errorf("facts of %s: %w", filing.Case, err)
+		return rulingCase{}, err
 	}
-	c.Case = openCase(ctx, def, filing, facts)
-	c.OnAmend(read)
-	c.Forbid()
-	return c, nil
+	k.Forbid()
+	return rulingCase{k, &matter}, nil
 }
 
 // decide runs a stage and publishes the notices of its answer.
@@ -128,10 +120,11 @@ func (c rulingCase) annulled() string {
 // ElectionPostponement is the workflow in which the district approves a later 换届, and the running elections follow.
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter ruling.Postponing
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	c, err := openWithFacts(ctx, ruling.Postponements(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := openCase(ctx, ruling.Postponements(), filing, Facts{Title: matter.Title, Communities: matter.Communities})
 	if c.Decide(ruling.Approve) != procedure.Agree {
 		return c.Close(procedure.Rejected, "不批准延期，按期换届")
 	}

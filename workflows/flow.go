@@ -19,17 +19,6 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.Readable(def.Format) {
 		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
 	}
-	var matter flow.Facts
-	facts := func(raw json.RawMessage) (Facts, error) {
-		var read flow.Facts
-		err := json.Unmarshal(raw, &read)
-		matter = read
-		return Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}, err
-	}
-	first, err := facts(filing.Facts)
-	if err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
-	}
 	kind := def.Procedure()
 	kind.Kind = filing.Kind
 	text := filing.Text
@@ -44,11 +33,18 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		maps.Copy(figures, filing.Figures)
 	}
 	filing.Figures = figures
-	c := flowCase{Case: openCase(ctx, kind, filing, first), flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
+	var matter flow.Facts
+	describe := func() Facts {
+		return Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}
+	}
+	k, err := openWithFacts(ctx, kind, filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
+	}
+	c := flowCase{Case: k, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
 		sets: &flow.Sets{}, changes: map[string]int{}, frames: &frames{}}
 	c.main = c.Case
 	c.receiveMigrations()
-	c.OnAmend(facts)
 	if def.Joins() {
 		c.receiveJoins()
 	}

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"time"
@@ -17,16 +16,12 @@ import (
 // Grant is the workflow of a call for projects (公益创投), from its scheme to the outcome of all projects.
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter grant.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := openWithFacts(ctx, grant.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := grantCase{openCase(ctx, grant.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities}), &matter, &purse{taken: map[int]bool{}}}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended grant.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: matter.Communities}, err
-	})
+	c := grantCase{k, &matter, &purse{taken: map[int]bool{}}}
 
 	if !c.approve() {
 		return c.Close(procedure.Rejected, "街道不开展这次征集")

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -16,16 +15,12 @@ import (
 // GrantProject is the workflow of one project of a call, from its agreement to the final settlement.
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter project.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := openWithFacts(ctx, project.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := projectCase{openCase(ctx, project.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities}), &matter, new(int64)}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended project.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: matter.Communities}, err
-	})
+	c := projectCase{k, &matter, new(int64)}
 
 	if c.Decide(project.Agreement) == purchase.Declined {
 		c.Ask(purchase.Next)

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"go.temporal.io/sdk/workflow"
@@ -14,16 +13,11 @@ import (
 // Party is the workflow of the election of a community's Party organisation, from the request to the handover.
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter party.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	c, err := openWithFacts(ctx, party.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := openCase(ctx, party.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended party.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
-	})
 
 	c.OnAmendment(party.MoveDay, func(k Case) { k.Post(matter.Paper(party.PaperMoved)) })
 

@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 	"time"
 
@@ -16,16 +15,12 @@ import (
 // Purchase is the workflow of the purchase of a service, from the need to the archive.
 func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter purchase.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := openWithFacts(ctx, purchase.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := purchaseCase{openCase(ctx, purchase.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities}), &matter, &progress{heard: map[string]bool{}}}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended purchase.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: matter.Communities}, err
-	})
+	c := purchaseCase{k, &matter, &progress{heard: map[string]bool{}}}
 	c.entrusted = c.agent
 	c.onEarlyEnd = func(k Case) { c.on(k).remindOfDeposits() }
 	c.OnAmendment(purchase.FinalCall, func(k Case) { c.on(k).awaitFinalPrices() })

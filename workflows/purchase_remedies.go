@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
@@ -18,12 +15,10 @@ type remedyCase struct {
 	matter remedy.Facts
 }
 
-func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (c remedyCase, err error) {
-	if err := json.Unmarshal(filing.Facts, &c.matter); err != nil {
-		return c, fmt.Errorf("facts of %s: %w", filing.Case, err)
-	}
-	c.Case = openCase(ctx, def, filing, Facts{Title: c.matter.Title})
-	return c, nil
+func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
+	var matter remedy.Facts
+	k, err := openWithFacts(ctx, def, filing, &matter, func() Facts { return Facts{Title: matter.Title} })
+	return remedyCase{k, matter}, err
 }
 
 // counted is the last day of a stage that counts from the day on which the letter came.

@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
@@ -15,16 +12,12 @@ import (
 // SmallPurchase is the workflow of a purchase below the purchase limit, from its approval to its payment.
 func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter small.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: matter.Communities} }
+	k, err := openWithFacts(ctx, small.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := smallCase{openCase(ctx, small.Procedure(), filing, Facts{Title: matter.Title, Communities: matter.Communities}), &matter}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended small.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: matter.Communities}, err
-	})
+	c := smallCase{k, &matter}
 
 	applied := matter
 	answer := c.approveAndBuy(matter.Tier)

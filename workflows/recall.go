@@ -1,7 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"go.temporal.io/sdk/workflow"
@@ -18,21 +17,16 @@ import (
 // Recall is the workflow of the recall of members of a residents' committee, from the petition to the notice of who has left.
 func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter recall.Facts
-	if err := json.Unmarshal(filing.Facts, &matter); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: matter.Title, Communities: []string{matter.Community}} }
+	k, err := openWithFacts(ctx, recall.Procedure(), filing, &matter, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
 	street := false // it called the vote
 	paper := func(what, result string) procedure.Posted { return matter.Paper(what, result, street) }
-	k := openCase(ctx, recall.Procedure(), filing, Facts{Title: matter.Title, Communities: []string{matter.Community}})
 	result := func(j count.Judged) { k.Post(paper(electing.PaperResult, j.Text()+"。")) }
 	boxes := k.watchBoxes(func() *election.Decided { return matter.Decided })
 	c := recallCase{paperVote{Case: k, counting: recall.Count, witnesses: recall.Witnesses, tell: result, boxes: boxes}, &matter}
-	c.OnAmend(func(raw json.RawMessage) (Facts, error) {
-		var amended recall.Facts
-		err := json.Unmarshal(raw, &amended)
-		matter = amended
-		return Facts{Title: matter.Title, Communities: []string{matter.Community}}, err
-	})
 
 	if c.check() == procedure.Refuse {
 		return c.Close(procedure.Refused, "罢免要求不符合法定条件")

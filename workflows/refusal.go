@@ -1,9 +1,6 @@
 package workflows
 
 import (
-	"encoding/json"
-	"fmt"
-
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
@@ -14,10 +11,11 @@ import (
 // then everyone concerned confirms having read it.
 func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts refusal.Facts
-	if err := json.Unmarshal(filing.Facts, &facts); err != nil {
-		return procedure.Outcome{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
+	describe := func() Facts { return Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	c, err := openWithFacts(ctx, refusal.Procedure(), filing, &facts, describe)
+	if err != nil {
+		return procedure.Outcome{}, err
 	}
-	c := openCase(ctx, refusal.Procedure(), filing, Facts{Title: facts.Title, Communities: []string{facts.Community}})
 	c.emit(c.ctx, procedure.ReceiptIssued, filing.Initiator, "", procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
 	c.Together(
 		func(c Case) { c.Decide(refusal.OfficeKnows) },

@@ -57,7 +57,7 @@ func (c *services) polls() (module.Module, error) {
 
 func (c *services) elections() (module.Module, error) {
 	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.judges, Proxies: c.proxies,
-		Clock: c.clock, Logger: c.log})
+		Clock: c.clock, Logger: c.log, Hooks: catalog.ElectionHooks(c.judges)})
 	c.judges.Electorates = reads
 	return m, nil
 }

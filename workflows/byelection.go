@@ -6,6 +6,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
@@ -39,7 +40,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // prepareByElection takes a by-election from its scheme to the list of candidates.
 func (c electionCase) prepareByElection() {
 	c.post(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if byelection.Enrols(c.filing.Figures) && c.since("by-election roll") {
+	if election.Enrols(c.filing.Figures) && c.since("by-election roll") {
 		c.register()
 		c.stand()
 	} else {

@@ -48,6 +48,7 @@ type entry struct {
 
 	// Only those of its feature are set.
 	pollHooks     func(polling.Reads) polling.Hooks
+	electionHooks func(electing.Reads) electing.Hooks
 	purchaseHooks func(purchasing.Reads) purchasing.Hooks
 }
 
@@ -62,9 +63,17 @@ func pollEntry(p func() procedure.Procedure, intake func(polling.Reads) procedur
 	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Polls, pollHooks: hooks}
 }
 
-// electionEntry registers a procedure of the elections feature.
-func electionEntry(p func() procedure.Procedure, intake func(electing.Reads) procedure.Intake) entry {
-	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Elections}
+// electionEntry registers a procedure of the elections feature. hooks may be nil.
+func electionEntry(p func() procedure.Procedure, intake func(electing.Reads) procedure.Intake,
+	hooks func(electing.Reads) electing.Hooks) entry {
+	return entry{procedure: p, intake: func(r Reads) procedure.Intake { return intake(r) }, feature: Elections, electionHooks: hooks}
+}
+
+// partyEntry registers Party elections. They run without the elections feature, which only prints their papers.
+func partyEntry() entry {
+	e := coreEntry(party.Procedure, party.Intake)
+	e.electionHooks = party.Hooks
+	return e
 }
 
 // purchaseEntry registers a procedure of the purchases feature.
@@ -80,15 +89,15 @@ var entries = []entry{
 	coreEntry(revision.Procedure, revision.Intake),
 	pollEntry(consent.Procedure, consent.Intake, consent.Hooks),
 	coreEntry(convention.Procedure, convention.Intake),
-	electionEntry(programme.Procedure, programme.Intake),
-	coreEntry(party.Procedure, party.Intake),
-	electionEntry(election.Procedure, election.Intake),
-	electionEntry(recall.Procedure, recall.Intake),
-	electionEntry(departure.Procedure, departure.Intake),
-	electionEntry(byelection.Procedure, byelection.Intake),
-	electionEntry(ruling.Complaints, ruling.ComplaintIntake),
-	electionEntry(ruling.Annulments, ruling.AnnulmentIntake),
-	electionEntry(ruling.Postponements, ruling.PostponementIntake),
+	electionEntry(programme.Procedure, programme.Intake, nil),
+	partyEntry(),
+	electionEntry(election.Procedure, election.Intake, election.Hooks),
+	electionEntry(recall.Procedure, recall.Intake, recall.Hooks),
+	electionEntry(departure.Procedure, departure.Intake, departure.Hooks),
+	electionEntry(byelection.Procedure, byelection.Intake, byelection.Hooks),
+	electionEntry(ruling.Complaints, ruling.ComplaintIntake, nil),
+	electionEntry(ruling.Annulments, ruling.AnnulmentIntake, nil),
+	electionEntry(ruling.Postponements, ruling.PostponementIntake, ruling.PostponementHooks),
 	purchaseEntry(small.Procedure, small.Intake, small.Hooks),
 	purchaseEntry(purchase.Procedure, purchase.Intake, purchase.Hooks),
 	purchaseEntry(remedy.Inquiries, remedy.InquiryIntake, remedy.Hooks),
@@ -123,6 +132,17 @@ func PollHooks(r Reads) map[procedure.Kind]polling.Hooks {
 	for _, e := range entries {
 		if e.pollHooks != nil {
 			all[e.procedure().Kind] = e.pollHooks(r)
+		}
+	}
+	return all
+}
+
+// ElectionHooks returns the hooks that the elections feature calls, by kind.
+func ElectionHooks(r Reads) map[procedure.Kind]electing.Hooks {
+	all := map[procedure.Kind]electing.Hooks{}
+	for _, e := range entries {
+		if e.electionHooks != nil {
+			all[e.procedure().Kind] = e.electionHooks(r)
 		}
 	}
 	return all

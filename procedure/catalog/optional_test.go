@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/flow"
 )
 
@@ -22,12 +21,6 @@ var optional = []reflect.Type{
 	reflect.TypeFor[procedure.Recaller](), reflect.TypeFor[procedure.RecordPlanner](), reflect.TypeFor[procedure.SubjectNamer](),
 	reflect.TypeFor[procedure.Inheritor](), reflect.TypeFor[procedure.Supposer](), reflect.TypeFor[procedure.Writer](),
 	reflect.TypeFor[procedure.Continuer](),
-
-	reflect.TypeFor[electing.Convener](), reflect.TypeFor[electing.Elector](), reflect.TypeFor[electing.Enroller](),
-	reflect.TypeFor[electing.Leaver](), reflect.TypeFor[electing.Numbered](), reflect.TypeFor[electing.Profiler](),
-	reflect.TypeFor[electing.Renewer](), reflect.TypeFor[electing.Reporter](), reflect.TypeFor[electing.RollChecker](),
-	reflect.TypeFor[electing.Timer](), reflect.TypeFor[electing.Postponer](), reflect.TypeFor[electing.Vacater](), reflect.TypeFor[electing.WriteInResolver](),
-	reflect.TypeFor[electing.WriteInVetter](),
 }
 
 // unreachableMethods returns the methods of an intake that have the name of an optional interface's method but belong to no optional
@@ -66,15 +59,15 @@ func TestIntakesSatisfyTheOptionalInterfacesThatTheyName(t *testing.T) {
 
 type wrongSignature struct{ procedure.Intake }
 
-func (wrongSignature) Leaves([]byte) (string, error) { return "", nil }
+func (wrongSignature) Suppose([]byte) (string, error) { return "", nil }
 
 type halfAnInterface struct{ procedure.Intake }
 
-func (halfAnInterface) Renews([]byte) (string, error) { return "", nil }
+func (halfAnInterface) ReadsOutcomes() {}
 
 func TestUnreachableMethodsAreFound(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, []string{"Leaves of electing.Leaver"}, unreachableMethods(wrongSignature{}))
-	assert.Equal(t, []string{"Renews of electing.Renewer"}, unreachableMethods(halfAnInterface{}))
+	assert.Equal(t, []string{"Suppose of procedure.Supposer"}, unreachableMethods(wrongSignature{}))
+	assert.Equal(t, []string{"ReadsOutcomes of procedure.OutcomeWriter"}, unreachableMethods(halfAnInterface{}))
 	assert.Empty(t, unreachableMethods(namer{}))
 }

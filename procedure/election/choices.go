@@ -8,21 +8,14 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-var _ electing.ChoiceLister = intake{}
-
-// Choices implements electing.ChoiceLister.
-func (i intake) Choices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
-	f, err := Parse(raw)
+// choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
+// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restore).
+func (i Shared) choices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
+	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
 	}
-	return f.Choices(ctx, i, number)
-}
-
-// Choices returns the lists that the widget "among" offers in an election or a by-election: vetted (found eligible and not withdrawn),
-// standing (the candidates in force who have no seat yet), elected, and reinstatable (see reinstate and restore).
-func (f Form) Choices(ctx context.Context, r Records, number string) (map[string][]electing.Choice, error) {
-	h, err := f.history(ctx, r, number)
+	h, err := f.history(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}

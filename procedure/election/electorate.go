@@ -165,17 +165,12 @@ func (k *checker) strangers(stage string, strangers []mention) {
 	}
 }
 
-// Franchise implements electing.Enroller.
-func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
-	f, err := Parse(raw)
-	if err != nil {
+// franchise returns the eligibility rules for the roll; the zero value for a by-election without a roll of its own.
+func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
+	f, err := i.parse(raw)
+	if err != nil || f.Partial && !Enrols(figures) {
 		return electing.Franchise{}, err
 	}
-	return f.Franchise(figures)
-}
-
-// Franchise returns the eligibility rules for the roll of an election or a by-election.
-func (f Form) Franchise(figures map[string]int64) (electing.Franchise, error) {
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
 	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial,
 		Months: pack.Figures["worker_months"].Value, Residence: pack.Figures[electing.ResidenceFigure].Value}

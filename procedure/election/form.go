@@ -2,7 +2,6 @@ package election
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -153,16 +152,6 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Elect implements electing.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return rules.Election{}, nil, err
-	}
-	e, err := f.Election(figures)
-	return e, Stations(f.Stations), err
-}
-
 // Stations converts the form's polling stations for the count.
 func Stations(of []Station) []electing.Station {
 	stations := make([]electing.Station, len(of))
@@ -170,44 +159,6 @@ func Stations(of []Station) []electing.Station {
 		stations[i] = electing.Station{Name: s.Name, Mobile: s.Mobile}
 	}
 	return stations
-}
-
-// Profiles implements electing.Profiler.
-func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
-	f, err := Parse(raw)
-	return f.Profiles(), err
-}
-
-// Profiles returns the candidates' profiles by name.
-func (f Form) Profiles() map[string]electing.Profile {
-	all := map[string]electing.Profile{}
-	for _, p := range f.People {
-		all[p.Name] = electing.Profile{Woman: p.Sex == female, Party: p.Party, Hukou: p.Hukou}
-	}
-	return all
-}
-
-// Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string { return CommunityOf(facts) }
-
-// ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return VoteDay(p) }
-
-// CommunityOf returns the community in the facts of an election, a by-election or a recall, or "" if they cannot be read.
-func CommunityOf(facts []byte) string {
-	var f struct {
-		Community string `json:"community"`
-	}
-	if json.Unmarshal(facts, &f) != nil {
-		return ""
-	}
-	return f.Community
-}
-
-// VoteDay returns the day of the vote in a plan.
-func VoteDay(p procedure.DayPlan) calendar.Date {
-	s, _ := p.Step(Vote)
-	return s.Day
 }
 
 // Election returns the contests and candidates on the ballot.

@@ -8,14 +8,6 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-var _ electing.Timer = intake{}
-
-// Hours implements electing.Timer.
-func (intake) Hours(raw []byte) (string, error) {
-	f, err := Parse(raw)
-	return f.Hours, err
-}
-
 // CheckHours requires polling hours, and warns if the close cannot be read from them: no box is opened before it.
 func CheckHours(hours string) (found procedure.Findings) {
 	if strings.TrimSpace(hours) == "" {

@@ -12,38 +12,19 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate an election.
-type reads interface {
-	Records
-	procedure.Seats
-	procedure.Units
-	procedure.Merges
-	electing.Numbers
-}
-
-type intake struct{ reads }
+type intake struct{ Shared }
 
 var (
-	_ procedure.Announcer      = intake{}
-	_ procedure.FieldLocker    = intake{}
-	_ procedure.PartyNamer     = intake{}
-	_ procedure.RecordPlanner  = intake{}
-	_ procedure.Supposer       = intake{}
-	_ procedure.Writer         = intake{}
-	_ electing.Convener        = intake{}
-	_ electing.Elector         = intake{}
-	_ electing.Enroller        = intake{}
-	_ electing.Numbered        = intake{}
-	_ electing.Profiler        = intake{}
-	_ electing.Renewer         = intake{}
-	_ electing.Reporter        = intake{}
-	_ electing.RollChecker     = intake{}
-	_ electing.WriteInResolver = intake{}
-	_ electing.WriteInVetter   = intake{}
+	_ procedure.Announcer     = intake{}
+	_ procedure.FieldLocker   = intake{}
+	_ procedure.PartyNamer    = intake{}
+	_ procedure.RecordPlanner = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.Writer        = intake{}
 )
 
 // Intake returns the validator of elections.
-func Intake(r electing.Reads) procedure.Intake { return intake{r} }
+func Intake(r electing.Reads) procedure.Intake { return intake{NewShared(r, Parse)} }
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -264,19 +245,4 @@ func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Ev
 		return procedure.DayPlan{}, err
 	}
 	return f.PlanFrom(cal, events, other, today)
-}
-
-// Renews implements electing.Renewer.
-func (intake) Renews(raw []byte) (string, error) {
-	f, err := Parse(raw)
-	return f.Community, err
-}
-
-// TermRules implements electing.Renewer.
-func (intake) TermRules(r procedure.Rules) (electing.TermRules, error) {
-	pack, err := r.Load(PackID)
-	if err != nil {
-		return electing.TermRules{}, err
-	}
-	return electing.TermRulesOf(pack)
 }

@@ -13,19 +13,12 @@ import (
 	"gongzhi/rules"
 )
 
-var _ electing.Documenter = intake{}
-
-// Record implements electing.Documenter.
-func (intake) Record(raw []byte, events []procedure.Event) (electing.Record, error) {
-	f, err := Parse(raw)
+// record returns what the papers of an election or a by-election state.
+func (i Shared) record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
+	f, err := i.parse(raw)
 	if err != nil {
-		return electing.Record{}, err
+		return r, err
 	}
-	return f.Record(events)
-}
-
-// Record returns what the papers of an election or a by-election state.
-func (f Form) Record(events []procedure.Event) (r electing.Record, err error) {
 	acts, err := electing.ReadActs(events)
 	if err != nil {
 		return r, err

@@ -20,8 +20,8 @@ var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Can
 var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
 // Parties implements procedure.PartyNamer.
-func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
-	f, err := Parse(raw)
+func (i Shared) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
+	f, err := i.parse(raw)
 	return f.Parties(), err
 }
 

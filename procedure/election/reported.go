@@ -39,8 +39,8 @@ func (k *checker) meeting(about procedure.Stage) {
 	}
 }
 
-// Meetings implements electing.Convener.
-func (intake) Meetings(raw []byte) ([]electing.Met, error) {
+// listMeetings returns the meetings that the form records.
+func listMeetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
 	all := make([]electing.Met, len(f.Meetings))
 	for i, m := range f.Meetings {
@@ -50,8 +50,8 @@ func (intake) Meetings(raw []byte) ([]electing.Met, error) {
 	return all, err
 }
 
-// Reported implements electing.Reporter. What has not come yet is left open: it is no zero.
-func (intake) Reported(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
+// reportFigures returns the statistics of an election. What has not come yet is left open: it is no zero.
+func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return nil, err

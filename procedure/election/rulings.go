@@ -60,30 +60,21 @@ func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (elect
 	if err != nil || filed == nil {
 		return nil, err
 	}
-	all, err := RulingsIn(ctx, cases, CommunityOf(filed.Form))
+	all, err := RulingsIn(ctx, cases, electing.CommunityOf(filed.Form))
 	return all.About(number), err
 }
 
-// NameSubject implements procedure.SubjectNamer.
-func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
-	return Contested(ctx, i, number, stage)
-}
-
-// RefusedAnswers implements procedure.AnswerGuard.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
-	return GuardReview(ctx, i, number, stage)
-}
-
-// Contested tells the street of the rulings on a result that it is about to file, and of void boxes that may have decided it.
-func Contested(ctx context.Context, cases procedure.Cases, number, stage string) (string, error) {
+// NameSubject implements procedure.SubjectNamer. It tells the street of the rulings on a result that it is about to file, and of
+// void boxes that may have decided it.
+func (i Shared) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Review.Name {
 		return "", nil
 	}
-	rulings, err := RulingsOn(ctx, cases, number)
+	rulings, err := RulingsOn(ctx, i, number)
 	if err != nil {
 		return "", err
 	}
-	said, err := decisiveBoxes(ctx, cases, number)
+	said, err := decisiveBoxes(ctx, i, number)
 	for _, r := range rulings {
 		said = append(said, strings.TrimSuffix(r.Text, "。")+"（"+r.Case+"）")
 	}
@@ -116,12 +107,13 @@ func decisiveBoxes(ctx context.Context, cases procedure.Cases, number string) (s
 	return said, nil
 }
 
-// GuardReview allows a recount only when a complaint has ordered one, and then holds back the filing until it is done.
-func GuardReview(ctx context.Context, cases procedure.Cases, number, stage string) (map[procedure.Answer]*procedure.Error, error) {
+// RefusedAnswers implements procedure.AnswerGuard. It allows a recount only when a complaint has ordered one, and then
+// holds back the filing until it is done.
+func (i Shared) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
 	}
-	rulings, err := RulingsOn(ctx, cases, number)
+	rulings, err := RulingsOn(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +122,7 @@ func GuardReview(ctx context.Context, cases procedure.Cases, number, stage strin
 		if r.Recount.IsZero() {
 			continue
 		}
-		events, err := cases.Events(ctx, number, 0, 0)
+		events, err := i.Events(ctx, number, 0, 0)
 		if err != nil {
 			return nil, err
 		}

@@ -173,7 +173,7 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 }
 
 // Announce implements procedure.Announcer.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
+func (Shared) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
@@ -192,8 +192,8 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return posted, nil
 }
 
-// Series implements electing.Numbered.
-func (intake) Series(facts []byte) ([]electing.Issue, error) {
+// series returns all notices that an election or a by-election can have.
+func series(facts []byte) ([]electing.Issue, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err

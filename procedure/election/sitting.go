@@ -52,3 +52,6 @@ func (k *checker) besideSitting(p Person) {
 		}
 	}
 }
+
+// Enrols reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
+func Enrols(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }

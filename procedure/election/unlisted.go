@@ -8,27 +8,22 @@ import (
 	"gongzhi/rules"
 )
 
-// Unlisted implements electing.RollChecker.
-func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
-	f, err := Parse(raw)
+// unlisted returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
+// candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
+func (i Shared) unlisted(ctx context.Context, number string, raw []byte, elected []string) (unlisted []string, err error) {
+	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
 	}
-	return f.Unlisted(ctx, i, number, elected)
-}
-
-// Unlisted returns those of the elected who were struck off the roll, and the write-ins who are missing from a roll of all voters. On a
-// candidate who was never on the roll the street has decided at the vetting. Nothing is known of a roll on paper.
-func (f Form) Unlisted(ctx context.Context, rolls electing.Electorates, number string, elected []string) (unlisted []string, err error) {
-	voters, err := rolls.VotersOn(ctx, number)
+	voters, err := i.VotersOn(ctx, number)
 	if err != nil || voters == 0 {
 		return nil, err
 	}
-	listed, err := rolls.Namesakes(ctx, number, elected)
+	listed, err := i.Namesakes(ctx, number, elected)
 	if err != nil {
 		return nil, err
 	}
-	struck, err := rolls.StruckOff(ctx, number, elected)
+	struck, err := i.StruckOff(ctx, number, elected)
 	if err != nil {
 		return nil, err
 	}

@@ -202,21 +202,15 @@ func (k *checker) returning(h history) {
 	}
 }
 
-// Unvetted implements electing.WriteInVetter.
-func (intake) Unvetted(raw []byte, elected []string) ([]string, error) {
-	f, err := Parse(raw)
-	return f.Unvetted(elected), err
-}
-
-// Unvetted returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
-func (f Form) Unvetted(elected []string) []string {
+// unvetted returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
+func (f Form) unvetted(elected []string) []string {
 	return f.notStanding(except(elected, f.Cleared))
 }
 
 // vetWriteIns decides on write-ins who are elected. The election of one who fails is void.
 func (k *checker) vetWriteIns(h history) {
 	var pending []Person
-	names := k.form.Unvetted(h.last.elected())
+	names := k.form.unvetted(h.last.elected())
 	for _, name := range names {
 		p := Person{Name: name, Office: rules.Member}
 		if seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]; seat.Office != rules.WomanMember {

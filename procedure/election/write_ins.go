@@ -8,19 +8,14 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// ResolveWriteIns implements electing.WriteInResolver.
-func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
-	f, err := Parse(raw)
+// resolveWriteIns gives one name to each line of the roll, however it is pointed to. A candidate has the name on the ballot; anybody else has
+// the name on the roll, with the number where there are namesakes.
+func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
+	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
 	}
-	return f.ResolveWriteIns(ctx, i, number, names)
-}
-
-// ResolveWriteIns gives one name to each line of the roll, however it is pointed to. A candidate has the name on the ballot; anybody else has
-// the name on the roll, with the number where there are namesakes.
-func (f Form) ResolveWriteIns(ctx context.Context, rolls electing.Electorates, number string, names []string) (map[string]string, error) {
-	lines, err := rolls.Namesakes(ctx, number, names)
+	lines, err := i.Namesakes(ctx, number, names)
 	if err != nil {
 		return nil, err
 	}

@@ -10,10 +10,11 @@ import (
 	"gongzhi/rules"
 )
 
-var _ electing.PartyDocumenter = intake{}
+// Hooks returns the hooks of elections of a Party organisation.
+func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: record} }
 
-// PartyRecord implements electing.PartyDocumenter.
-func (intake) PartyRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
+// record returns what the papers of the election state.
+func record(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return r, err

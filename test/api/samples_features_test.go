@@ -128,7 +128,7 @@ func electionSamples() map[string]sample {
 		"electorate":          {election: electionstest.Electing, path: of + "/roll", by: "auditor"},
 		"rollVoters":          {election: electionstest.Enrolled, path: of + "/roll/voters?text=陈", by: "auditor"},
 		"searchRoll":          {election: electionstest.Enrolled, path: of + "/roll/search", by: "auditor", body: `{"terms":["陈"]}`},
-		"electionChoices":     {election: electionstest.WithHistory, path: of + "/choices", by: "street"},
+		"electionChoices":     {election: electionstest.Electing, path: of + "/choices", by: "street"},
 		"electionTotals":      {election: electionstest.Electing, path: "/elections/totals", by: "street"},
 		"checkElectorate":     {election: electionstest.Electing, path: of + "/roll/check", by: "street", roll: map[string]string{}, file: electionstest.VotersFile},
 		"importElectorate":    {election: electionstest.Electing, path: of + "/roll", by: "committee", roll: map[string]string{"accept": "true"}, file: electionstest.VotersFile},

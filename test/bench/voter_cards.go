@@ -81,7 +81,7 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 			Kind: electorate.Local, Prints: electorate.Prints{Shown: fmt.Sprint(i)}}
 	}
 	electorate.Number(roll)
-	rolls := electionstore.New(s.Core)
+	rolls := electionstore.New(s.Core, nil)
 	if _, err := rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll, electorate.Edition{Why: "bench", At: now}); err != nil {
 		return "", err
 	}

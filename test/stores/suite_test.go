@@ -54,5 +54,5 @@ type electionStore = electionstore.Store
 type purchaseStore = purchasestore.Store
 
 func newBundle(b storetest.Bundle) bundle {
-	return bundle{b, pollstore.New(b.Core), electionstore.New(b.Core), purchasestore.New(b.Core)}
+	return bundle{b, pollstore.New(b.Core), electionstore.New(b.Core, nil), purchasestore.New(b.Core)}
 }

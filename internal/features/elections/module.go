@@ -3,7 +3,6 @@ package elections
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 
 	"gongzhi/internal/access"
@@ -28,6 +27,7 @@ type Deps struct {
 	Store  *stores.Store
 	Access *access.Directory
 	Cases  *cases.Service
+	Hooks  map[procedure.Kind]electing.Hooks
 	// Filed reads cases without checking a scope.
 	Filed   procedure.Cases
 	Proxies rest.Proxies
@@ -37,10 +37,10 @@ type Deps struct {
 
 // New builds the module, and what intakes read of its tables. It calls none of the dependencies.
 func New(d Deps) (module.Module, Reads) {
-	s := electionstore.New(d.Store.Core)
+	s := electionstore.New(d.Store.Core, d.Hooks)
 	m := api.New(api.Deps{
 		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
-		Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
 			return secret.People(scope), err
@@ -57,24 +57,13 @@ func New(d Deps) (module.Module, Reads) {
 // countActivities returns the activities that open and count ballots.
 func countActivities(d Deps, s *electionstore.Store) *count.Activities {
 	return &count.Activities{
-		Store: s, Filed: d.Filed.Filed, Now: d.Clock.Now,
+		Store: s, Filed: d.Filed.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
 		Voters: func(ctx context.Context, number string) (int64, error) {
 			roll, err := s.Electorate(ctx, number)
 			if !roll.Settled {
 				return 0, err
 			}
 			return int64(roll.Voters), err
-		},
-		Vacater: func(kind procedure.Kind) electing.Vacater {
-			v, _ := d.Cases.Intakes[kind].(electing.Vacater)
-			return v
-		},
-		Elector: func(kind procedure.Kind) (electing.Elector, error) {
-			e, ok := d.Cases.Intakes[kind].(electing.Elector)
-			if !ok {
-				return nil, fmt.Errorf("%s elects nobody", kind)
-			}
-			return e, nil
 		},
 	}
 }

@@ -14,8 +14,8 @@ import (
 // postponementActivities returns the activity that moves running elections.
 func postponementActivities(d Deps) *postponement.Activities {
 	return &postponement.Activities{
-		Filed:     d.Filed.Filed,
-		Postponer: func() electing.Postponer { return d.Cases.Intakes[electing.Postponement].(electing.Postponer) },
+		Filed: d.Filed.Filed,
+		Hooks: d.Hooks[electing.Postponement],
 		Amend: func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (string, error) {
 			form, err := json.Marshal(map[string]calendar.Date{"day": m.Day})
 			if err != nil {

@@ -35,9 +35,6 @@ var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", 
 	Within:     &procedure.Span{Figure: "vacancy_scheme", Unit: calendar.Workday}, RemindDays: 2,
 	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
 
-// Enrols reports whether a by-election has a voters' roll of its own, by the figures with which it was filed.
-func Enrols(figures map[string]int64) bool { return figures["by_election_roll"] == 1 }
-
 // stages are those of an election from the voters' roll on. What the scheme says stays.
 func stages() []procedure.Stage {
 	all := []procedure.Stage{Scheme}

@@ -102,7 +102,7 @@ func TestElect(t *testing.T) {
 		{Name: "庚", Office: rules.Chair, Sex: "male"}, {Name: "辛", Office: rules.Chair, Sex: "male"}}
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
-	e, _, err := intake{}.Elect(raw, against.Figures)
+	e, _, err := Hooks(nil).Elect(raw, against.Figures)
 	require.NoError(t, err)
 	r, err := e.Count(rules.CountSheet{Issued: 1500, Returned: 1500, Offices: []rules.OfficeCount{
 		{Office: rules.Chair, Votes: []rules.Votes{{Name: "庚", For: 800}, {Name: "辛", For: 600}}},
@@ -155,13 +155,13 @@ func TestItsOwnRoll(t *testing.T) {
 		require.NoError(t, err)
 		return p.Steps[0].Key
 	}
-	of, err := intake{}.Franchise(raw, against.Figures)
+	of, err := Hooks(nil).Franchise(raw, against.Figures)
 	require.NoError(t, err)
 	require.Equal(t, electing.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true}, of)
 	require.Equal(t, "registration_from", first())
 
 	delete(against.Figures, "by_election_roll")
-	of, err = intake{}.Franchise(raw, against.Figures)
+	of, err = Hooks(nil).Franchise(raw, against.Figures)
 	require.NoError(t, err)
 	require.Zero(t, of)
 	require.Equal(t, "nomination_from", first())

@@ -9,7 +9,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
-	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -29,28 +28,6 @@ func Parse(raw []byte) (Form, error) {
 	f.Stations = f.With(f.Stations)
 	return f, err
 }
-
-// Elect implements electing.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return rules.Election{}, nil, err
-	}
-	e, err := f.Election(figures)
-	return e, election.Stations(f.Stations), err
-}
-
-// Profiles implements electing.Profiler.
-func (intake) Profiles(raw []byte) (map[string]electing.Profile, error) {
-	f, err := Parse(raw)
-	return f.Profiles(), err
-}
-
-// Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string { return election.CommunityOf(facts) }
-
-// ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
 // Facts holds what the workflow decides on.
 type Facts = election.Facts

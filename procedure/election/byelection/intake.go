@@ -14,40 +14,33 @@ import (
 	"gongzhi/rules"
 )
 
-// reads is the read access needed to validate a by-election.
-type reads interface {
-	committee.Reads
-	electing.Electorates
-}
-
-// announces previews notices; those of a by-election use the facts of an election.
-type announces interface {
-	procedure.Announcer
-	electing.Numbered
-}
-
-type intake struct {
-	reads
-	announces
-}
+type intake struct{ election.Shared }
 
 var (
-	_ procedure.Announcer      = intake{}
-	_ procedure.PartyNamer     = intake{}
-	_ procedure.RecordPlanner  = intake{}
-	_ procedure.Supposer       = intake{}
-	_ procedure.Writer         = intake{}
-	_ electing.Elector         = intake{}
-	_ electing.Enroller        = intake{}
-	_ electing.Numbered        = intake{}
-	_ electing.Profiler        = intake{}
-	_ electing.RollChecker     = intake{}
-	_ electing.Vacater         = intake{}
-	_ electing.WriteInResolver = intake{}
+	_ procedure.Announcer     = intake{}
+	_ procedure.PartyNamer    = intake{}
+	_ procedure.RecordPlanner = intake{}
+	_ procedure.Supposer      = intake{}
+	_ procedure.Writer        = intake{}
 )
 
 // Intake returns the validator of by-elections.
-func Intake(r electing.Reads) procedure.Intake { return intake{r, election.Intake(r).(announces)} }
+func Intake(r electing.Reads) procedure.Intake { return newIntake(r) }
+
+// Hooks returns the hooks of by-elections.
+func Hooks(r electing.Reads) electing.Hooks {
+	i := newIntake(r)
+	hooks := i.Hooks()
+	hooks.MembersLeft = i.membersLeft
+	return hooks
+}
+
+func newIntake(r electing.Reads) intake {
+	return intake{election.NewShared(r, func(raw []byte) (election.Form, error) {
+		f, err := Parse(raw)
+		return f.Form, err
+	})}
+}
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -94,7 +87,7 @@ func (f Form) putOff(stage string, figures map[string]int64, sources rules.Sourc
 // enrols reports whether a by-election has a roll of its own. One that runs keeps the figures with which it was filed.
 func (i intake) enrols(ctx context.Context, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
-		return Enrols(figures), nil
+		return election.Enrols(figures), nil
 	}
 	events, err := i.Events(ctx, number, 0, 1)
 	if err != nil {
@@ -110,7 +103,7 @@ func filedEnrolled(events []procedure.Event) (bool, error) {
 	}
 	var started procedure.Started
 	err := json.Unmarshal(events[0].Data, &started)
-	return Enrols(started.Filing.Figures), err
+	return election.Enrols(started.Filing.Figures), err
 }
 
 // proposed is what is known of the committee, for fields that nobody has filled in.
@@ -176,8 +169,8 @@ func certifies(e procedure.Event) bool {
 	return e.Type == procedure.StageLeft && json.Unmarshal(e.Data, &left) == nil && left.Stage == election.Review.Name && left.Answer == procedure.Agree
 }
 
-// MembersLeft implements electing.Vacater.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
+// membersLeft counts the members of the committee as it is now.
+func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return electing.Remaining{}, err
@@ -227,24 +220,6 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: body}, err
 }
 
-// ResolveWriteIns implements electing.WriteInResolver.
-func (i intake) ResolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return nil, err
-	}
-	return f.ResolveWriteIns(ctx, i, number, names)
-}
-
-// Unlisted implements electing.RollChecker.
-func (i intake) Unlisted(ctx context.Context, number string, raw []byte, elected []string) ([]string, error) {
-	f, err := Parse(raw)
-	if err != nil {
-		return nil, err
-	}
-	return f.Unlisted(ctx, i, number, elected)
-}
-
 // PlanFrom implements procedure.RecordPlanner. Before the scheme there is no day to plan from.
 func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	f, err := Parse(raw)
@@ -255,19 +230,4 @@ func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Ev
 		return procedure.DayPlan{}, err
 	}
 	return f.PlanFrom(cal, events, other, today)
-}
-
-// Parties implements procedure.PartyNamer.
-func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
-	f, err := Parse(raw)
-	return f.Parties(), err
-}
-
-// Franchise implements electing.Enroller.
-func (intake) Franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
-	f, err := Parse(raw)
-	if err != nil || !Enrols(figures) {
-		return electing.Franchise{}, err
-	}
-	return f.Franchise(figures)
 }

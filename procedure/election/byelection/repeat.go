@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -19,16 +18,6 @@ var (
 	_ procedure.Inheritor    = intake{}
 	_ procedure.SubjectNamer = intake{}
 )
-
-// NameSubject implements procedure.SubjectNamer.
-func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
-	return election.Contested(ctx, i, number, stage)
-}
-
-// RefusedAnswers implements procedure.AnswerGuard.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
-	return election.GuardReview(ctx, i, number, stage)
-}
 
 // Inherit completes the application of a by-election for the seats that a ruling has opened.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {

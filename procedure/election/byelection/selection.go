@@ -5,12 +5,10 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/electing"
 )
 
 var (
-	_ procedure.FieldLocker  = intake{}
-	_ electing.WriteInVetter = intake{}
+	_ procedure.FieldLocker = intake{}
 )
 
 // LockedFields implements procedure.FieldLocker.
@@ -20,10 +18,4 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 		return nil, err
 	}
 	return election.Form{Partial: true, Enrolled: enrolled}.LockedFields(ctx, i, number, stage)
-}
-
-// Unvetted implements electing.WriteInVetter.
-func (intake) Unvetted(raw []byte, elected []string) ([]string, error) {
-	f, err := Parse(raw)
-	return f.Unvetted(elected), err
 }

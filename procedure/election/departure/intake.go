@@ -18,13 +18,15 @@ var (
 	_ procedure.PartyNamer = intake{}
 	_ procedure.Supposer   = intake{}
 	_ procedure.Writer     = intake{}
-	_ electing.Convener    = intake{}
-	_ electing.Leaver      = intake{}
-	_ electing.Vacater     = intake{}
 )
 
 // Intake returns the validator of departures.
 func Intake(r electing.Reads) procedure.Intake { return intake{r} }
+
+// Hooks returns the hooks of departures.
+func Hooks(r electing.Reads) electing.Hooks {
+	return electing.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
+}
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -94,7 +96,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 		return procedure.Filing{}, "", err
 	}
 	facts := form.Facts(h.Community, h.Office, h.Figures)
-	left, err := i.MembersLeft(ctx, raw)
+	left, err := i.membersLeft(ctx, raw)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -125,8 +127,8 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }
 
-// MembersLeft implements electing.Vacater.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
+// membersLeft counts the members of the committee other than the one who leaves.
+func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return electing.Remaining{}, err
@@ -141,14 +143,14 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err
 }
 
-// Leaves implements electing.Leaver.
-func (intake) Leaves(raw []byte) (unit, name string, err error) {
+// findLeaver returns the community and the name of the member who leaves.
+func findLeaver(raw []byte) (unit, name string, err error) {
 	f, err := Parse(raw)
 	return f.Community, f.Name, err
 }
 
-// Meetings implements electing.Convener.
-func (intake) Meetings(raw []byte) ([]electing.Met, error) {
+// listMeetings returns the meeting that has dealt with the resignation, if one has.
+func listMeetings(raw []byte) ([]electing.Met, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Held.IsZero() {
 		return nil, err

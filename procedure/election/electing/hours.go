@@ -9,12 +9,6 @@ import (
 	"gongzhi/calendar"
 )
 
-// Timer is an Elector whose application has the published polling hours (投票时间).
-type Timer interface {
-	// Hours returns them as they were written.
-	Hours(form []byte) (string, error)
-}
-
 const numeral = `\d{1,2}|[零〇一二两三四五六七八九十]{1,3}`
 
 var (

@@ -9,12 +9,6 @@ import (
 	"gongzhi/rules"
 )
 
-// Documenter is an Elector whose cases have printed papers, such as ballots and certificates.
-type Documenter interface {
-	// Record returns what the papers state, from the current form and all events.
-	Record(form []byte, events []procedure.Event) (Record, error)
-}
-
 // Fact is something that a paper depends on: the time at which it came on record, or what it still waits for. The zero value means that
 // the case will not have it.
 type Fact struct {
@@ -113,12 +107,6 @@ type Confirmed struct {
 	Result json.RawMessage // with names, as the count stored it
 	// Listed is when the candidates of the ballot were published.
 	Listed time.Time
-}
-
-// PartyDocumenter is an Intake whose cases elect the committee of a Party organisation.
-type PartyDocumenter interface {
-	// PartyRecord returns what the papers state, from the current form and all events.
-	PartyRecord(form []byte, events []procedure.Event) (PartyRecord, error)
 }
 
 // PartyRecord is the election of a Party organisation, as its papers state it.

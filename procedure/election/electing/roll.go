@@ -5,13 +5,6 @@ import (
 	"gongzhi/rules"
 )
 
-// Enroller is an Intake whose elections have a voters' roll (选民名单).
-type Enroller interface {
-	// Franchise returns the eligibility rules for the roll, from the current application and the case's figures. The zero value means
-	// that there is no roll.
-	Franchise(form []byte, figures map[string]int64) (Franchise, error)
-}
-
 // ResidenceFigure is the key of the figure behind Franchise.Residence.
 const ResidenceFigure = "residence_months"
 

@@ -1,7 +1,6 @@
 package electing
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -173,12 +172,6 @@ func (rs Rulings) Postponed() (last Ruling) {
 		}
 	}
 	return last
-}
-
-// Postponer is an Intake whose cases move the days of running elections.
-type Postponer interface {
-	// Moves returns the amendments that are still to be made, from the application.
-	Moves(ctx context.Context, number string, form []byte) ([]Move, error)
 }
 
 // Move is the amendment that gives a running election a later day.

@@ -10,15 +10,6 @@ import (
 	"gongzhi/rules"
 )
 
-// Renewer is an Intake whose cases elect a committee for a whole term (换届). A by-election does not: who is elected there stays until the
-// term of the others ends.
-type Renewer interface {
-	// Renews returns the community whose committee an application renews.
-	Renews(form []byte) (community string, err error)
-	// TermRules returns a district's rules on terms.
-	TermRules(r procedure.Rules) (TermRules, error)
-}
-
 // TermRules say how long a term is, and how long before its end people hear of it.
 type TermRules struct {
 	Years  int

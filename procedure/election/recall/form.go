@@ -87,8 +87,8 @@ func (f Form) listed() string {
 	return strings.Join(names, "、")
 }
 
-// Elect implements electing.Elector.
-func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
+// elect returns the vote on the recall and its polling stations.
+func elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -96,12 +96,6 @@ func (intake) Elect(raw []byte, figures map[string]int64) (rules.Election, []ele
 	rule, err := rules.NewElectionRule(figures)
 	return rules.Recall{Mode: f.Mode, Voters: f.Voters, Rule: rule, Members: f.names()}.Ballot(), election.Stations(f.Stations), err
 }
-
-// Electorate implements electing.Elector.
-func (intake) Electorate(facts []byte) string { return election.CommunityOf(facts) }
-
-// ElectionDay implements electing.Elector.
-func (intake) ElectionDay(p procedure.DayPlan) calendar.Date { return election.VoteDay(p) }
 
 // Facts holds what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {

@@ -26,12 +26,20 @@ var (
 	_ procedure.PartyNamer = intake{}
 	_ procedure.Supposer   = intake{}
 	_ procedure.Writer     = intake{}
-	_ electing.Elector     = intake{}
-	_ electing.Vacater     = intake{}
 )
 
 // Intake returns the validator of recalls.
 func Intake(r electing.Reads) procedure.Intake { return intake{r} }
+
+// Hooks returns the hooks of recalls.
+func Hooks(r electing.Reads) electing.Hooks {
+	return electing.Hooks{Elect: elect, Hours: pollingHours, Record: record, MembersLeft: intake{r}.membersLeft}
+}
+
+func pollingHours(raw []byte) (string, error) {
+	f, err := Parse(raw)
+	return f.Hours, err
+}
 
 // Check implements procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -84,8 +92,8 @@ func (f Form) proposed(stage string, c committee.Context) map[string]any {
 	return all
 }
 
-// MembersLeft implements electing.Vacater. Those who are recalled have left with the count.
-func (i intake) MembersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
+// membersLeft counts the members of the committee. Those who are recalled have left with the count.
+func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return electing.Remaining{}, err

@@ -7,10 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-var _ electing.Documenter = intake{}
-
-// Record implements electing.Documenter.
-func (i intake) Record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
+// record returns what the papers of a recall state.
+func record(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return r, err
@@ -31,6 +29,6 @@ func (i intake) Record(raw []byte, events []procedure.Event) (r electing.Record,
 	case r.Counts[n-1].Next == rules.NextAnew:
 		r.Coming = electing.Coming{Fact: acts.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"), Day: f.Next}
 	}
-	r.Election, _, err = i.Elect(raw, r.Figures)
+	r.Election, _, err = elect(raw, r.Figures)
 	return r, err
 }

@@ -10,7 +10,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
-	"gongzhi/procedure/election/byelection"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
@@ -288,7 +287,7 @@ func (k *checker) repeat(ctx context.Context) error {
 		return err
 	}
 	next := election.Form{Community: k.Community, Repeats: k.who.Case, Day: k.Day, Partial: held.Asked.Partial || k.Scope != electing.Whole}
-	next.Enrolled = next.Partial && byelection.Enrols(k.pack.Values())
+	next.Enrolled = next.Partial && election.Enrols(k.pack.Values())
 	k.Findings, err = next.CheckRepeat(ctx, k.reads, k.who, k.now)
 	return err
 }

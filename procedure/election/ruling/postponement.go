@@ -82,11 +82,15 @@ var (
 	_ procedure.Announcer   = postponer{}
 	_ procedure.AnswerGuard = postponer{}
 	_ procedure.Writer      = postponer{}
-	_ electing.Postponer    = postponer{}
 )
 
 // PostponementIntake returns the validator of postponements.
 func PostponementIntake(r electing.Reads) procedure.Intake { return postponer{r} }
+
+// PostponementHooks returns the hooks of postponements.
+func PostponementHooks(r electing.Reads) electing.Hooks {
+	return electing.Hooks{Moves: postponer{r}.listMoves}
+}
 
 // Check implements procedure.Intake.
 func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -257,8 +261,8 @@ func (i postponer) running(ctx context.Context, community string) (all []running
 	return all, err
 }
 
-// Moves implements electing.Postponer.
-func (i postponer) Moves(ctx context.Context, number string, raw []byte) (moves []electing.Move, err error) {
+// listMoves returns an amendment for each running election that the postponement gives a later day.
+func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (moves []electing.Move, err error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
 		return nil, err

@@ -190,8 +190,8 @@ func (s *Service) plannedAll(ctx context.Context, cases []record.Case) ([]planne
 // plannedBy computes the days of an election, unless nothing has happened since it did. Whoever asks for them has been let see the case.
 func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
-	planner := s.Cases.Intakes[c.Kind]
-	if !cases.PlansDays(planner) {
+	hooks := s.Hooks[c.Kind]
+	if hooks.Elect == nil {
 		return empty, nil
 	}
 	today := calendar.DateOf(s.Clock.Now())
@@ -204,8 +204,8 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 	}
 	kind, _ := s.Cases.Procedure(c.Kind)
 	p := plannedElection{row: empty.row, plan: days.Plan, done: days.Done}
-	if who, ok := planner.(electing.Profiler); ok {
-		if p.profiles, err = who.Profiles(days.Form); err != nil {
+	if hooks.Profiles != nil {
+		if p.profiles, err = hooks.Profiles(days.Form); err != nil {
 			return empty, err
 		}
 	}
@@ -220,12 +220,10 @@ func (s *Service) plannedBy(ctx context.Context, cal *calendar.Calendar, c recor
 			p.row.Late++
 		}
 	}
-	if day, ok := planner.(electing.Elector); ok {
-		if on := day.ElectionDay(p.plan); !on.IsZero() { // that of a by-election is still to be chosen when it opens by itself
-			p.row.Day, p.row.Left = on.String(), today.DaysUntil(on)
-		}
-		p.unit = day.Electorate(days.Filed.Facts)
+	if vote, _ := p.plan.Step(electing.VoteStep); !vote.Day.IsZero() { // a by-election that has opened by itself has no day yet
+		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
+	p.unit = electing.CommunityOf(days.Filed.Facts)
 	s.elections.keep(c.Number, keptElection{days.Desk.Case.Seq, today, cal.Version(), p})
 	return p, nil
 }

@@ -152,8 +152,8 @@ func (s *Service) committees(ctx context.Context, cases []record.Case, unit stri
 // departures are those whose office has ended by resignation or by law.
 func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error) {
 	f := record.CaseFilter{State: procedure.Completed, Unit: unit}
-	for kind, intake := range s.Cases.Intakes {
-		if _, ends := intake.(electing.Leaver); ends {
+	for kind, hooks := range s.Hooks {
+		if hooks.Leaves != nil {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
@@ -169,7 +169,7 @@ func (s *Service) departures(ctx context.Context, unit string) ([]leaving, error
 			if err != nil {
 				return nil, err
 			}
-			if p.unit, p.left, err = s.Cases.Intakes[c.Kind].(electing.Leaver).Leaves(current); err != nil {
+			if p.unit, p.left, err = s.Hooks[c.Kind].Leaves(current); err != nil {
 				return nil, err
 			}
 			s.elections.keep(c.Number, keptElection{seq: c.Seq, plannedElection: p})

@@ -23,6 +23,7 @@ import (
 type Deps struct {
 	Access       *access.Directory
 	Cases        *cases.Service
+	Hooks        map[procedure.Kind]electing.Hooks
 	Reader       Reader
 	Counting     Counting
 	Electorates  Electorates

@@ -264,8 +264,8 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 
 // candidates are those who stand now.
 func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestView, error) {
-	elector, ok := s.Cases.Intakes[kase.Kind].(electing.Elector)
-	if !ok {
+	elect := s.Hooks[kase.Kind].Elect
+	if elect == nil {
 		return nil, nil
 	}
 	filed, err := s.Cases.Filed(ctx, kase.Number)
@@ -276,7 +276,7 @@ func (s *Service) candidates(ctx context.Context, kase record.Case) ([]ContestVi
 	if err != nil {
 		return nil, err
 	}
-	e, _, err := elector.Elect(current, filed.Figures)
+	e, _, err := elect(current, filed.Figures)
 	return contestViews(e.Contests), err
 }
 

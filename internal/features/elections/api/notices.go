@@ -27,15 +27,15 @@ func (s *Service) noticeSeries(ctx context.Context, in *rest.CasePath) (*rest.Re
 		return nil, err
 	}
 	set := []SeriesNotice{}
-	numbered, ok := s.Cases.Intakes[kase.Kind].(electing.Numbered)
-	if !ok {
+	listSeries := s.Hooks[kase.Kind].Series
+	if listSeries == nil {
 		return rest.Answer(set), nil
 	}
 	filed, err := s.Cases.Filed(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	issues, err := numbered.Series(filed.Facts)
+	issues, err := listSeries(filed.Facts)
 	if err != nil {
 		return nil, err
 	}

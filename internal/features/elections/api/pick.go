@@ -46,14 +46,14 @@ func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	lister, ok := s.Cases.Intakes[kase.Kind].(electing.ChoiceLister)
-	if !ok {
+	listChoices := s.Hooks[kase.Kind].Choices
+	if listChoices == nil {
 		return rest.Answer(FormChoices{Lists: map[string][]electing.Choice{}}), nil
 	}
 	current, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return nil, err
 	}
-	lists, err := lister.Choices(ctx, kase.Number, current)
+	lists, err := listChoices(ctx, kase.Number, current)
 	return rest.Answer(FormChoices{Lists: lists}), err
 }

@@ -17,21 +17,16 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// chosenBy is the intake of an election with another kind of voters.
-type chosenBy struct {
-	procedure.Intake
-	change func(*electing.Franchise)
-}
-
-func (c chosenBy) Franchise(form []byte, figures map[string]int64) (electing.Franchise, error) {
-	f, err := c.Intake.(electing.Enroller).Franchise(form, figures)
-	c.change(&f)
-	return f, err
-}
-
 func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	t.Parallel()
-	w := electionstest.Electing(t)
+	mode, hooks := rules.AllVoters, election.Hooks(nil)
+	franchise := hooks.Franchise
+	hooks.Franchise = func(form []byte, figures map[string]int64) (electing.Franchise, error) {
+		f, err := franchise(form, figures)
+		f.Mode = mode
+		return f, err
+	}
+	w := electionstest.ElectingWithHooks(t, map[procedure.Kind]electing.Hooks{election.Kind: hooks})
 	c, roll := w.As("committee"), "/elections/"+electionstest.ElectionNumber+"/roll"
 	bring := func(file string, more ...string) *httptest.ResponseRecorder {
 		return c.Brings(roll, file, append(more, "accept", "true")...)
@@ -48,13 +43,12 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 		return c.Do(http.MethodPost, roll+"/corrections", `{`+what+`"why":"本人申诉"}`)
 	}
 	servertest.RefusedWith(t, correct(""), 422, "electorate.correction")
-	own := w.App.Cases.Intakes[election.Kind]
-	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *electing.Franchise) { f.Mode = rules.HouseholdReps }}
+	mode = rules.HouseholdReps
 	r := correct(`"strike":["00002"],"add":[{"name":"示例-林二","id":"990101198811200020","group":"1组","home":"3-1-201","kind":"local"}],`)
 	require.Contains(t, servertest.RefusedWith(t, r, 409, electorate.CodePerson).Detail, "每户只有一名")
-	w.App.Cases.Intakes[election.Kind] = chosenBy{own, func(f *electing.Franchise) { f.Mode = "" }}
+	mode = ""
 	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
-	w.App.Cases.Intakes[election.Kind] = own
+	mode = rules.AllVoters
 	w.CloseCase(electionstest.ElectionNumber, procedure.Lapsed)
 	require.Contains(t, servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
 }

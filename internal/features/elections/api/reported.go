@@ -6,7 +6,6 @@ import (
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
 	"gongzhi/internal/table"
-	"gongzhi/procedure/election/electing"
 )
 
 // reported has a row for each election of a whole committee: how it was prepared, who could vote, what there was to vote on.
@@ -17,15 +16,15 @@ func (s *Service) reported(ctx context.Context, cases []record.Case, planned []p
 		return all, err
 	}
 	for i, c := range cases {
-		reporter, ok := s.Cases.Intakes[c.Kind].(electing.Reporter)
-		if !ok {
+		report := s.Hooks[c.Kind].Reported
+		if report == nil {
 			continue
 		}
 		_, form, err := s.Cases.FiledForm(ctx, c.Number)
 		if err != nil {
 			return all, err
 		}
-		figures, err := reporter.Reported(form, planned[i].done, int64(voters[c.Number].Voters))
+		figures, err := report(form, planned[i].done, int64(voters[c.Number].Voters))
 		if err != nil {
 			return all, err
 		}
@@ -60,8 +59,8 @@ func voterCells(c electorate.Composition) (cells []any) {
 func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error) {
 	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
 	f := record.CaseFilter{Unit: unit}
-	for kind, intake := range s.Cases.Intakes {
-		if _, convenes := intake.(electing.Convener); convenes {
+	for kind, hooks := range s.Hooks {
+		if hooks.Meetings != nil {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
@@ -74,7 +73,7 @@ func (s *Service) meetings(ctx context.Context, unit string) (table.Sheet, error
 		if err != nil {
 			return all, err
 		}
-		held, err := s.Cases.Intakes[c.Kind].(electing.Convener).Meetings(current)
+		held, err := s.Hooks[c.Kind].Meetings(current)
 		if err != nil {
 			return all, err
 		}

@@ -52,15 +52,15 @@ type franchise struct {
 
 // enrols is what the voters' roll of a case is judged by; the zero value: it has none.
 func (s *Service) enrols(ctx context.Context, kase record.Case) (electing.Franchise, error) {
-	enroller, ok := s.Cases.Intakes[kase.Kind].(electing.Enroller)
-	if !ok {
+	readFranchise := s.Hooks[kase.Kind].Franchise
+	if readFranchise == nil {
 		return electing.Franchise{}, nil
 	}
 	filed, form, err := s.Cases.FiledForm(ctx, kase.Number)
 	if err != nil {
 		return electing.Franchise{}, err
 	}
-	of, err := enroller.Franchise(form, filed.Figures)
+	of, err := readFranchise(form, filed.Figures)
 	of.ResidenceLaw = filed.Sources.Cite(electing.ResidenceFigure)
 	return of, err
 }

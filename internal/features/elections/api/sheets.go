@@ -83,11 +83,10 @@ func (s *Service) acting(ctx context.Context, kase record.Case, roles []procedur
 	if err != nil {
 		return procedure.Actor{}, false, err
 	}
-	elector, ok := s.Cases.Intakes[kase.Kind].(electing.Elector)
-	if !ok {
+	if s.Hooks[kase.Kind].Elect == nil {
 		return procedure.Actor{}, false, nil
 	}
-	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), roles, elector.Electorate(filed.Facts), units)
+	by, enters := access.Acting(access.From(ctx).Seats(kase.Kind), roles, electing.CommunityOf(filed.Facts), units)
 	return by, enters, nil
 }
 
@@ -184,8 +183,8 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 
 // resolveWriteIns finds the names under which the write-ins on a sheet of the n-th ballot are counted.
 func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, sheet rules.CountSheet) (map[string]string, error) {
-	resolver, ok := s.Cases.Intakes[kase.Kind].(electing.WriteInResolver)
-	if !ok {
+	resolve := s.Hooks[kase.Kind].ResolveWriteIns
+	if resolve == nil {
 		return nil, nil
 	}
 	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
@@ -201,5 +200,5 @@ func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, 
 	if err != nil {
 		return nil, err
 	}
-	return resolver.ResolveWriteIns(ctx, kase.Number, form, names)
+	return resolve(ctx, kase.Number, form, names)
 }

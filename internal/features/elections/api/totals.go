@@ -83,7 +83,7 @@ func (s *Service) totals(ctx context.Context, cases []record.Case, planned []pla
 		if c.Kind == byElectionKind && c.State == procedure.Completed && c.StartedAt.After(refilled[planned[i].unit]) {
 			refilled[planned[i].unit] = c.StartedAt
 		}
-		_, whole := s.Cases.Intakes[c.Kind].(electing.Renewer)
+		whole := s.Hooks[c.Kind].TermRules != nil
 		if !whole || !c.State.Open() && len(planned[i].announced.ballots) == 0 { // or it ended without a vote
 			continue
 		}

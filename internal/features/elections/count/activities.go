@@ -19,10 +19,7 @@ type Activities struct {
 	Store Store
 	// Filed returns a case with its current application.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
-	// Elector returns the electing.Elector of a kind of case.
-	Elector func(procedure.Kind) (electing.Elector, error)
-	// Vacater returns the electing.Vacater of a kind of case, or nil if that kind ends nobody's office.
-	Vacater func(procedure.Kind) electing.Vacater
+	Hooks map[procedure.Kind]electing.Hooks
 	// Voters returns the number of voters on an election's settled roll. It is 0 if there is no roll; the application
 	// then gives the number.
 	Voters func(ctx context.Context, number string) (int64, error)
@@ -99,35 +96,36 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	return c.Store.OpenBallot(ctx, o.Number, b)
 }
 
-// electorOf returns the Elector of a case, and its form.
-func (c *Activities) electorOf(ctx context.Context, number string) (electing.Elector, []byte, error) {
+// loadCase returns the hooks of a case's procedure, and its form.
+func (c *Activities) loadCase(ctx context.Context, number string) (electing.Hooks, []byte, error) {
 	filed, err := c.Filed(ctx, number)
 	if err != nil {
-		return nil, nil, err
+		return electing.Hooks{}, nil, err
 	}
 	if filed == nil {
-		return nil, nil, fmt.Errorf("there is no case %s", number)
+		return electing.Hooks{}, nil, fmt.Errorf("there is no case %s", number)
 	}
-	elector, err := c.Elector(filed.Kind)
-	return elector, filed.Form, err
+	return c.Hooks[filed.Kind], filed.Form, nil
 }
 
 // unlisted compares those whom a case has elected so far with its voters' roll.
 func (c *Activities) unlisted(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
-	elector, form, err := c.electorOf(ctx, number)
-	checker, checks := elector.(electing.RollChecker)
-	if err != nil || !checks {
+	hooks, form, err := c.loadCase(ctx, number)
+	if err != nil || hooks.Unlisted == nil {
 		return nil, err
 	}
-	return checker.Unlisted(ctx, number, form, electedOf(seated))
+	return hooks.Unlisted(ctx, number, form, electedOf(seated))
 }
 
 func (c *Activities) elect(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
-	elector, form, err := c.electorOf(ctx, number)
+	hooks, form, err := c.loadCase(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
 	}
-	e, stations, err := elector.Elect(form, figures)
+	if hooks.Elect == nil {
+		return rules.Election{}, nil, fmt.Errorf("%s elects nobody", number)
+	}
+	e, stations, err := hooks.Elect(form, figures)
 	if err != nil {
 		return e, stations, err
 	}

@@ -15,7 +15,6 @@ import (
 
 // polling is one election in memory: its store, and the list of candidates that its form would give.
 type polling struct {
-	electing.Elector
 	t        *testing.T
 	list     rules.Election
 	stations []electing.Station
@@ -78,9 +77,9 @@ func newPolling(t *testing.T, stations ...string) *polling {
 
 func (p *polling) acts() *Activities {
 	return &Activities{Store: p, Now: func() time.Time { return time.Time{} },
-		Filed:   func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },
-		Elector: func(procedure.Kind) (electing.Elector, error) { return p, nil },
-		Voters:  func(context.Context, string) (int64, error) { return 0, nil }}
+		Filed:  func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },
+		Hooks:  map[procedure.Kind]electing.Hooks{"": {Elect: p.Elect}},
+		Voters: func(context.Context, string) (int64, error) { return 0, nil }}
 }
 
 func (p *polling) last() Ballot { return p.ballots[len(p.ballots)-1] }

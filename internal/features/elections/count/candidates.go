@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -30,12 +29,11 @@ func (c *Activities) judgeCandidates(ctx context.Context, o Opening, b Ballot, l
 		next := rules.Election{Contests: r.Open, Runners: r.Runners, Seated: r.Result.Seated, Women: r.Women, Barred: r.Barred}.Refill(list)
 		j.Short = j.Short || slices.ContainsFunc(next.Contests, rules.Contest.Short)
 	}
-	elector, form, err := c.electorOf(ctx, o.Number)
-	vetter, vets := elector.(electing.WriteInVetter)
-	if err != nil || !vets {
+	hooks, form, err := c.loadCase(ctx, o.Number)
+	if err != nil || hooks.Unvetted == nil {
 		return err
 	}
-	unvetted, err := vetter.Unvetted(form, electedOf(r.Result.Seated))
+	unvetted, err := hooks.Unvetted(form, electedOf(r.Result.Seated))
 	j.Unvetted = len(unvetted)
 	return err
 }

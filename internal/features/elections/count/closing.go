@@ -37,12 +37,11 @@ func (b Ballot) ClosesAt() time.Time {
 
 // closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.
 func (c *Activities) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
-	elector, form, err := c.electorOf(ctx, number)
-	timer, timed := elector.(electing.Timer)
-	if err != nil || !timed {
+	hooks, form, err := c.loadCase(ctx, number)
+	if err != nil || hooks.Hours == nil {
 		return time.Time{}, err
 	}
-	hours, err := timer.Hours(form)
+	hours, err := hooks.Hours(form)
 	closes, _ := electing.ClosingTime(hours, day)
 	return closes, err
 }

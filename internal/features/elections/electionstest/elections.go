@@ -6,13 +6,13 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/features/elections"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
@@ -25,8 +25,10 @@ import (
 	"gongzhi/procedure/election/departure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/election/recall"
+	"gongzhi/procedure/party"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
+	"gongzhi/store"
 )
 
 const (
@@ -81,7 +83,13 @@ const ElectionNumber = "XW-XJ-2026-001"
 // sheet yet.
 func Electing(t *testing.T) *servertest.World {
 	t.Helper()
-	v := servertest.NewVote(t, With)
+	return ElectingWithHooks(t, nil)
+}
+
+// ElectingWithHooks is Electing with the hooks of some procedures replaced.
+func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks) *servertest.World {
+	t.Helper()
+	v := servertest.NewVote(t, func(c *servertest.Config) { configure(c, replaced) })
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
 	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,
@@ -121,11 +129,8 @@ func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Openi
 	require.NoError(t, err)
 	acts := &count.Activities{Store: Store(v), Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
 		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
-	}, Voters: func(context.Context, string) (int64, error) { return 0, nil }, Elector: func(k procedure.Kind) (electing.Elector, error) {
-		reads := storedRolls{Electorates: elections.Reads{Reader: Store(v).Reader}}
-		intakes := map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(reads), byelection.Kind: byelection.Intake(reads)}
-		return struct{ electing.Elector }{intakes[k].(electing.Elector)}, nil // no RollChecker: this intake has nothing to read from
-	}}
+	}, Voters: func(context.Context, string) (int64, error) { return 0, nil },
+		Hooks: map[procedure.Kind]electing.Hooks{election.Kind: {Elect: election.Hooks(nil).Elect}}} // the others would read the roll
 	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: procedure.Figures(pack)}
 }
 
@@ -139,14 +144,17 @@ func CountSheet(returned int) string {
 }
 
 // With adds elections to a world: the handlers, and the procedures that their tests file.
-func With(c *servertest.Config) {
+func With(c *servertest.Config) { configure(c, nil) }
+
+func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks) {
 	servertest.WithProcedure(election.Procedure(), election.Intake(nil))(c)
 	servertest.WithProcedure(byelection.Procedure(), byelection.Intake(nil))(c)
 	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
 	servertest.WithProcedure(recall.Procedure(), recall.Intake(nil))(c)
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a, s := w.App, electionstore.New(w.Core)
-		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s,
+		a, s, hooks := w.App, Store(w), hooksOf(w)
+		maps.Copy(hooks, replaced)
+		return electionapi.New(electionapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s, Hooks: hooks,
 			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger,
 			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
 	})
@@ -164,11 +172,17 @@ func Voters(from, to int) []electorate.Elector {
 }
 
 // Store returns the store of elections on a world's database.
-func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Core) }
+func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Core, hooksOf(v)) }
 
-// storedRolls lets an intake read the voters' rolls, and nothing else.
-type storedRolls struct {
-	electing.Electorates
+// hooksOf returns the procedures' hooks. They can read what the core store has, such as events and the calendar, and nothing else.
+func hooksOf(w *servertest.World) map[procedure.Kind]electing.Hooks {
+	r := coreReads{Reader: w.Core.Reader()}
+	return map[procedure.Kind]electing.Hooks{election.Kind: election.Hooks(r), byelection.Kind: byelection.Hooks(r),
+		departure.Kind: departure.Hooks(r), recall.Kind: recall.Hooks(r), party.Kind: party.Hooks(r)}
+}
+
+type coreReads struct {
+	*store.Reader
 	otherReads
 }
 

@@ -31,7 +31,7 @@ const (
 
 // Source is where the papers read what the case's form and events do not hold. All fields are required.
 type Source struct {
-	Intake   func(procedure.Kind) procedure.Intake
+	Hooks    map[procedure.Kind]electing.Hooks
 	Counts   count.Reader
 	Rolls    electorate.Reader
 	Readings roll.Readings
@@ -89,11 +89,11 @@ func (e election) isRecall() bool { return e.kase.Kind == kindRecall }
 // list adapts a function of the election's record to document.Spec.List.
 func list[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) ([]document.Document[T], error) {
-		intake, ok := s.Intake(c.Kind).(electing.Documenter)
-		if !ok {
+		readRecord := s.Hooks[c.Kind].Record
+		if readRecord == nil {
 			return nil, nil
 		}
-		r, err := intake.Record(c.Form, c.Events)
+		r, err := readRecord(c.Form, c.Events)
 		if err != nil {
 			return nil, fmt.Errorf("the papers of %s: %w", c.Number, err)
 		}

@@ -38,11 +38,11 @@ func (e partyElection) heading(at time.Time) PartyHeading {
 func defineParty[T any](s Source, spec document.Spec[T], of func(partyElection) []document.Document[T]) document.Kind {
 	spec.Procedures = []procedure.Kind{kindParty}
 	spec.List = func(_ context.Context, c document.Case) ([]document.Document[T], error) {
-		intake, ok := s.Intake(c.Kind).(electing.PartyDocumenter)
-		if !ok {
+		readRecord := s.Hooks[c.Kind].PartyRecord
+		if readRecord == nil {
 			return nil, nil
 		}
-		r, err := intake.PartyRecord(c.Form, c.Events)
+		r, err := readRecord(c.Form, c.Events)
 		if err != nil {
 			return nil, fmt.Errorf("the papers of %s: %w", c.Number, err)
 		}

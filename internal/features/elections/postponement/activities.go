@@ -14,8 +14,8 @@ import (
 type Activities struct {
 	// Filed returns a case with its current application.
 	Filed func(ctx context.Context, number string) (*procedure.Filed, error)
-	// Postponer returns the intake of postponements.
-	Postponer func() electing.Postponer
+	// Hooks are those of postponements.
+	Hooks electing.Hooks
 	// Amend makes an amendment in somebody's name, and returns why it was refused. It is idempotent by key.
 	Amend func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (refused string, err error)
 }
@@ -30,7 +30,7 @@ func (a *Activities) MoveElections(ctx context.Context, number string, by proced
 	if filed == nil {
 		return nil, fmt.Errorf("there is no case %s", number)
 	}
-	moves, err := a.Postponer().Moves(ctx, number, filed.Form)
+	moves, err := a.Hooks.Moves(ctx, number, filed.Form)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,8 @@ import (
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/personal"
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	core "gongzhi/store"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
@@ -29,6 +31,7 @@ type Reader struct {
 	db    *db.Reader
 	core  *core.Reader
 	rolls *rolls.Safe
+	hooks map[procedure.Kind]electing.Hooks
 }
 
 // Writer has the methods that write.
@@ -37,13 +40,9 @@ type Writer struct {
 	rolls *rolls.Safe
 }
 
-// NewReader returns the read-only half on the core's connections.
-func NewReader(r *core.Reader) *Reader {
-	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls()}
-}
-
-// New returns the store on the core's database, and registers its personal data with the core.
-func New(s *core.Store) *Store {
+// New returns the store on the core's database, and registers its personal data with the core. Only the committees' terms
+// need the hooks.
+func New(s *core.Store, hooks map[procedure.Kind]electing.Hooks) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls()}
 	s.RegisterPersonal("elections", core.Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM electorates"),
@@ -51,5 +50,6 @@ func New(s *core.Store) *Store {
 		Sealed:     sealedColumns(s.Rolls()),
 		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Names: w.eraseNames},
 	})
-	return &Store{NewReader(s.Reader()), w}
+	r := s.Reader()
+	return &Store{&Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), hooks: hooks}, w}
 }

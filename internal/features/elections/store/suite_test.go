@@ -6,6 +6,7 @@ import (
 	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 	"gongzhi/test/pgtest"
@@ -42,4 +43,6 @@ type bundle struct {
 
 type electionStore = electionstore.Store
 
-func newBundle(b storetest.Bundle) bundle { return bundle{b, electionstore.New(b.Core)} }
+func newBundle(b storetest.Bundle) bundle {
+	return bundle{b, electionstore.New(b.Core, map[procedure.Kind]electing.Hooks{election.Kind: election.Hooks(nil)})}
+}

@@ -47,25 +47,25 @@ func dayText(d calendar.Date) string {
 
 // TermRules returns the figures by which Terms computes in a district.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
-	_, renewer := r.renewer()
-	if renewer == nil {
+	loadRules := r.hooks[r.renewingKind()].TermRules
+	if loadRules == nil {
 		return electing.TermRules{}, nil
 	}
 	own, err := r.core.DistrictRules(ctx, district)
 	if err != nil {
 		return electing.TermRules{}, err
 	}
-	return renewer.TermRules(own)
+	return loadRules(own)
 }
 
-// renewer is the procedure that elects committees.
-func (r *Reader) renewer() (procedure.Kind, electing.Renewer) {
-	for kind, intake := range r.core.Intakes() {
-		if renewer, ok := intake.(electing.Renewer); ok {
-			return kind, renewer
+// renewingKind returns the procedure that elects committees for a whole term; empty: there is none.
+func (r *Reader) renewingKind() procedure.Kind {
+	for kind, hooks := range r.hooks {
+		if hooks.TermRules != nil {
+			return kind
 		}
 	}
-	return "", nil
+	return ""
 }
 
 // Terms returns the current term of the committee of every active community, in tree order.
@@ -97,7 +97,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 			}
 		}
 	}
-	kind, _ := r.renewer()
+	kind := r.renewingKind()
 	terms, rules := []electing.Term{}, map[string]electing.TermRules{}
 	for _, u := range units {
 		if u.Level != procedure.Community || u.Disabled {
@@ -135,7 +135,6 @@ func (r termRow) into(t *electing.Term) (err error) {
 // renewals says of each community when its committee was elected last, and which election is under way. An election that was broken off
 // or declared void began no term.
 func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
-	kind, renewer := r.renewer()
 	var rows []struct {
 		Number, Form string
 		Open         bool
@@ -144,17 +143,14 @@ func (r *Reader) renewals(ctx context.Context, rulings electing.Rulings) (map[st
 	err := r.db.Read(ctx).Table("cases").Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Joins("LEFT JOIN ballots ON ballots.case_number = cases.number AND ballots.result <> ''").
-		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(kind), string(procedure.Completed)).
+		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(r.renewingKind()), string(procedure.Completed)).
 		Order("cases.number, ballots.n").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the elections: %w", err)
 	}
 	all := map[string]electing.Term{}
 	for _, row := range rows {
-		community, err := renewer.Renews([]byte(row.Form))
-		if err != nil {
-			return nil, fmt.Errorf("the application of %s: %w", row.Number, err)
-		}
+		community := electing.CommunityOf([]byte(row.Form))
 		t := all[community]
 		if row.Open {
 			t.Case = row.Number

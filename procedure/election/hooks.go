@@ -1,0 +1,67 @@
+package election
+
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+// Shared is the part of an intake that elections and by-elections have in common.
+type Shared struct {
+	electing.Reads
+	parse func([]byte) (Form, error)
+}
+
+// NewShared returns that part for a procedure whose application parse decodes.
+func NewShared(r electing.Reads, parse func([]byte) (Form, error)) Shared { return Shared{r, parse} }
+
+// Hooks returns the hooks of elections.
+func Hooks(r electing.Reads) electing.Hooks {
+	hooks := NewShared(r, Parse).Hooks()
+	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermRules
+	return hooks
+}
+
+// Hooks returns the hooks that elections and by-elections have in common.
+func (i Shared) Hooks() electing.Hooks {
+	return electing.Hooks{
+		Elect: i.elect, Hours: i.hours, Franchise: i.franchise, Choices: i.choices, Series: series, Record: i.record,
+		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.unlisted, Unvetted: i.unvetted, Profiles: i.profiles,
+	}
+}
+
+func (i Shared) elect(raw []byte, figures map[string]int64) (rules.Election, []electing.Station, error) {
+	f, err := i.parse(raw)
+	if err != nil {
+		return rules.Election{}, nil, err
+	}
+	e, err := f.Election(figures)
+	return e, Stations(f.Stations), err
+}
+
+func (i Shared) hours(raw []byte) (string, error) {
+	f, err := i.parse(raw)
+	return f.Hours, err
+}
+
+func (i Shared) unvetted(raw []byte, elected []string) ([]string, error) {
+	f, err := i.parse(raw)
+	return f.unvetted(elected), err
+}
+
+func (i Shared) profiles(raw []byte) (map[string]electing.Profile, error) {
+	f, err := i.parse(raw)
+	all := map[string]electing.Profile{}
+	for _, p := range f.People {
+		all[p.Name] = electing.Profile{Woman: p.Sex == female, Party: p.Party, Hukou: p.Hukou}
+	}
+	return all, err
+}
+
+func loadTermRules(r procedure.Rules) (electing.TermRules, error) {
+	pack, err := r.Load(PackID)
+	if err != nil {
+		return electing.TermRules{}, err
+	}
+	return electing.TermRulesOf(pack)
+}

@@ -64,7 +64,7 @@ PREFIX ?= /usr/local
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
 	@$(OLDER_GO)
-	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/app.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
+	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/internal/installation/config.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
 	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
 		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output bin/release/$$name.cdx.json bin/release/$$name; \
 	done

@@ -13,17 +13,18 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app/faults"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/procedure"
 	"gongzhi/server"
 	"gongzhi/store"
 	"gongzhi/store/stores"
 )
-
-// SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
-func SweepsNamespace(namespace string) string { return namespace + "-sweeps" }
 
 // Parts selects the components of a program.
 type Parts struct {
@@ -75,7 +76,7 @@ func (a *App) onClose(name string, f func(context.Context) error) {
 }
 
 // New builds and starts a program. When it fails, nothing is left running.
-func New(ctx context.Context, cfg Config, p Parts) (*App, error) {
+func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 	if err := cfg.Check(p.Server, p.Worker); err != nil {
 		return nil, err
 	}
@@ -89,16 +90,16 @@ func New(ctx context.Context, cfg Config, p Parts) (*App, error) {
 	return a, nil
 }
 
-func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
+func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := a.tell(ctx, cfg, p); err != nil {
 		return err
 	}
-	a.log.InfoContext(ctx, "starting", "version", Version())
+	a.log.InfoContext(ctx, "starting", "version", config.Version())
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	if err := CheckKeys(ctx, cfg, s, false); err != nil { // before either kind of key is noted
+	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before either kind of key is noted
 		return err
 	}
 	a.followPublished(s)
@@ -107,7 +108,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := bindEngine(ctx, cfg, s, machine); err != nil {
+	if err := binding.Bind(ctx, cfg, s, machine); err != nil {
 		return err
 	}
 	a.watchEngine(cfg, s, machine)
@@ -126,7 +127,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		if err := k.restore(ctx, p.Demo.Now, p.Demo.Speed); err != nil {
 			return fmt.Errorf("demo clock: %w", err)
 		}
-	} else if _, known, err := s.Setting(ctx, clockSetting); err != nil || known {
+	} else if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {
 		return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
 	}
 	if p.Server {
@@ -134,12 +135,12 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
-	sweeps, err := a.dial(cfg, SweepsNamespace(cfg.TemporalNamespace))
+	sweeps, err := a.dial(cfg, config.SweepsNamespace(cfg.TemporalNamespace))
 	if err != nil {
 		return err
 	}
-	m := repairer{Inspector: machine, store: s, tell: eng.Tell}
-	if err := m.passOverLost(ctx, p.Demo != nil); err != nil {
+	m := repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell}
+	if err := m.PassOverLost(ctx, p.Demo != nil); err != nil {
 		a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 	}
 	c, err := a.services(cfg, p.Demo, eng, sweeps, k, m)
@@ -155,7 +156,7 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 		if err := a.forHTTP(ctx, c); err != nil {
 			return err
 		}
-		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, SweepsNamespace(cfg.TemporalNamespace))}
+		c.vitals = vitals{s, k, m.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace))}
 		fallback = a.fallbackSweep(c, sweeps)
 		c.sweeper = fallback
 	}
@@ -185,13 +186,13 @@ func (a *App) start(ctx context.Context, cfg Config, p Parts) error {
 }
 
 // openStore opens the database, with the released calendars and what districts have published.
-func (a *App) openStore(ctx context.Context, cfg Config) (*stores.Store, error) {
+func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	names := map[procedure.Kind]string{}
 	for _, c := range a.kinds.all() {
 		names[c.Kind] = c.Name
 	}
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		Catalog: a.kinds.all(), KeepAudit: cfg.keepAudit()})
+		Catalog: a.kinds.all(), KeepAudit: cfg.KeepAudit()})
 	if err != nil {
 		return nil, err
 	}
@@ -201,7 +202,7 @@ func (a *App) openStore(ctx context.Context, cfg Config) (*stores.Store, error) 
 }
 
 // serve listens for the API and the console.
-func (a *App) serve(cfg Config, api *server.Server) error {
+func (a *App) serve(cfg config.Config, api *server.Server) error {
 	listener, err := listen(cfg.Listen)
 	if err != nil {
 		return err
@@ -263,3 +264,9 @@ func (a *App) Close() error {
 	a.ending = nil
 	return errors.Join(errs...)
 }
+
+// Limits in time of starting and stopping.
+const (
+	stopLimit  = 10 * time.Second
+	sweepEvery = time.Minute
+)

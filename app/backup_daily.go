@@ -5,23 +5,17 @@ import (
 	"io"
 	"time"
 
+	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/module"
 )
 
-// The settings that say how backups go. Times are in RFC 3339.
-const (
-	goodBackupSetting   = "backup.good"   // when a backup last passed its check
-	failedBackupSetting = "backup.failed" // when the daily backup last failed
-	firstStartSetting   = "backup.since"  // since when a backup is expected
-)
-
 // BackUpDaily takes the daily backup of a data folder while the program runs, if the settings ask for one.
-func (a *App) BackUpDaily(f Folder) {
-	s, err := f.Config.Backup.schedule()
+func (a *App) BackUpDaily(f backup.Folder) {
+	s, err := f.Config.Backup.Schedule()
 	if err != nil || s.Dir == "" { // New has refused wrong settings
 		return
 	}
-	f.hasKeys = true
+	f.HasKeys = true
 	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
 	a.background("backup", func(ctx context.Context) error {
 		return module.Every(ctx, 20*time.Second, func(ctx context.Context) {
@@ -33,7 +27,7 @@ func (a *App) BackUpDaily(f Folder) {
 				return
 			}
 			a.log.ErrorContext(ctx, "backup failed", "error", err)
-			if err := a.Store.SaveSetting(ctx, failedBackupSetting, time.Now().Format(time.RFC3339Nano)); err != nil {
+			if err := a.Store.SaveSetting(ctx, backup.FailedSetting, time.Now().Format(time.RFC3339Nano)); err != nil {
 				a.log.ErrorContext(ctx, "the failed backup was not noted", "error", err)
 			}
 		})

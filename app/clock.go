@@ -7,13 +7,12 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 )
-
-// clockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own time after a restart.
-const clockSetting = "demo.clock"
 
 // clock is the time of cases. In production it is the engine's time and cannot be moved.
 type clock struct {
@@ -80,12 +79,12 @@ func (k *clock) restore(ctx context.Context, start time.Time, speed int64) error
 
 // storedClock reads the clock of a demo. A production database has none, and gets the real clock.
 func storedClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
-	text, known, err := s.Setting(ctx, clockSetting)
+	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
 		return procedure.RealClock(), false, err
 	}
 	if err := json.Unmarshal([]byte(text), &k); err != nil {
-		return k, true, fmt.Errorf("setting %s: %w", clockSetting, err)
+		return k, true, fmt.Errorf("setting %s: %w", config.DemoClockSetting, err)
 	}
 	return k, true, nil
 }
@@ -109,7 +108,7 @@ func (k *clock) set(ctx context.Context, next procedure.Clock) error {
 	if err != nil {
 		return err
 	}
-	if err := k.store.SaveSetting(ctx, clockSetting, string(text)); err != nil {
+	if err := k.store.SaveSetting(ctx, config.DemoClockSetting, string(text)); err != nil {
 		return err
 	}
 	k.mu.Lock()
@@ -166,3 +165,6 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 	}
 	return c.caseClock.Jump(ctx, to)
 }
+
+// sinceEngine maps moments of the engine to case time.
+func (k *clock) sinceEngine(t time.Time) time.Time { return k.Mapping().Case(t) }

@@ -2,16 +2,23 @@ package app
 
 import (
 	"context"
+	"errors"
+	"time"
 
 	commonpb "go.temporal.io/api/common/v1"
 	"go.temporal.io/sdk/client"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/module"
 	"gongzhi/store/stores"
 )
 
 // newEngine returns the sender of commands.
-func newEngine(ctx context.Context, cfg Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
+func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
 	eng := engine.New(cases, s)
 	if cfg.TemporalSearch != "yes" {
 		return eng, nil
@@ -20,26 +27,52 @@ func newEngine(ctx context.Context, cfg Config, cases client.Client, s *stores.S
 }
 
 // connect dials the engine of the cases, and refuses a payload key that cannot read them.
-func (a *App) connect(ctx context.Context, cfg Config) (client.Client, *engine.Inspector, error) {
+func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *engine.Inspector, error) {
 	cases, err := a.dial(cfg, cfg.TemporalNamespace)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := hasNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
+	if err := binding.RequireNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
 		return nil, nil, err
 	}
-	data, _, err := converters(cfg.PayloadKey)
+	data, _, err := codec.Converters(cfg.PayloadKey)
 	if err != nil {
 		return nil, nil, err
 	}
 	machine := engine.NewInspector(cases, cfg.TemporalNamespace).Decoding(data)
 	sample := machine.AnyInput
-	_, bound, err := a.Store.Setting(ctx, engineSetting)
+	_, bound, err := a.Store.Setting(ctx, binding.EngineSetting)
 	if err != nil {
 		return nil, nil, err
 	}
 	if bound { // every key that has written since has left its fingerprint
 		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
 	}
-	return cases, machine, checkPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
+	return cases, machine, keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
+}
+
+// dial connects to a namespace of Temporal for as long as the program runs.
+func (a *App) dial(cfg config.Config, namespace string) (client.Client, error) {
+	c, err := cfg.Dial(namespace, a.log, a.instruments.join)
+	if err != nil {
+		return nil, err
+	}
+	a.onClose("temporal client", func(context.Context) error { c.Close(); return nil })
+	return c, nil
+}
+
+// engineCheckEvery is how often a running program makes sure that it still has the database's engine.
+const engineCheckEvery = 10 * time.Second
+
+// watchEngine ends the program when its engine was replaced, or the database has moved to another one: two engines must not run one case.
+func (a *App) watchEngine(cfg config.Config, s *stores.Store, m *engine.Inspector) {
+	a.background("engine identity", func(ctx context.Context) error {
+		return module.Every(ctx, engineCheckEvery, func(ctx context.Context) {
+			ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
+			defer cancel()
+			if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 tells of one that is away
+				a.fail(err)
+			}
+		})
+	})
 }

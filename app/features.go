@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/module"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -37,7 +38,7 @@ func (c *services) addFeatures(list []feature) error {
 	// Open cases of a missing feature wait for its return: without its checks, an answer could be unlawful.
 	waiting := cases.Extension{Serves: func(p procedure.Procedure) bool { return c.missing[p.Kind] }, Blockers: blockAll}
 	c.cases.Extensions = append(module.Extensions(c.features), waiting)
-	c.machine.features = c.features
+	c.machine.Features = c.features
 	return nil
 }
 
@@ -70,7 +71,7 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err := c.assemble(list); err != nil {
 		return err
 	}
-	ring, err := ballotSecret(ctx, c.cfg, c.store)
+	ring, err := keyring.OpenRing(ctx, c.cfg.Keys(), c.store)
 	if err != nil {
 		return err
 	}

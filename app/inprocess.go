@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/client"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/recovery"
 )
@@ -41,7 +43,7 @@ type InProcess struct {
 }
 
 // NewInProcess wires the same packages as New, on the caller's Temporal client and clock. It leaves out the features named in without.
-func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string) (_ *InProcess, err error) {
+func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string) (_ *InProcess, err error) {
 	a := &App{log: log}
 	defer func() {
 		if err != nil {
@@ -54,7 +56,7 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	}
 	eng := engine.New(c, s)
 	k := &clock{store: s, tell: eng.Tell, skipped: t}
-	m := repairer{Inspector: engine.NewInspector(c, cfg.TemporalNamespace), store: s, tell: eng.Tell}
+	m := repair.Repairer{Inspector: engine.NewInspector(c, cfg.TemporalNamespace), Store: s, Tell: eng.Tell}
 	built, err := a.services(cfg, nil, eng, c, k, m)
 	if err != nil {
 		return nil, err
@@ -75,5 +77,5 @@ func NewInProcess(ctx context.Context, cfg Config, c client.Client, t SkippedTim
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeeping(eng), built.batches())
 	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.sweep(built).Detectors,
-		Remind: built.remindInApp, Recovery: built.machine.recovery}, nil
+		Remind: built.remindInApp, Recovery: built.machine.Recovery}, nil
 }

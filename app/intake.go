@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
@@ -27,7 +29,7 @@ type applying struct {
 }
 
 // judging is what the judges of applications read. The setting was checked when the program started.
-func judging(cfg Config, r *stores.Reader) *applying {
+func judging(cfg config.Config, r *stores.Reader) *applying {
 	numbers, _ := catalog.NoticeNumbers(cfg.NoticeNumbers)
 	return &applying{Reader: r, numbers: numbers}
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/features/elections"
@@ -44,9 +46,9 @@ type feature struct {
 
 func (c *services) polls() (module.Module, error) {
 	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.checkpointDirs(),
+		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.tell, CheckpointDirs: c.cfg.CheckpointDirs(),
 		Hooks: catalog.PollHooks(c.judges)}
-	senders, allowed, err := c.cfg.senders(c.log)
+	senders, allowed, err := c.cfg.Senders(c.log)
 	if err == nil && c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = polls.ParseWitnesses(c.cfg.Witnesses, senders, allowed.Check)
 	}
@@ -101,7 +103,7 @@ func (c *services) assemble(list []feature) error {
 		Clock: c.clock, Logger: c.log}).Module()
 	c.ops = opsapi.New(opsapi.Deps{
 		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
-		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: Version(),
+		Sweeper: c.sweeper, Inspector: c.machine, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: config.Version(),
 		Checks: append(messages.Checks, module.Checks(append([]module.Module{office}, c.features...))...), UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
 	})
 	c.modules = append([]module.Module{

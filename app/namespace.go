@@ -20,17 +20,6 @@ const (
 	namespaceAgain = 200 * time.Millisecond
 )
 
-// hasNamespace refuses an engine without the namespace of the cases. Whatever else is wrong with it shows at the next question.
-func hasNamespace(ctx context.Context, c client.Client, name string) error {
-	ctx, cancel := context.WithTimeout(ctx, namespaceLimit)
-	defer cancel()
-	_, err := c.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: name})
-	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
-		return fmt.Errorf("流程引擎里没有命名空间 %s，请先建立：temporal operator namespace create --namespace %[1]s --retention 90d（namespace.missing）", name)
-	}
-	return nil
-}
-
 // ensureNamespace makes the namespace of the housekeeping where it is missing, and waits until the engine serves it. The namespace
 // of the cases is made by the operator, who decides how long histories are kept.
 func ensureNamespace(ctx context.Context, c client.Client, name string) error {

@@ -4,16 +4,15 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/activities"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/ops"
 	"gongzhi/server/notifyapi"
 	"gongzhi/store/stores"
@@ -22,44 +21,9 @@ import (
 // tellEvery is how often what was recorded is told to people.
 const tellEvery = 10 * time.Second
 
-// senders makes the channels that are set up, and says where webhooks may go.
-func (c Config) senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
-	senders := map[notify.Channel]notify.Sender{}
-	var errs []error
-	if c.SMTPAddress != "" {
-		m, err := channel.NewMail(c.mailConfig(log), time.Now)
-		if err != nil {
-			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))
-		}
-		senders[notify.Mail] = m
-	}
-	if c.SMTPPace != "" && c.mailsPerMinute() < 1 {
-		errs = append(errs, errors.New("GONGZHI_SMTP_PER_MINUTE 须为正整数"))
-	}
-	allowed, err := channel.ParseAllowed(c.WebhookHosts)
-	if err != nil {
-		errs = append(errs, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err))
-	}
-	if allowed.Any() {
-		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
-	}
-	sms, err := c.sms()
-	if sms != nil {
-		senders[notify.SMS] = sms
-	}
-	errs = append(errs, err)
-	return senders, allowed, errors.Join(errs...)
-}
-
-func (c Config) mailConfig(log *slog.Logger) channel.MailConfig {
-	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
-}
-
-func (c Config) mailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
-
 // notifier tells people what was recorded.
-func (a *App) notifier(cfg Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
-	senders, _, err := cfg.senders(a.log)
+func (a *App) notifier(cfg config.Config, s *stores.Store, k *clock) (*activities.Notifier, error) {
+	senders, _, err := cfg.Senders(a.log)
 	if err != nil {
 		return nil, err
 	}
@@ -67,13 +31,13 @@ func (a *App) notifier(cfg Config, s *stores.Store, k *clock) (*activities.Notif
 		a.faults.Senders(senders)
 	}
 	return &activities.Notifier{
-		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"), MailsPerMinute: cfg.mailsPerMinute(),
+		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"), MailsPerMinute: cfg.MailsPerMinute(),
 	}, nil
 }
 
 // notifying is what the routes of messages stand on.
-func notifying(cfg Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
-	senders, allowed, err := cfg.senders(log)
+func notifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
+	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
 	for _, c := range notify.Outside() {
 		if senders[c] != nil {
@@ -89,7 +53,7 @@ func notifying(cfg Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifyi
 			return err
 		}
 	}
-	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.fileSMS()}
+	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.FileSMS()}
 	n.PostChannels = slices.DeleteFunc(notify.Outside(), func(c notify.Channel) bool { return free[c] == nil })
 	if len(n.PostChannels) > 0 {
 		n.Post = func(ctx context.Context, way notify.Channel, p notify.Parcel) error {

@@ -8,6 +8,7 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/internal/engine"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/store/stores"
@@ -45,7 +46,7 @@ func (a *App) fallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
 }
 
 // detectors are the detectors of the core, each with what it reads.
-func detectors(s *stores.Store, k *clock, m repairer, shown ops.Displays, own kinds) []ops.Detector {
+func detectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displays, own kinds) []ops.Detector {
 	r := s.Reader()
 	queues := func(ctx context.Context) ([]record.Queue, error) {
 		q, err := m.Queue(ctx, engine.TaskQueue, "办件")
@@ -56,7 +57,7 @@ func detectors(s *stores.Store, k *clock, m repairer, shown ops.Displays, own ki
 		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
 		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.sinceEngine, Unconfirmed: unconfirmed(r), Awaited: r.Awaited,
-			Compare: m.recovery.Compare, Examine: m.recovery.Examine, LastChanged: r.LastChanged},
+			Compare: m.Recovery.Compare, Examine: m.Recovery.Examine, LastChanged: r.LastChanged},
 		ops.Repeating{Faults: s, Inspector: m, Titles: r, Engine: time.Now, Case: k.sinceEngine},
 		ops.OversizedDetector{Inspector: m, Record: r, Titles: r},
 		ops.UnmannedDetector{Tasks: r},

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/client"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/activities"
 	"gongzhi/internal/access"
@@ -15,6 +16,8 @@ import (
 	"gongzhi/internal/cases"
 	platformclock "gongzhi/internal/clock"
 	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/personal"
@@ -34,7 +37,7 @@ import (
 type services struct {
 	notifier *activities.Notifier // nil in a program without a worker
 	digested digestDay
-	cfg      Config
+	cfg      config.Config
 	demo     *Demo
 	log      *slog.Logger
 	clock    platformclock.Clock
@@ -58,7 +61,7 @@ type services struct {
 	workplace  *workplace.Link // nil without an app
 	allowed    channel.Allowed // the hosts of outgoing requests
 	caller     *calls.Caller
-	machine    repairer
+	machine    repair.Repairer
 	starter    *engine.Batches
 
 	// Only a program that serves HTTP has these.
@@ -87,7 +90,7 @@ type blobStore interface {
 }
 
 // services gathers what server and worker both need. sweeps is the client of the housekeeping's namespace.
-func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repairer) (_ *services, err error) {
+func (a *App) services(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
 	s := a.Store
 	c := &services{
 		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
@@ -104,24 +107,24 @@ func (a *App) services(cfg Config, demo *Demo, eng *engine.Engine, sweeps client
 	if err := c.linkWorkplace(); err != nil {
 		return nil, err
 	}
-	if c.periods, err = cfg.periods(); err != nil {
+	if c.periods, err = cfg.Periods(); err != nil {
 		return nil, err
 	}
-	c.intakes, c.machine.recovery = a.kinds.intakes(c.judges), c.recovery(eng)
+	c.intakes, c.machine.Recovery = a.kinds.intakes(c.judges), c.recovery(eng)
 	return c, nil
 }
 
 // forHTTP adds what only a server needs: the file store, the proxies, the identity provider and the address of Temporal's console.
 func (a *App) forHTTP(ctx context.Context, c *services) error {
-	bucket, err := openBucket(ctx, c.cfg.BlobURL)
+	bucket, err := filestore.Open(ctx, c.cfg.BlobURL)
 	if err != nil {
 		return fmt.Errorf("files at %s: %w", c.cfg.BlobURL, err)
 	}
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
-	if err := tryBucket(ctx, bucket); err != nil { // all else works without it
+	if err := filestore.Try(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
-	c.blobs = servedBlobs{blobs{bucket}}
+	c.blobs = servedBlobs{filestore.Blobs{Bucket: bucket}}
 	if err := a.watchStorage(ctx, c, bucket); err != nil {
 		return err
 	}
@@ -134,10 +137,14 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 		return err
 	}
 	a.Base = c.site.Base
-	if c.sso, err = c.cfg.identityProvider(); err != nil {
+	provider, err := c.cfg.IdentityProvider()
+	if err != nil {
 		return err
 	}
-	c.temporalConsole, err = c.cfg.console()
+	if provider != nil {
+		c.sso = provider
+	}
+	c.temporalConsole, err = c.cfg.Console()
 	return err
 }
 

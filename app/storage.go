@@ -14,8 +14,12 @@ import (
 	"gocloud.dev/blob"
 	"gocloud.dev/gcerrors"
 	"golang.org/x/sync/singleflight"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/internal/backup"
+	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/backup"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server/opsapi"
@@ -27,9 +31,9 @@ const probeKeeps = 30 * time.Second
 
 // storage implements opsapi.Storage, and gives the same figures as metrics.
 type storage struct {
-	cfg      Config
+	cfg      config.Config
 	bucket   *blob.Bucket
-	settings fingerprints
+	settings keyring.SettingReader
 	maxAge   time.Duration // of the last good backup; 0: any
 	now      func() time.Time
 
@@ -39,14 +43,14 @@ type storage struct {
 }
 
 // newStorage also notes since when a backup is expected. A demonstration needs none.
-func newStorage(ctx context.Context, cfg Config, bucket *blob.Bucket, settings fingerprints, demo bool) (*storage, error) {
+func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool) (*storage, error) {
 	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
 	if demo {
 		return s, nil
 	}
 	var err error
-	if s.maxAge, err = cfg.Backup.maxAge(); err == nil {
-		_, err = settings.KeepSetting(ctx, firstStartSetting, s.now().Format(time.RFC3339Nano))
+	if s.maxAge, err = cfg.Backup.MaxAge(); err == nil {
+		_, err = settings.KeepSetting(ctx, backup.FirstStartSetting, s.now().Format(time.RFC3339Nano))
 	}
 	return s, err
 }
@@ -73,7 +77,7 @@ func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
 			_, err = os.Stat(dir)
 		}
 		if err == nil {
-			err = tryBucket(context.WithoutCancel(ctx), s.bucket)
+			err = filestore.Try(context.WithoutCancel(ctx), s.bucket)
 		}
 		if err == nil {
 			s.probed, s.probe = began, opsapi.FilesFigures{TookMS: s.now().Sub(began).Milliseconds()}
@@ -94,7 +98,7 @@ func (s *storage) filesDir() string {
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	return abandonable(ctx, &s.calls, "disks", func() (all []opsapi.Disk, failed error) {
 		add := func(place, title, dir string) {
-			if free, size, err := backup.Space(dir); err == nil {
+			if free, size, err := backupfile.Space(dir); err == nil {
 				all = append(all, opsapi.Disk{Place: place, Title: title, Free: free, Size: size})
 			} else if !errors.Is(err, fs.ErrNotExist) {
 				failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: dir, Err: err})
@@ -117,15 +121,15 @@ func (s *storage) Backup(ctx context.Context) (f opsapi.BackupFigures, failure e
 		at, _ := time.Parse(time.RFC3339Nano, text) // zero if there is none
 		return at
 	}
-	good, now := read(goodBackupSetting), s.now()
+	good, now := read(backup.GoodSetting), s.now()
 	from := good
 	if good.IsZero() {
-		from = read(firstStartSetting)
+		from = read(backup.FirstStartSetting)
 	} else {
 		f.Age = new(int64(since(now, good)))
 	}
 	f.Overdue = s.maxAge > 0 && now.Sub(from) > s.maxAge
-	f.Failed = s.cfg.Backup.Dir != "" && read(failedBackupSetting).After(good)
+	f.Failed = s.cfg.Backup.Dir != "" && read(backup.FailedSetting).After(good)
 	return f, failure
 }
 
@@ -187,18 +191,18 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 }
 
 // servedBlobs is the file store of a server, whose failures are marked as its own.
-type servedBlobs struct{ blobs }
+type servedBlobs struct{ filestore.Blobs }
 
 func (b servedBlobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
-	return ofFileStore(b.blobs.Put(ctx, key, content, contentType))
+	return ofFileStore(b.Blobs.Put(ctx, key, content, contentType))
 }
 
 func (b servedBlobs) Delete(ctx context.Context, key string) error {
-	return ofFileStore(b.blobs.Delete(ctx, key))
+	return ofFileStore(b.Blobs.Delete(ctx, key))
 }
 
 func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
-	content, err := b.blobs.Open(ctx, key)
+	content, err := b.Blobs.Open(ctx, key)
 	if gcerrors.Code(err) == gcerrors.NotFound { // the store works, and trying again does not help
 		return nil, err
 	}

@@ -13,7 +13,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"gongzhi/internal/installation/config"
 
+	"gongzhi/internal/installation/filestore"
+	"gongzhi/internal/maintenance/backup"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
 )
@@ -23,44 +26,29 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 	now := time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC)
 	ago := func(hours time.Duration) string { return now.Add(-hours * time.Hour).Format(time.RFC3339Nano) }
 	for name, c := range map[string]struct {
-		kept keptKeys
+		kept keptSettings
 		want opsapi.BackupFigures
 	}{
-		"new":          {keptKeys{firstStartSetting: ago(48)}, opsapi.BackupFigures{}},
-		"never":        {keptKeys{firstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
-		"old":          {keptKeys{goodBackupSetting: ago(50)}, opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true}},
-		"failed since": {keptKeys{goodBackupSetting: ago(2), failedBackupSetting: ago(1)}, opsapi.BackupFigures{Age: new(int64(7200)), Failed: true}},
-		"good again":   {keptKeys{goodBackupSetting: ago(1), failedBackupSetting: ago(2)}, opsapi.BackupFigures{Age: new(int64(3600))}},
+		"new":          {keptSettings{backup.FirstStartSetting: ago(48)}, opsapi.BackupFigures{}},
+		"never":        {keptSettings{backup.FirstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
+		"old":          {keptSettings{backup.GoodSetting: ago(50)}, opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true}},
+		"failed since": {keptSettings{backup.GoodSetting: ago(2), backup.FailedSetting: ago(1)}, opsapi.BackupFigures{Age: new(int64(7200)), Failed: true}},
+		"good again":   {keptSettings{backup.GoodSetting: ago(1), backup.FailedSetting: ago(2)}, opsapi.BackupFigures{Age: new(int64(3600))}},
 	} {
-		s := &storage{cfg: Config{Backup: BackupSettings{Dir: "/backup"}}, settings: c.kept, maxAge: 48 * time.Hour, now: func() time.Time { return now }}
+		s := &storage{cfg: config.Config{Backup: config.BackupSettings{Dir: "/backup"}}, settings: c.kept, maxAge: 48 * time.Hour, now: func() time.Time { return now }}
 		got, err := s.Backup(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, c.want, got, name)
 	}
 }
 
-func TestBackupSettings(t *testing.T) {
-	t.Parallel()
-	s, err := BackupSettings{Dir: "/backup", At: " ３：０５", Keep: "１４"}.schedule()
-	require.NoError(t, err)
-	require.Equal(t, 185*time.Minute, s.At)
-	require.Equal(t, 14, s.Keep)
-	require.NoError(t, BackupSettings{AlertHours: "0"}.check())
-	for name, b := range map[string]BackupSettings{"DIR": {Dir: "backup"}, "AT": {At: "24:00"}, "KEEP": {Keep: "0"}, "ALERT_HOURS": {AlertHours: "两天"},
-		"PASSPHRASE": {Passphrase: "太短的口令"}} {
-		require.ErrorContains(t, b.check(), "GONGZHI_BACKUP_"+name+" ")
-	}
-	_, err = Load(func(name string) string { return map[string]string{"GONGZHI_BACKUP_PASSPHRASE_FILE": os.DevNull}[name] })
-	require.ErrorContains(t, err, "是空的")
-}
-
 func TestProbeFindsAVanishedFolder(t *testing.T) {
 	t.Parallel()
 	dir, now := t.TempDir(), time.Now()
-	bucket, err := openBucket(t.Context(), "file://"+dir)
+	bucket, err := filestore.Open(t.Context(), "file://"+dir)
 	require.NoError(t, err)
 	defer bucket.Close()
-	s := &storage{cfg: Config{BlobURL: "file://" + dir}, bucket: bucket, now: func() time.Time { return now }}
+	s := &storage{cfg: config.Config{BlobURL: "file://" + dir}, bucket: bucket, now: func() time.Time { return now }}
 	_, err = s.Files(t.Context())
 	require.NoError(t, err)
 	disks, err := s.Disks(t.Context())
@@ -79,14 +67,14 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	}
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
 	defer s3.Close()
-	bucket, err := openBucket(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL)
+	bucket, err := filestore.Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL)
 	require.NoError(t, err)
 	defer bucket.Close()
 	var log strings.Builder
 	explain := func(err error) string {
 		return rest.Explain(context.Background(), slog.New(slog.NewTextHandler(&log, nil)), err).Code
 	}
-	served := servedBlobs{blobs{bucket}}
+	served := servedBlobs{filestore.Blobs{Bucket: bucket}}
 	require.Equal(t, "files.unavailable", explain(served.Put(t.Context(), "a", []byte("text"), "")))
 	_, err = served.Open(t.Context(), "a")
 	require.Equal(t, "files.unavailable", explain(err))
@@ -94,4 +82,12 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	require.Equal(t, "files.unavailable", explain(ofFileStore(stopped)))
 	require.NotContains(t, log.String(), "database")
 	require.Equal(t, "server.unavailable", explain(stopped), "the control")
+}
+
+// keptSettings are settings that can only be read.
+type keptSettings map[string]string
+
+func (k keptSettings) Setting(_ context.Context, name string) (string, bool, error) {
+	value, there := k[name]
+	return value, there, nil
 }

@@ -12,6 +12,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/engine"
 	"gongzhi/internal/notify"
@@ -31,7 +32,7 @@ type instruments struct {
 }
 
 // tell begins to measure, when somebody may ask, and to trace, when there is somebody to send traces to.
-func (a *App) tell(ctx context.Context, cfg Config, p Parts) error {
+func (a *App) tell(ctx context.Context, cfg config.Config, p Parts) error {
 	if cfg.MetricsListen != "" {
 		a.instruments.measures = telemetry.NewMeasures()
 	}
@@ -79,7 +80,7 @@ func (t instruments) measure() func(server.Answered) {
 }
 
 // watched serves the measures and whether the program is ready, on a listener of its own: neither is for the public.
-func (a *App) watched(cfg Config, p Parts, s *stores.Store, c clients, k *clock) error {
+func (a *App) watched(cfg config.Config, p Parts, s *stores.Store, c clients, k *clock) error {
 	m := a.instruments.measures
 	if m == nil {
 		return nil
@@ -103,7 +104,7 @@ func (a *App) watched(cfg Config, p Parts, s *stores.Store, c clients, k *clock)
 	}
 	if p.Worker && !p.Server {
 		checks = append(checks, telemetry.Check{Name: "version", Ask: func(ctx context.Context) error {
-			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Serves(ctx, engine.TaskQueue, cfg.workerVersion())
+			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Serves(ctx, engine.TaskQueue, cfg.WorkerVersion())
 		}})
 	}
 	l, err := listen(cfg.MetricsListen)
@@ -193,13 +194,13 @@ func since(now, at time.Time) float64 {
 }
 
 // engineSource asks the engine how its queues are taken. It asks about queues, never about cases.
-func engineSource(cfg Config, c clients) telemetry.Source {
+func engineSource(cfg config.Config, c clients) telemetry.Source {
 	queues := map[string]func(context.Context) (record.Queue, error){
 		engine.TaskQueue: func(ctx context.Context) (record.Queue, error) {
 			return engine.NewInspector(c.cases, cfg.TemporalNamespace).Queue(ctx, engine.TaskQueue, "")
 		},
 		worker.Sweeps: func(ctx context.Context) (record.Queue, error) {
-			return engine.NewInspector(c.sweeps, SweepsNamespace(cfg.TemporalNamespace)).Queue(ctx, worker.Sweeps, "")
+			return engine.NewInspector(c.sweeps, config.SweepsNamespace(cfg.TemporalNamespace)).Queue(ctx, worker.Sweeps, "")
 		},
 	}
 	return telemetry.Source{Name: "engine", Gauges: []telemetry.Gauge{

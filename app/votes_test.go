@@ -12,11 +12,13 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/internal/demo"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
@@ -65,12 +67,12 @@ type votes struct {
 }
 
 // startVotes starts the modules on a store, without an engine.
-func startVotes(t *testing.T, s *stores.Store, cfg Config) (*App, *services, *votes) {
+func startVotes(t *testing.T, s *stores.Store, cfg config.Config) (*App, *services, *votes) {
 	t.Helper()
 	a := &App{Store: s, log: slog.New(slog.DiscardHandler)}
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	cfg.BlobURL = "file://" + t.TempDir()
-	c, err := a.services(cfg, nil, nil, nil, &clock{mapping: procedure.RealClock(), store: s}, repairer{})
+	c, err := a.services(cfg, nil, nil, nil, &clock{mapping: procedure.RealClock(), store: s}, repair.Repairer{})
 	require.NoError(t, err)
 	require.NoError(t, a.forHTTP(t.Context(), c))
 	c.engine, c.tell = noEngine{}, nil
@@ -88,7 +90,7 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
-	a, c, v := startVotes(t, s, Config{BallotKey: strings.Repeat("0d", 32), PublicURL: "https://vote.example"})
+	a, c, v := startVotes(t, s, config.Config{BallotKey: strings.Repeat("0d", 32), PublicURL: "https://vote.example"})
 	c.access.Reader, c.cases.Reader = oneCase{c.reader}, oneCase{c.reader}
 	api, err := a.api(c)
 	require.NoError(t, err)
@@ -192,7 +194,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 func TestOlderCopy(t *testing.T) {
 	t.Parallel()
 	ctx, folder := t.Context(), t.TempDir()
-	cfg := Config{BallotKey: strings.Repeat("0d", 32), CheckpointDir: filepath.Join(folder, "elsewhere")}
+	cfg := config.Config{BallotKey: strings.Repeat("0d", 32), CheckpointDir: filepath.Join(folder, "elsewhere")}
 	open := func(file string) *votes {
 		s, err := stores.Open(ctx, store.Options{URL: "sqlite:" + filepath.Join(folder, file), Now: time.Now})
 		require.NoError(t, err)

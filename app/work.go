@@ -10,6 +10,7 @@ import (
 	"go.temporal.io/sdk/client"
 	"go.temporal.io/sdk/interceptor"
 	sdkworker "go.temporal.io/sdk/worker"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/activities"
 	"gongzhi/calendar"
@@ -28,7 +29,7 @@ type clients struct{ cases, sweeps client.Client }
 // work starts the workers.
 func (a *App) work(ctx context.Context, built *services, c clients, hands *workers, eng *engine.Engine) error {
 	cfg, s, k := built.cfg, built.store, built.caseClock
-	if err := ensureNamespace(ctx, c.cases, SweepsNamespace(cfg.TemporalNamespace)); err != nil {
+	if err := ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)); err != nil {
 		return err
 	}
 	chores := built.housekeeping(eng)
@@ -50,9 +51,9 @@ func (a *App) work(ctx context.Context, built *services, c clients, hands *worke
 		f, err := built.fanOut(ctx)
 		return f.More || f.Due, err
 	}
-	sdkworker.SetBinaryChecksum(Version()) // histories name the release; the SDK would read the whole program for a digest at each start
+	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
 	hands.make = func() ([]runner, error) {
-		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.workerVersion())}
+		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
 		h := worker.Housekeeping(c.sweeps, chores, watch, o)
 		worker.Batches(h, batches)
 		worker.Messages(h, notifier)
@@ -126,40 +127,32 @@ func choresDue(s *stores.Store, k *clock) func(context.Context) (bool, error) {
 	}
 }
 
-// workerVersion is empty where workers carry none.
-func (c Config) workerVersion() string {
-	if c.WorkerVersions == "" {
-		return ""
-	}
-	return Version()
-}
-
 // arrive has the work of both namespaces move to a new version.
-func (a *App) arrive(ctx context.Context, cfg Config, c clients) error {
-	if cfg.workerVersion() == "" {
+func (a *App) arrive(ctx context.Context, cfg config.Config, c clients) error {
+	if cfg.WorkerVersion() == "" {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*namespaceLimit)
 	defer cancel()
-	for namespace, c := range map[string]client.Client{cfg.TemporalNamespace: c.cases, SweepsNamespace(cfg.TemporalNamespace): c.sweeps} {
-		current, err := worker.Arrive(ctx, c, namespace, Version())
+	for namespace, c := range map[string]client.Client{cfg.TemporalNamespace: c.cases, config.SweepsNamespace(cfg.TemporalNamespace): c.sweeps} {
+		current, err := worker.Arrive(ctx, c, namespace, config.Version())
 		if err != nil {
 			return fmt.Errorf("GONGZHI_WORKER_VERSIONS：%w", err)
 		}
 		if !current {
-			a.log.WarnContext(ctx, "another version has the work; gongzhi-worker take-over gives it to this one", "version", Version())
+			a.log.WarnContext(ctx, "another version has the work; gongzhi-worker take-over gives it to this one", "version", config.Version())
 		}
 	}
 	return nil
 }
 
 // TakeOver routes all work to the workers of this program version.
-func TakeOver(ctx context.Context, cfg Config) error {
+func TakeOver(ctx context.Context, cfg config.Config) error {
 	a := &App{log: slog.Default()}
-	for _, namespace := range []string{cfg.TemporalNamespace, SweepsNamespace(cfg.TemporalNamespace)} {
+	for _, namespace := range []string{cfg.TemporalNamespace, config.SweepsNamespace(cfg.TemporalNamespace)} {
 		c, err := a.dial(cfg, namespace)
 		if err == nil {
-			err = worker.TakeOver(ctx, c, cfg.workerVersion())
+			err = worker.TakeOver(ctx, c, cfg.WorkerVersion())
 		}
 		if err != nil {
 			return errors.Join(err, a.Close())

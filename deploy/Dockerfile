@@ -17,7 +17,7 @@ RUN go mod download
 COPY . .
 COPY --from=console /src/web/dist ./web/dist
 ARG VERSION
-RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/app.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
+RUN mkdir /out && go build -trimpath -ldflags="-s -w -X gongzhi/internal/installation/config.version=$VERSION" -o /out/ ./cmd/gongzhi-server ./cmd/gongzhi-worker
 
 # For backup and restore: pg_dump has to be of the database's own version.
 FROM postgres:16.10-bookworm AS backup

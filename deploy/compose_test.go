@@ -16,12 +16,11 @@ import (
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/require"
-
-	"gongzhi/app"
+	"gongzhi/internal/installation/config"
 )
 
 // settings are the variables that the programs read. Each may also be given as a file, with _FILE behind its name.
-var settings = app.Variables()
+var settings = config.Variables()
 
 // oneShots are the services that end when their work is done.
 var oneShots = []string{"migrate", "temporal-namespace", "temporal-schema"}

@@ -10,15 +10,18 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/program"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/maintenance/repair"
 )
 
 func main() {
 	unread := program.ReadSettings("server.env")
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	root := &cobra.Command{
 		Use: "gongzhi-server", Short: "共治：接口和页面",
 		Long: "没有子命令时启动接口和页面。" + program.Settings(),
@@ -38,7 +41,7 @@ func main() {
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	doctor := program.Doctor(true, nil)
 	root.AddCommand(doctor)
-	root.AddCommand(records.RecoverCommand(nil, func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+	root.AddCommand(records.RecoverCommand(nil, func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
 		if err := cfg.Check(false, true); err != nil {
 			return err
 		}
@@ -53,11 +56,11 @@ func main() {
 	program.Main(root)
 }
 
-func codecCommand(cfg app.Config) *cobra.Command {
+func codecCommand(cfg config.Config) *cobra.Command {
 	var listen string
 	c := &cobra.Command{Use: "codec", Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return app.ServeCodec(c.Context(), c.OutOrStdout(), cfg, listen)
+			return codec.Serve(c.Context(), c.OutOrStdout(), cfg.PayloadKey, cfg.TemporalUIURL, listen)
 		}}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8234", "监听地址")
 	return c

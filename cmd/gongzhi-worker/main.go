@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/program"
@@ -23,7 +24,7 @@ func main() {
 }
 
 func takeOver(c *cobra.Command, _ []string) error {
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return err
 	}
@@ -35,7 +36,7 @@ func takeOver(c *cobra.Command, _ []string) error {
 }
 
 func run(ctx context.Context) error {
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return err
 	}

@@ -5,9 +5,10 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/maintenance/backup"
 )
 
 func backupCommand() *cobra.Command {
@@ -42,12 +43,12 @@ func restoreCommand() *cobra.Command {
 }
 
 // backupFolder returns a data folder with the settings of the environment.
-func backupFolder(data string) (app.Folder, error) {
+func backupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {
-		return app.Folder{}, err
+		return backup.Folder{}, err
 	}
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	cfg.TemporalNamespace = embedded.DefaultNamespace
-	return app.Folder{Dir: dir, Config: cfg}, err
+	return backup.Folder{Dir: dir, Config: cfg}, err
 }

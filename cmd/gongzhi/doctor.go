@@ -10,12 +10,14 @@ import (
 	"path/filepath"
 	"strings"
 
-	"gongzhi/app"
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/maintenance/doctor"
 )
 
 // onFolder gives the doctor the configuration with which up runs on a data folder.
-func onFolder(d *app.Diagnosis) error {
+func onFolder(d *doctor.Diagnosis) error {
 	dir, err := filepath.Abs(d.Folder)
 	if err != nil {
 		return err
@@ -31,6 +33,6 @@ func onFolder(d *app.Diagnosis) error {
 	cfg.DatabaseURL, cfg.BallotKeyFile = "sqlite:"+filepath.Join(dir, "gongzhi.db"), filepath.Join(dir, "ballot.key")
 	cfg.BlobURL = (&url.URL{Scheme: "file", Path: filepath.Join(dir, "files")}).String()
 	address, credential, _ := strings.Cut(string(pem), "\n")
-	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, embedded.DefaultNamespace, app.SharedCredential(credential)
+	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, embedded.DefaultNamespace, config.SharedCredential(credential)
 	return nil
 }

@@ -10,9 +10,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"gongzhi/app"
-	"gongzhi/internal/backup"
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/backupfile"
 )
 
 // startEngine starts the embedded engine of a data folder. With unwanted, stop removes a file that this start has made: an empty engine
@@ -21,11 +22,11 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 	file := filepath.Join(dir, "temporal.db")
 	_, err = os.Stat(file)
 	made := errors.Is(err, fs.ErrNotExist)
-	if err := backup.StartableFile(ctx, file); backup.IsDamage(err) {
+	if err := backupfile.StartableFile(ctx, file); backupfile.IsDamage(err) {
 		return nil, nil, damagedEngine(dir, err)
 	}
 	eng, err = embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log, CachedWorkflows: 2 * cachedCases, Beside: map[string]time.Duration{
-		app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+		config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
 	return eng, func(unwanted bool) error {
 		err := eng.Stop()
 		for _, suffix := range []string{"-wal", "-shm", ""} {
@@ -40,10 +41,10 @@ func startEngine(ctx context.Context, dir string, log *slog.Logger) (eng *embedd
 // checkEngineFile refuses a folder whose engine's file is damaged, and says how to go on. It reads the whole file.
 func checkEngineFile(ctx context.Context, dir string) error {
 	file := filepath.Join(dir, "temporal.db")
-	err := backup.IntactFile(ctx, file)
+	err := backupfile.IntactFile(ctx, file)
 	if info, failure := os.Stat(file); failure == nil && info.Size() == 0 {
 		err = errors.New("文件是空的")
-	} else if !backup.IsDamage(err) { // opening it will say what else is wrong
+	} else if !backupfile.IsDamage(err) { // opening it will say what else is wrong
 		return nil
 	}
 	return damagedEngine(dir, err)

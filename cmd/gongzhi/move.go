@@ -6,14 +6,16 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/records"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/maintenance/move"
 )
 
 func moveCommand() *cobra.Command {
-	var o app.MoveOptions
+	var o move.Options
 	c := &cobra.Command{Use: "move", Short: "把单机的数据目录搬到集群：PostgreSQL、附件存储和 Temporal；程序须先停下", Args: cobra.NoArgs,
 		Long: "把单机的数据目录搬到集群，并核验。程序须先停下；中断了可以再执行。\n" +
 			"搬到哪里，取自集群的设置：GONGZHI_DATABASE_URL（空库）、GONGZHI_BLOB_URL、GONGZHI_CHECKPOINT_DIR、GONGZHI_TEMPORAL_…、GONGZHI_PAYLOAD_KEY。\n" +
@@ -22,7 +24,7 @@ func moveCommand() *cobra.Command {
 			if _, err := os.Stat(filepath.Join(o.Dir, "gongzhi.db")); err != nil {
 				return fmt.Errorf("%s 不是单机的数据目录，里面读不到 gongzhi.db；是备份文件的，先用 gongzhi restore 恢复成目录：%w", o.Dir, err)
 			}
-			cfg, err := app.Load(os.Getenv)
+			cfg, err := config.Load(os.Getenv)
 			if err != nil {
 				return err
 			}

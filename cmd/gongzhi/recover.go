@@ -13,15 +13,17 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/cmd/internal/records"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/maintenance/repair"
 )
 
 func recoverCommand() *cobra.Command {
 	u := &up{}
-	return records.RecoverCommand(&u.data, func(ctx context.Context, out io.Writer, o app.RecoverOptions) error {
+	return records.RecoverCommand(&u.data, func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
 		if _, err := os.Stat(filepath.Join(u.data, "gongzhi.db")); err != nil {
 			return fmt.Errorf("%s 不是数据目录，里面读不到 gongzhi.db：%w", u.data, err)
 		}
-		if err := app.CheckNotMoved(u.data); err != nil {
+		if err := datadir.CheckNotMoved(u.data); err != nil {
 			return err
 		}
 		if err := checkEngineFile(ctx, u.data); err != nil {

@@ -15,10 +15,14 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
+	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/maintenance/backup"
 	"gongzhi/store"
 )
 
@@ -59,7 +63,7 @@ func (u *up) run(c *cobra.Command) error {
 	if err := u.check(c); err != nil {
 		return err
 	}
-	if err := app.CheckNotMoved(u.data); err != nil {
+	if err := datadir.CheckNotMoved(u.data); err != nil {
 		return err
 	}
 	switch {
@@ -89,10 +93,10 @@ func (u *up) run(c *cobra.Command) error {
 	}
 	a, err := app.New(ctx, cfg, parts)
 	if err != nil {
-		err = errors.Join(err, stopEngine(errors.Is(err, app.ErrWrongEngine)))
+		err = errors.Join(err, stopEngine(errors.Is(err, binding.ErrWrongEngine)))
 		return cmp.Or(checkEngineFile(ctx, u.data), err) // the engine reports damage as a timeout
 	}
-	a.BackUpDaily(app.Folder{Dir: u.data, Config: cfg})
+	a.BackUpDaily(backup.Folder{Dir: u.data, Config: cfg})
 	announce := func() { u.announce(ctx, out, a, time.Since(started)) }
 	if u.playing.Load() {
 		go u.playPast(ctx, out, a.Addr, a.Base, announce)
@@ -139,23 +143,23 @@ func (u *up) check(c *cobra.Command) error {
 	return errors.Join(errs...)
 }
 
-func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger) (app.Config, app.Parts, error) {
+func (u *up) config(ctx context.Context, eng *embedded.Server, log *slog.Logger) (config.Config, app.Parts, error) {
 	dir, err := filepath.Abs(u.data)
 	if err != nil {
-		return app.Config{}, app.Parts{}, err
+		return config.Config{}, app.Parts{}, err
 	}
 	files := filepath.Join(dir, "files")
 	if err := os.MkdirAll(files, 0o700); err != nil {
-		return app.Config{}, app.Parts{}, err
+		return config.Config{}, app.Parts{}, err
 	}
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return cfg, app.Parts{}, err
 	}
 	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, "gongzhi.db"), "file://"+files+"?no_tmp_dir=true"
 	cfg.BallotKeyFile = filepath.Join(dir, "ballot.key")
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), u.listen
-	cfg.TemporalAccess, cfg.WorkerVersions = app.SharedCredential(eng.Credential()), ""
+	cfg.TemporalAccess, cfg.WorkerVersions = config.SharedCredential(eng.Credential()), ""
 	if u.metrics != "" {
 		cfg.MetricsListen = u.metrics
 	}

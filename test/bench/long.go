@@ -15,9 +15,12 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/maintenance/repair"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
@@ -64,7 +67,7 @@ func long(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.engine.stop()) }()
-	l.cfg = app.Config{DatabaseURL: address, TemporalAddress: l.engine.address, TemporalNamespace: longNamespace, Listen: "127.0.0.1:0",
+	l.cfg = config.Config{DatabaseURL: address, TemporalAddress: l.engine.address, TemporalNamespace: longNamespace, Listen: "127.0.0.1:0",
 		BlobURL: "file://" + dir + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	product, err := app.New(ctx, l.cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(b.log), Demo: &app.Demo{Now: longStart, Speed: 1}})
 	if err != nil {
@@ -88,7 +91,7 @@ func long(ctx context.Context, b *bench) (err error) {
 // longCase is one run of long.
 type longCase struct {
 	*bench
-	cfg      app.Config
+	cfg      config.Config
 	store    *stores.Store
 	engine   *devServer
 	number   string
@@ -251,7 +254,7 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 	began := time.Now()
 	var out bytes.Buffer
 	audited := record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: "运维"}, Area: record.Everywhere, At: longStart})
-	if err := app.Recover(audited, l.cfg, &out, app.RecoverOptions{}); err != nil || !strings.Contains(out.String(), "1 件已按记录重建") {
+	if err := app.Recover(audited, l.cfg, &out, repair.RecoverOptions{}); err != nil || !strings.Contains(out.String(), "1 件已按记录重建") {
 		return errors.Join(err, fmt.Errorf("recover: %s", &out))
 	}
 	recovered := time.Since(began)

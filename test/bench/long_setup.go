@@ -18,8 +18,8 @@ import (
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/record"
@@ -92,7 +92,7 @@ func (b *bench) startDevServer(ctx context.Context, binary, dir string) (*devSer
 		return nil, err
 	}
 	d.cmd = exec.CommandContext(ctx, binary, "server", "start-dev", "--headless", "--ip=127.0.0.1", "--port="+port,
-		"--db-filename="+filepath.Join(dir, "temporal.db"), "--namespace="+longNamespace, "--namespace="+app.SweepsNamespace(longNamespace),
+		"--db-filename="+filepath.Join(dir, "temporal.db"), "--namespace="+longNamespace, "--namespace="+config.SweepsNamespace(longNamespace),
 		"--dynamic-config-value=frontend.enableServerVersionCheck=false")
 	d.cmd.Env = append(d.cmd.Environ(), "TEMPORAL_VERSION_CHECK_DISABLED=1")
 	said := &tail{}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
@@ -48,8 +49,8 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 	if err := os.MkdirAll(files, 0o700); err != nil {
 		return nil, err
 	}
-	cfg := app.Config{DatabaseURL: database, TemporalAddress: s.engine.HostPort(), TemporalNamespace: s.engine.Namespace(),
-		TemporalAccess: app.SharedCredential(s.engine.Credential()),
+	cfg := config.Config{DatabaseURL: database, TemporalAddress: s.engine.HostPort(), TemporalNamespace: s.engine.Namespace(),
+		TemporalAccess: config.SharedCredential(s.engine.Credential()),
 		Listen:         "127.0.0.1:0", BlobURL: "file://" + files + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	parts := []app.Parts{{Server: true, Worker: true, Logger: log}}
 	if split {
@@ -70,7 +71,7 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 
 func (b *bench) startEngine(ctx context.Context, dir string) (*embedded.Server, error) {
 	return embedded.Start(ctx, embedded.Options{Dir: dir, Logger: slog.New(b.log), Beside: map[string]time.Duration{
-		app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+		config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
 }
 
 func (s *shape) close() error {

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/internal/embedded"
 )
 
@@ -76,7 +76,7 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 	}
 	engine := l.Addr().String()
 	_ = l.Close() // it was only to find a port
-	commands := [][]string{{"engine", engineDSN, engine, app.SweepsNamespace(embedded.DefaultNamespace)}, {"gongzhi-worker"}, {"gongzhi-server"}}
+	commands := [][]string{{"engine", engineDSN, engine, config.SweepsNamespace(embedded.DefaultNamespace)}, {"gongzhi-worker"}, {"gongzhi-server"}}
 	for kind, n := range []int{1, s.workers, s.servers} {
 		for range n {
 			cmd := exec.CommandContext(ctx, filepath.Join(c.bench.dir, commands[kind][0]), commands[kind][1:]...)

@@ -9,9 +9,11 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/apiclient"
+	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
@@ -105,7 +107,7 @@ func (s claimScript) exec(statement string, args ...any) {
 
 func (s claimScript) verifyAll() (string, error) {
 	var out strings.Builder
-	err := app.VerifyResults(s.Context(), &out, s.w.program.Store, app.Config{BallotKey: ballotKey})
+	err := app.VerifyResults(s.Context(), &out, s.w.program.Store, config.Config{BallotKey: ballotKey})
 	return out.String(), err
 }
 
@@ -206,7 +208,7 @@ func TestClaims_StoredPurchasesOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 		second := s.fileUnchecked(s.largeForm("保洁", 200_000))
 
 		out, err := s.verifyAll()
-		require.Equal(t, app.WrongResults(2), err)
+		require.Equal(t, integrity.WrongResults(2), err)
 		requireWords(t, out, "  "+first.Number+" 第 1 条", "  "+second.Number+" 第 1 条", "合计 400,000.00 元", "purchase.split")
 		requireWords(t, s.warnings(first), "合计 400,000.00 元")
 		s.refused(s.answer(second, "approval", "agree", nil), "rules.purchase_split")
@@ -270,7 +272,7 @@ func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 		s.exec(`UPDATE contracts SET summary = replace(summary, '"unit":"hidden', '"unit":"')`)
 
 		out, err := s.verifyAll()
-		require.Equal(t, app.WrongResults(2), err)
+		require.Equal(t, integrity.WrongResults(2), err)
 		requireWords(t, out, "  HT-1 第 1 条", "  HT-2 第 1 条", "合计 400,000.00 元")
 		head, approve := s.w.Actor(s.street, procedure.StreetHead), Object{"review": Object{"seq": 1, "approved": true}}
 		requireWords(t, string(head.Get("/contracts/"+first.ID).Must().Body), "合计 400,000.00 元")

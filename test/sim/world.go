@@ -10,6 +10,8 @@ import (
 	"sync"
 	"time"
 
+	"gongzhi/internal/installation/config"
+
 	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -34,7 +36,7 @@ type World struct {
 	model      Model
 	planned    Model    // drives the case that FileDriven is filing
 	without    []string // features that the program lacks
-	config     app.Config
+	config     config.Config
 	program    *app.InProcess
 	engine     *memengine.Engine
 	platform   *platform
@@ -94,7 +96,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	w.overlaps = rand.New(rand.NewPCG(w.Seed, 3))
 	w.engineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.platform = newPlatform(w.Seed)
-	w.config = app.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",
+	w.config = config.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: ballotKey, TemporalNamespace: "sim",
 		WebhookHosts: w.platform.server.URL + ", 127.0.0.1/32"}
 	if err := w.startProgram(ctx); err != nil {
 		return err

@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/calendar"
 	"gongzhi/internal/demo"
 	"gongzhi/internal/embedded"
@@ -43,7 +43,7 @@ type cluster struct {
 
 // sweepsNamespace returns the namespace of the housekeeping with its retention, for an engine to create beside its own.
 func sweepsNamespace() map[string]time.Duration {
-	return map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}
+	return map[string]time.Duration{config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}
 }
 
 // startEngine starts an engine in this process, with further namespaces. It stops at the end of the test.

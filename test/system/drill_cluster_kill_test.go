@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure/admission"
@@ -28,7 +28,7 @@ func TestDrillClusterKills(t *testing.T) {
 	credential, err := embedded.NewCredential()
 	require.NoError(t, err)
 	engine := func() *program {
-		return launch(t, []string{"ENGINE_CREDENTIAL=" + credential}, "engine", dir, listen, app.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+		return launch(t, []string{"ENGINE_CREDENTIAL=" + credential}, "engine", dir, listen, config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 	}
 	eng := engine()
 	c := clusterOn(t, pg.Schema(t), listen)

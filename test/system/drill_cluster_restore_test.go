@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/api/workflowservice/v1"
 	"go.temporal.io/sdk/client"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
@@ -31,7 +31,7 @@ import (
 func temporalOn(t *testing.T, dsn, listen string) *program {
 	t.Helper()
 	return launch(t, []string{"DYNAMIC_CONFIG_FILE_PATH=../../deploy/temporal/dynamicconfig.yaml"}, "engine", dsn, listen,
-		app.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+		config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 }
 
 // with is the cluster with other settings, and with another database if one is given.

@@ -11,10 +11,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
-	"gongzhi/internal/backup"
 	"gongzhi/internal/demo"
+	"gongzhi/internal/installation/backupfile"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 	"gongzhi/store/storetest"
@@ -24,7 +25,7 @@ import (
 // demonstrate runs server and worker on the cluster in this process. Released data is a demonstration, which the cluster's programs refuse.
 func (c *cluster) demonstrate(t *testing.T) *town {
 	t.Helper()
-	cfg, err := app.Load(c.setting)
+	cfg, err := config.Load(c.setting)
 	require.NoError(t, err)
 	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
 		Demo: &app.Demo{Speed: 1, Password: demo.Password, Seed: func(context.Context, *stores.Store) error { return nil }}})
@@ -41,7 +42,7 @@ func releasedFolder(t *testing.T, release string) (data string, k kept) {
 
 func hasNoScratch(t *testing.T, data string) {
 	t.Helper()
-	left, err := filepath.Glob(filepath.Join(data, backup.ScratchPrefix+"*", "*"))
+	left, err := filepath.Glob(filepath.Join(data, backupfile.ScratchPrefix+"*", "*"))
 	require.NoError(t, err)
 	require.Empty(t, left)
 }

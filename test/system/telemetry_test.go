@@ -24,6 +24,7 @@ import (
 	sdkworker "go.temporal.io/sdk/worker"
 	"go.temporal.io/sdk/workflow"
 	"go.yaml.in/yaml/v3"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
@@ -266,8 +267,8 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 	eng := startEngine(t, dir, sweepsNamespace())
 	require.NoError(t, store.Migrate(t.Context(), database))
 	spans := tracetest.NewInMemoryExporter()
-	cfg := app.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
-		TemporalAccess: app.SharedCredential(eng.Credential()),
+	cfg := config.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
+		TemporalAccess: config.SharedCredential(eng.Credential()),
 		BlobURL:        "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
 	play := &app.Demo{Now: moment(t, "2026-09-07 09:00"), Speed: 1, Password: demo.Password,
 		Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}

@@ -10,15 +10,16 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
+	"gongzhi/internal/maintenance/doctor"
 	"gongzhi/internal/record"
 )
 
 // Doctor returns the command that tries the connections of a program. onFolder, which only the single machine has, adds what it
 // keeps in its data folder to the settings.
-func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
-	d := app.Diagnosis{Server: server}
+func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command {
+	d := doctor.Diagnosis{Server: server}
 	c := &cobra.Command{Use: "doctor", Short: "试一遍数据库、流程引擎、附件、邮件等各项连接，说明哪里不通、为什么；不改动数据", Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if d.Limit < time.Second || d.Limit > 10*time.Minute {
@@ -34,7 +35,7 @@ func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
 			if c.Flags().Changed("sms-to") && len(record.Mobiles(d.SMSTo)) != 1 {
 				return fmt.Errorf("--sms-to 须是一个 11 位的手机号，「%s」不是", d.SMSTo)
 			}
-			d.Config, d.Unread = app.Load(os.Getenv)
+			d.Config, d.Unread = config.Load(os.Getenv)
 			d.Unknown = unknownSettings(os.Environ())
 			if onFolder != nil {
 				if err := onFolder(&d); err != nil {
@@ -54,7 +55,7 @@ func Doctor(server bool, onFolder func(*app.Diagnosis) error) *cobra.Command {
 
 // unknownSettings returns the names that begin as ours do and that no program reads.
 func unknownSettings(environ []string) (unknown []string) {
-	known := append(app.Variables(), settingsFile)
+	known := append(config.Variables(), settingsFile)
 	for _, e := range environ {
 		name, _, _ := strings.Cut(e, "=")
 		if strings.HasPrefix(name, "GONGZHI_") && !slices.Contains(known, name) && !slices.Contains(known, strings.TrimSuffix(name, "_FILE")) {

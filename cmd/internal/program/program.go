@@ -11,13 +11,14 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
+	"gongzhi/internal/maintenance/integrity"
 )
 
 // Main runs a program until it ends or is asked to.
 func Main(root *cobra.Command) {
-	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, app.Version()
+	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.AddCommand(&cobra.Command{Use: "version", Short: "本程序的版本", Args: cobra.NoArgs,
 		Run: func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) }})
@@ -31,7 +32,7 @@ func Main(root *cobra.Command) {
 func Must(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "错误："+err.Error())
-		if errors.As(err, new(app.WrongResults)) { // the record is whole
+		if errors.As(err, new(integrity.WrongResults)) { // the record is whole
 			os.Exit(2)
 		}
 		os.Exit(1)
@@ -59,5 +60,5 @@ func strict(c *cobra.Command) {
 
 // Settings is the part of the help that names them.
 func Settings() string {
-	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(app.Variables(), "\n  ")
+	return "设置取自环境变量和 " + settingsFolder + "/env（或者 " + settingsFile + " 指定的文件），环境变量优先（也可以用 名称_FILE 指向文件）：\n  " + strings.Join(config.Variables(), "\n  ")
 }

@@ -7,15 +7,16 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
-	"gongzhi/app"
+	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/store/stores"
 )
 
 // settings returns those of the environment, with the key file of the data folder if the command works on one.
-func (d *database) settings() (app.Config, error) {
-	cfg, err := app.Load(os.Getenv)
+func (d *database) settings() (config.Config, error) {
+	cfg, err := config.Load(os.Getenv)
 	if d.url+d.known == "" {
 		cfg.BallotKeyFile = filepath.Join(d.data, "ballot.key")
 	}
@@ -32,7 +33,7 @@ func (d *database) open(c *cobra.Command) (*stores.Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := app.CheckKeys(c.Context(), cfg, s, d.verifies); err != nil {
+	if err := keyring.Check(c.Context(), cfg.Keys(), s, d.verifies); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
@@ -51,7 +52,7 @@ func keyCommand(url string) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			report, err := app.GiveUpKey(record.WithAuditActor(c.Context(), atTheMachine()), cfg, s, args[0], yes)
+			report, err := keyring.GiveUp(record.WithAuditActor(c.Context(), atTheMachine()), cfg.Keys(), s, args[0], yes)
 			if err == nil {
 				fmt.Fprintln(c.OutOrStdout(), report)
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/record"
@@ -24,7 +25,7 @@ func retireCommand(url string) *cobra.Command {
 			if d.url+d.known == "" { // the engine of a data folder names itself there while it runs
 				text, _ := os.ReadFile(filepath.Join(d.data, "engine.pem"))
 				address, credential, _ := strings.Cut(string(text), "\n")
-				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", app.SharedCredential(credential)
+				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", config.SharedCredential(credential)
 			}
 			if cfg.DatabaseURL, err = d.address(); err != nil {
 				return err

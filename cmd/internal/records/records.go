@@ -13,8 +13,12 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/integrity"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
@@ -52,7 +56,7 @@ func (d *database) address() (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", fmt.Errorf("数据目录 %s 打不开（新的目录，请先用 gongzhi up 启动一次）：%w", dir, err)
 	}
-	if err := app.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
+	if err := datadir.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
 		return "", err
 	}
 	return "sqlite:" + filepath.Join(dir, "gongzhi.db"), nil
@@ -101,7 +105,7 @@ func verifyCommand(url string) *cobra.Command {
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
 	verify.AddCommand(d.flags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return d.useUnlocked(c, func(s *stores.Store, _ app.Config) error {
+			return d.useUnlocked(c, func(s *stores.Store, _ config.Config) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
 				if err != nil {
 					return err
@@ -128,8 +132,8 @@ func verifyCommand(url string) *cobra.Command {
 }
 
 func (d *database) verifyAll(c *cobra.Command) error {
-	return d.useUnlocked(c, func(s *stores.Store, cfg app.Config) error {
-		if err := app.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
+	return d.useUnlocked(c, func(s *stores.Store, cfg config.Config) error {
+		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, cfg.BlobURL); err != nil {
 			return err
 		}
 		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, cfg)
@@ -137,7 +141,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 }
 
 // useUnlocked is use with the installation's keys, where they can be found.
-func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, app.Config) error) error {
+func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, config.Config) error) error {
 	cfg, err := d.settings()
 	if err != nil {
 		return err
@@ -150,7 +154,7 @@ func (d *database) useUnlocked(c *cobra.Command, use func(*stores.Store, app.Con
 		cfg.BlobURL = (&url.URL{Scheme: "file", Path: files}).String()
 	}
 	return d.use(c, func(s *stores.Store) error {
-		if _, err := app.Unlock(c.Context(), s, cfg); err != nil {
+		if _, err := keyring.Unlock(c.Context(), s, cfg.Keys()); err != nil {
 			return err
 		}
 		return use(s, cfg)

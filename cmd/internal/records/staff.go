@@ -15,6 +15,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/calendar"
+	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/internal/staff"
 	"gongzhi/internal/table"
@@ -38,7 +39,7 @@ func staffCommand(url string) *cobra.Command {
 				if err != nil {
 					return "", err
 				}
-				unlocked, err := app.Unlock(ctx, s, cfg)
+				unlocked, err := keyring.Unlock(ctx, s, cfg.Keys())
 				if err != nil {
 					return "", err
 				}

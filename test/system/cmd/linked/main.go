@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"go.temporal.io/sdk/workflow"
+	"gongzhi/internal/installation/config"
 
 	"gongzhi/app"
 	"gongzhi/internal/demo"
@@ -39,17 +40,17 @@ func main() {
 func run(ctx context.Context, dir string, dying bool) error {
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
 	eng, err := embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log,
-		Beside: map[string]time.Duration{app.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+		Beside: map[string]time.Duration{config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
 	if err != nil {
 		return err
 	}
-	cfg, err := app.Load(os.Getenv)
+	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return err
 	}
 	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, "gongzhi.db"), "file://"+dir+"?no_tmp_dir=true"
 	cfg.BallotKeyFile = filepath.Join(dir, "ballot.key")
-	cfg.TemporalAccess = app.SharedCredential(eng.Credential())
+	cfg.TemporalAccess = config.SharedCredential(eng.Credential())
 	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), "127.0.0.1:0"
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return err

@@ -1,0 +1,95 @@
+package backupfile
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/platform/durable"
+)
+
+// A Schedule names its files by their time, and touches no others.
+const (
+	namePrefix   = "gongzhi-auto-"
+	nameTime     = "20060102-150405"
+	uncheckedTag = ".unchecked"
+	retryAfter   = time.Hour
+)
+
+// Schedule takes one backup a day. Its state is the files in its folder, so a backup that was missed is taken at the next start.
+type Schedule struct {
+	Dir       string
+	At        time.Duration // after midnight in calendar.Zone
+	Keep      int
+	Encrypted bool
+	// Take writes a backup and checks it. A file that it leaves with an error is complete, but has failed the check.
+	Take func(ctx context.Context, to string) error
+
+	tried time.Time
+}
+
+// Tick takes a backup if one is due, and returns its name. Older ones are removed only after a good one.
+func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ error) {
+	if !s.due(now) {
+		return "", nil
+	}
+	s.tried = now
+	stem, extension := filepath.Join(s.Dir, namePrefix+now.In(calendar.Zone).Format(nameTime)), ".zip"
+	if s.Encrypted {
+		extension += ".age"
+	}
+	unchecked := stem + uncheckedTag + extension
+	err := s.Take(ctx, unchecked)
+	switch {
+	case err != nil && ctx.Err() != nil:
+		_ = os.Remove(unchecked) // there may be none
+		return "", err
+	case err != nil: // the newest is kept: it may be all that there is of today
+		return "", errors.Join(err, s.prune(true, 1, now))
+	}
+	if err := durable.Rename(unchecked, stem+extension); err != nil {
+		return "", err
+	}
+	return stem + extension, errors.Join(s.prune(false, s.Keep, now), s.prune(true, 0, now))
+}
+
+func (s *Schedule) due(now time.Time) bool {
+	year, month, day := now.Add(-s.At).In(calendar.Zone).Date()
+	planned := time.Date(year, month, day, 0, 0, 0, 0, calendar.Zone).Add(s.At)
+	if since := now.Sub(s.tried); !s.tried.Before(planned) && since >= 0 && since < retryAfter {
+		return false
+	}
+	return !slices.ContainsFunc(s.files(false, now), func(f dated) bool { return !f.at.Before(planned) })
+}
+
+type dated struct {
+	name string
+	at   time.Time
+}
+
+// files returns the good or the unchecked backups, oldest first. Those dated after now, by a wrong clock, count for nothing and stay.
+func (s *Schedule) files(unchecked bool, now time.Time) (all []dated) {
+	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
+	for _, e := range entries {
+		stem, isZip := strings.CutSuffix(strings.TrimSuffix(e.Name(), ".age"), ".zip")
+		stem, tagged := strings.CutSuffix(stem, uncheckedTag)
+		if at, err := time.ParseInLocation(namePrefix+nameTime, stem, calendar.Zone); err == nil && isZip && tagged == unchecked && !at.After(now) {
+			all = append(all, dated{filepath.Join(s.Dir, e.Name()), at})
+		}
+	}
+	return all
+}
+
+func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
+	var errs []error
+	all := s.files(unchecked, now)
+	for _, f := range all[:max(0, len(all)-keep)] {
+		errs = append(errs, os.Remove(f.name))
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,52 @@
+package backupfile
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+)
+
+func TestSchedule(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	others := []string{"gongzhi-2026-01-01.zip", "gongzhi-auto-20990101-000000.zip"}
+	for _, name := range others {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
+	}
+	var check error
+	started := func() *Schedule {
+		return &Schedule{Dir: dir, At: 150 * time.Minute, Keep: 2, Take: func(_ context.Context, to string) error {
+			return errors.Join(os.WriteFile(to, nil, 0o600), check)
+		}}
+	}
+	s := started()
+	tick := func(at string, failure error, want ...string) {
+		t.Helper()
+		now, err := time.ParseInLocation("2006-01-02 15:04", "2026-09-"+at, calendar.Zone)
+		require.NoError(t, err)
+		_, err = s.Tick(t.Context(), now.UTC())
+		require.ErrorIs(t, err, failure)
+		for i := range want {
+			want[i] = "gongzhi-auto-202609" + want[i] + ".zip"
+		}
+		require.ElementsMatch(t, append(want, others...), names(t, dir))
+	}
+	tick("07 02:00", nil, "07-020000") // the one that was missed
+	tick("07 02:29", nil, "07-020000")
+	tick("07 02:30", nil, "07-020000", "07-023000")
+	s = started()
+	tick("08 02:29", nil, "07-020000", "07-023000")
+	check = errors.New("damaged")
+	tick("08 02:30", check, "07-020000", "07-023000", "08-023000.unchecked")
+	tick("08 03:29", nil, "07-020000", "07-023000", "08-023000.unchecked")
+	tick("08 03:30", check, "07-020000", "07-023000", "08-033000.unchecked")
+	check = nil
+	tick("08 04:30", nil, "07-023000", "08-043000")
+}

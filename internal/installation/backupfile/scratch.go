@@ -1,0 +1,74 @@
+package backupfile
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// ScratchPrefix begins the names of folders with unfinished work.
+const ScratchPrefix = ".unfinished-"
+
+// Scratch is a folder for unfinished work. It is locked while in use, so that one left by a killed process can be told from one in use.
+type Scratch struct {
+	Dir  string
+	lock *os.File
+}
+
+// NewScratch makes a scratch folder in parent, and removes those that killed processes have left there.
+func NewScratch(parent string) (*Scratch, error) {
+	entries, _ := os.ReadDir(parent) // a folder may allow writing only
+	for _, e := range entries {
+		if e.IsDir() && strings.HasPrefix(e.Name(), ScratchPrefix) {
+			removeAbandoned(filepath.Join(parent, e.Name()))
+		}
+	}
+	dir, err := os.MkdirTemp(parent, ScratchPrefix)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, fmt.Errorf("没有 %s 这个目录", parent)
+	case err != nil:
+		return nil, fmt.Errorf("目录 %s 不能写入：%w", parent, errors.Unwrap(err))
+	}
+	lock, err := os.Open(dir)
+	if err != nil {
+		return nil, errors.Join(err, os.Remove(dir))
+	}
+	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX) // where there are no locks, nobody gets one to remove the folder either
+	return &Scratch{Dir: dir, lock: lock}, nil
+}
+
+func removeAbandoned(dir string) {
+	f, err := os.Open(dir)
+	if err != nil {
+		return
+	}
+	defer f.Close()
+	names, _ := f.Readdirnames(1)
+	if info, err := f.Stat(); err != nil || len(names) == 0 && time.Since(info.ModTime()) < time.Minute { //gongzhi:wallclock a new file may not be locked yet
+		return
+	}
+	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil {
+		_ = os.RemoveAll(dir) // the next backup tries again
+	}
+}
+
+// Remove removes the folder, unless it was renamed.
+func (s *Scratch) Remove() {
+	_ = os.RemoveAll(s.Dir) // the next backup tries again
+	_ = s.lock.Close()
+}
+
+// Space returns the bytes that an ordinary account may still write to the file system of a path, and its size.
+func Space(path string) (free, size int64, _ error) {
+	var s syscall.Statfs_t
+	if err := syscall.Statfs(path, &s); err != nil {
+		return 0, 0, err
+	}
+	return int64(s.Bavail) * int64(s.Bsize), int64(s.Blocks) * int64(s.Bsize), nil
+}

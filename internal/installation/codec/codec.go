@@ -1,0 +1,123 @@
+package codec
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	commonpb "go.temporal.io/api/common/v1"
+	"go.temporal.io/sdk/converter"
+	"go.temporal.io/sdk/temporal"
+	"google.golang.org/protobuf/proto"
+)
+
+// encoding marks payloads that this program has encrypted.
+const encoding = "binary/gongzhi-aes-gcm"
+
+// Sealer encrypts payloads with AES-256-GCM, so that whoever can read the engine's database cannot read a case.
+type Sealer struct {
+	keys map[string]cipher.AEAD // by id, so that a wrong key is told apart from a broken payload
+	ID   string                 // of the one that writes
+}
+
+func ParseKey(text string) ([]byte, error) {
+	key, err := hex.DecodeString(strings.TrimSpace(text))
+	if err != nil || len(key) != 32 {
+		return nil, errors.New("GONGZHI_PAYLOAD_KEY 须为 64 位十六进制数；有几个的，用逗号分隔")
+	}
+	return key, nil
+}
+
+// NewSealer takes keys with commas between them. The first writes, all read.
+func NewSealer(keys string) (*Sealer, error) {
+	s := &Sealer{keys: map[string]cipher.AEAD{}}
+	for _, text := range slices.Backward(strings.Split(keys, ",")) {
+		key, err := ParseKey(text)
+		if err != nil {
+			return nil, err
+		}
+		block, err := aes.NewCipher(key)
+		if err != nil {
+			return nil, err
+		}
+		sum := sha256.Sum256(key)
+		s.ID = hex.EncodeToString(sum[:4])
+		if s.keys[s.ID], err = cipher.NewGCM(block); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// Encode implements converter.PayloadCodec.
+func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
+	out, aead := make([]*commonpb.Payload, len(in)), s.keys[s.ID]
+	for i, p := range in {
+		plain, err := proto.Marshal(p)
+		if err != nil {
+			return nil, err
+		}
+		nonce := make([]byte, aead.NonceSize())
+		if _, err := rand.Read(nonce); err != nil {
+			return nil, err
+		}
+		out[i] = &commonpb.Payload{
+			Metadata: map[string][]byte{converter.MetadataEncoding: []byte(encoding), "key": []byte(s.ID)},
+			Data:     aead.Seal(nonce, nonce, plain, []byte(s.ID)),
+		}
+	}
+	return out, nil
+}
+
+// Decode implements converter.PayloadCodec. What was never encrypted passes through.
+func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
+	out := make([]*commonpb.Payload, len(in))
+	for i, p := range in {
+		if string(p.Metadata[converter.MetadataEncoding]) != encoding {
+			out[i] = p
+			continue
+		}
+		id := p.Metadata["key"]
+		aead, has := s.keys[string(id)]
+		if !has {
+			return nil, fmt.Errorf("payload is encrypted with key %s, this program has %s", id, s.ID)
+		}
+		n := aead.NonceSize()
+		if len(p.Data) < n {
+			return nil, errors.New("payload is too short")
+		}
+		plain, err := aead.Open(nil, p.Data[:n], p.Data[n:], id)
+		if err != nil {
+			return nil, fmt.Errorf("payload: %w", err)
+		}
+		out[i] = new(commonpb.Payload)
+		if err := proto.Unmarshal(plain, out[i]); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+// Converters are what client, worker and replayer must share.
+func Converters(key string) (converter.DataConverter, converter.FailureConverter, error) {
+	if key == "" {
+		return stopping{DataConverter: converter.GetDefaultDataConverter()}, temporal.GetDefaultFailureConverter(), nil
+	}
+	s, err := NewSealer(key)
+	if err != nil {
+		return nil, nil, err
+	}
+	data := stopping{DataConverter: converter.NewCodecDataConverter(converter.GetDefaultDataConverter(), s)}
+	failure := temporal.NewDefaultFailureConverter(temporal.DefaultFailureConverterOptions{DataConverter: data, EncodeCommonAttributes: true})
+	return data, failure, nil
+}
+
+func IsSealed(p *commonpb.Payload) bool {
+	return string(p.GetMetadata()[converter.MetadataEncoding]) == encoding
+}

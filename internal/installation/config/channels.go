@@ -1,0 +1,78 @@
+package config
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"strconv"
+	"time"
+
+	"gongzhi/internal/notify"
+	"gongzhi/internal/notify/channel"
+)
+
+// Senders makes the channels that are set up, and says where webhooks may go.
+func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
+	senders := map[notify.Channel]notify.Sender{}
+	var errs []error
+	if c.SMTPAddress != "" {
+		m, err := channel.NewMail(c.MailConfig(log), time.Now)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("GONGZHI_SMTP：%w", err))
+		}
+		senders[notify.Mail] = m
+	}
+	if c.SMTPPace != "" && c.MailsPerMinute() < 1 {
+		errs = append(errs, errors.New("GONGZHI_SMTP_PER_MINUTE 须为正整数"))
+	}
+	allowed, err := channel.ParseAllowed(c.WebhookHosts)
+	if err != nil {
+		errs = append(errs, fmt.Errorf("GONGZHI_WEBHOOK_HOSTS：%w", err))
+	}
+	if allowed.Any() {
+		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
+	}
+	sms, err := c.sms()
+	if sms != nil {
+		senders[notify.SMS] = sms
+	}
+	errs = append(errs, err)
+	return senders, allowed, errors.Join(errs...)
+}
+
+func (c Config) MailConfig(log *slog.Logger) channel.MailConfig {
+	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
+}
+
+func (c Config) MailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
+
+// FileSMS returns the channel that writes text messages for a local gateway, or nil.
+func (c Config) FileSMS() notify.Sender {
+	switch {
+	case c.SMSDir != "":
+		return channel.NewSpoolSMS(c.SMSDir, time.Now)
+	case c.SMSFile != "":
+		return channel.NewFileSMS(c.SMSFile, time.Now)
+	}
+	return nil
+}
+
+// sms returns the channel of reminders and of messages to residents, or nil: the provider if there is one, or else the local gateway.
+func (c Config) sms() (notify.Sender, error) {
+	if c.SMS.Provider == "" && c.SMS.Account == "" {
+		return c.FileSMS(), nil
+	}
+	cloud, err := channel.NewCloudSMS(c.SMS, c.WebhookHosts, time.Now)
+	if err != nil {
+		return nil, err
+	}
+	return cloud, nil
+}
+
+func (c Config) checkWorkplace() error {
+	err := c.Workplace.Check()
+	if c.Workplace.On() && c.PublicURL == "" {
+		err = errors.Join(err, errors.New("设置了 GONGZHI_WORKPLACE 就要设置 GONGZHI_PUBLIC_URL：消息和待办都要带链接"))
+	}
+	return err
+}

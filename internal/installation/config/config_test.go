@@ -1,0 +1,87 @@
+package config
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func env(m map[string]string) func(string) string { return func(name string) string { return m[name] } }
+
+func TestLoad(t *testing.T) {
+	t.Parallel()
+	secret := filepath.Join(t.TempDir(), "url")
+	require.NoError(t, os.WriteFile(secret, []byte("postgres://u:p@h/db\n"), 0o600))
+
+	c, err := Load(env(map[string]string{"GONGZHI_DATABASE_URL_FILE": secret, "GONGZHI_LISTEN": ":9000"}))
+	require.NoError(t, err)
+	require.Equal(t, "postgres://u:p@h/db", c.DatabaseURL, "a secret comes from its file without the line end")
+	require.Equal(t, ":9000", c.Listen)
+	require.Equal(t, "gongzhi", c.TemporalNamespace, "the default")
+
+	_, err = Load(env(map[string]string{"GONGZHI_DATABASE_URL": "x", "GONGZHI_DATABASE_URL_FILE": secret, "GONGZHI_BLOB_URL_FILE": "/nowhere"}))
+	require.ErrorContains(t, err, "GONGZHI_DATABASE_URL 与")
+	require.ErrorContains(t, err, "GONGZHI_BLOB_URL_FILE", "every mistake is reported at once")
+}
+
+func TestCheck(t *testing.T) {
+	t.Parallel()
+	good := Config{DatabaseURL: "sqlite:/x", BlobURL: "mem://", Listen: ":1", TemporalAddress: "h:1", BallotKey: strings.Repeat("0a", 32)}
+	require.NoError(t, good.Check(true, true))
+	for name, spoil := range map[string]func(*Config){
+		"GONGZHI_DATABASE_URL":     func(c *Config) { c.DatabaseURL = "" },
+		"GONGZHI_BLOB_URL":         func(c *Config) { c.BlobURL = "" },
+		"GONGZHI_LISTEN":           func(c *Config) { c.Listen = "8080" },
+		"GONGZHI_METRICS_LISTEN":   func(c *Config) { c.MetricsListen = "9464" },
+		"GONGZHI_TEMPORAL_ADDRESS": func(c *Config) { c.TemporalAddress = "" },
+		"GONGZHI_PLAIN_HTTP":       func(c *Config) { c.PlainHTTP = "true" },
+		"GONGZHI_PAYLOAD_KEY":      func(c *Config) { c.PayloadKey = "short" },
+		"GONGZHI_BALLOT_KEY 须":     func(c *Config) { c.BallotKey = "short" },
+		"没有设置 GONGZHI_BALLOT_KEY":  func(c *Config) { c.BallotKey = "" },
+		"GONGZHI_PUBLIC_URL":       func(c *Config) { c.PublicURL = "vote.example.cn/x" },
+		"GONGZHI_NOTICE_NUMBERS":   func(c *Config) { c.NoticeNumbers = "results=17" },
+		"GONGZHI_TEMPORAL_UI_URL":  func(c *Config) { c.TemporalUIURL = "javascript:alert(1)" },
+	} {
+		bad := good
+		spoil(&bad)
+		require.ErrorContains(t, bad.Check(true, true), name)
+	}
+	worker := good
+	worker.BlobURL, worker.Listen = "", ""
+	require.NoError(t, worker.Check(false, true), "a worker needs no files and no address")
+}
+
+func TestVariablesAreNamedAlike(t *testing.T) {
+	t.Parallel()
+	for _, v := range Variables() {
+		require.True(t, strings.HasPrefix(v, "GONGZHI_"), v)
+	}
+}
+
+func TestAPasswordThatNobodyNeeds(t *testing.T) {
+	t.Parallel()
+	for user, missed := range map[string]bool{"": false, "gongzhi": true} {
+		env := map[string]string{"GONGZHI_SMTP_USER": user, "GONGZHI_SMTP_PASSWORD_FILE": t.TempDir() + "/none"}
+		_, err := Load(func(name string) string { return env[name] })
+		require.Equal(t, missed, err != nil)
+	}
+}
+
+func TestBackupSettings(t *testing.T) {
+	t.Parallel()
+	s, err := BackupSettings{Dir: "/backup", At: " ３：０５", Keep: "１４"}.Schedule()
+	require.NoError(t, err)
+	require.Equal(t, 185*time.Minute, s.At)
+	require.Equal(t, 14, s.Keep)
+	require.NoError(t, BackupSettings{AlertHours: "0"}.check())
+	for name, b := range map[string]BackupSettings{"DIR": {Dir: "backup"}, "AT": {At: "24:00"}, "KEEP": {Keep: "0"}, "ALERT_HOURS": {AlertHours: "两天"},
+		"PASSPHRASE": {Passphrase: "太短的口令"}} {
+		require.ErrorContains(t, b.check(), "GONGZHI_BACKUP_"+name+" ")
+	}
+	_, err = Load(func(name string) string { return map[string]string{"GONGZHI_BACKUP_PASSPHRASE_FILE": os.DevNull}[name] })
+	require.ErrorContains(t, err, "是空的")
+}

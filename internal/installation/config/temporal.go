@@ -1,0 +1,94 @@
+package config
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"go.temporal.io/sdk/client"
+	sdklog "go.temporal.io/sdk/log"
+
+	"gongzhi/internal/installation/codec"
+)
+
+// TemporalAccess holds the credentials for Temporal. Any of its fields turns TLS on.
+type TemporalAccess struct {
+	TLS       string // GONGZHI_TEMPORAL_TLS: "yes"
+	CA        string // GONGZHI_TEMPORAL_CA: PEM; empty: whom the machine trusts
+	Cert, Key string // GONGZHI_TEMPORAL_CERT, GONGZHI_TEMPORAL_KEY: PEM, our own
+	APIKey    string // GONGZHI_TEMPORAL_API_KEY
+}
+
+// SharedCredential is the access to an engine that presents and trusts one certificate, which pem holds with its private key.
+func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
+
+// Secured is nil for a connection without TLS.
+func (t TemporalAccess) Secured() (*tls.Config, error) {
+	if t == (TemporalAccess{}) {
+		return nil, nil
+	}
+	if t.TLS != "" && t.TLS != "yes" {
+		return nil, errors.New("GONGZHI_TEMPORAL_TLS 只能是 yes")
+	}
+	c := &tls.Config{MinVersion: tls.VersionTLS12}
+	if t.CA != "" {
+		if c.RootCAs = x509.NewCertPool(); !c.RootCAs.AppendCertsFromPEM([]byte(t.CA)) {
+			return nil, errors.New("GONGZHI_TEMPORAL_CA 不是 PEM 格式的证书；文件的路径请写在 GONGZHI_TEMPORAL_CA_FILE")
+		}
+	}
+	if t.Cert+t.Key != "" {
+		own, err := tls.X509KeyPair([]byte(t.Cert), []byte(t.Key))
+		if err != nil {
+			return nil, fmt.Errorf("GONGZHI_TEMPORAL_CERT 和 GONGZHI_TEMPORAL_KEY 须是成对的 PEM 证书和私钥：%w", err)
+		}
+		c.Certificates = []tls.Certificate{own}
+	}
+	return c, nil
+}
+
+// Dial connects to a namespace of Temporal, with the converters of the payload key. instrument adds metrics and traces; it may be nil.
+func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client.Options)) (client.Client, error) {
+	data, failure, err := codec.Converters(c.PayloadKey)
+	if err != nil {
+		return nil, err
+	}
+	// The engine is near and messages are small: packing them costs more than sending them.
+	plain := client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}
+	o := client.Options{HostPort: c.TemporalAddress, Namespace: namespace, DataConverter: data, FailureConverter: failure,
+		ConnectionOptions: plain, Logger: sdklog.NewStructuredLogger(slog.New(quiet{log.Handler()}))}
+	if o.ConnectionOptions.TLS, err = c.TemporalAccess.Secured(); err != nil {
+		return nil, err
+	}
+	if key := c.TemporalAccess.APIKey; key != "" {
+		o.Credentials = client.NewAPIKeyStaticCredentials(key)
+	}
+	if instrument != nil {
+		instrument(&o)
+	}
+	connected, err := client.Dial(o)
+	if err != nil {
+		return nil, fmt.Errorf("temporal at %s: %w", c.TemporalAddress, err)
+	}
+	return connected, nil
+}
+
+// quiet drops what the engine's library says below warnings.
+type quiet struct{ slog.Handler }
+
+func (q quiet) Enabled(ctx context.Context, l slog.Level) bool {
+	return l >= slog.LevelWarn && q.Handler.Enabled(ctx, l)
+}
+
+// SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
+func SweepsNamespace(namespace string) string { return namespace + "-sweeps" }
+
+// WorkerVersion is empty where workers carry none.
+func (c Config) WorkerVersion() string {
+	if c.WorkerVersions == "" {
+		return ""
+	}
+	return Version()
+}

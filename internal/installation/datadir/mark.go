@@ -1,0 +1,76 @@
+package datadir
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/platform/durable"
+)
+
+// markFile is the file that keeps programs off a data folder whose content is in a cluster.
+const markFile = "moved.json"
+
+// Mark is the content of markFile.
+type Mark struct {
+	Note string    `json:"note"` // for whoever opens the file
+	ID   string    `json:"id"`   // the target has it in moveSetting
+	To   string    `json:"to"`   // the database, without credentials
+	At   time.Time `json:"at"`
+	AsIs bool      `json:"as_is"` // the folder had faults, which the operator accepted
+	Done bool      `json:"done"`
+}
+
+const WayBack = "要退回单机：先停下集群的全部 server 和 worker，再删除 %s。搬迁以后在集群上办的事不会回来"
+
+func MarkPath(dir string) string { return filepath.Join(dir, markFile) }
+
+// ReadMark returns the zero value for a folder that has no mark.
+func ReadMark(dir string) (m Mark, _ error) {
+	text, err := os.ReadFile(MarkPath(dir))
+	if errors.Is(err, fs.ErrNotExist) {
+		return m, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &m)
+	}
+	if err != nil || m.ID == "" {
+		return m, errors.Join(fmt.Errorf("这个目录有搬到集群的标记，但是读不出来。"+WayBack+"（move.marked）", MarkPath(dir)), err)
+	}
+	return m, nil
+}
+
+// Write replaces the mark atomically. Everybody who can enter the folder may read it: the move may be run by root.
+func (m Mark) Write(dir string) error {
+	m.Note = "这个目录的数据已经搬到集群，程序不再使用它。" + fmt.Sprintf(WayBack, "这个文件")
+	text, err := json.MarshalIndent(m, "", "  ")
+	if err != nil {
+		return err
+	}
+	return durable.WriteFile(MarkPath(dir), append(text, '\n'), 0o644)
+}
+
+// CheckNotMoved refuses a data folder that was moved to a cluster, or whose move was interrupted.
+func CheckNotMoved(dir string) error {
+	if _, err := os.Lstat(MarkPath(dir)); err != nil {
+		return nil // whatever else is wrong with the folder shows when it is opened
+	}
+	m, err := ReadMark(dir)
+	if err != nil {
+		return err
+	}
+	return m.Refusal(dir)
+}
+
+func (m Mark) Refusal(dir string) error {
+	state := "已在 %s 搬到集群（%s），请用 gongzhi-server 和 gongzhi-worker。"
+	if !m.Done {
+		state = "在 %s 开始搬到集群（%s），还没有搬完，请用原来的设置再执行一次 gongzhi move。"
+	}
+	return fmt.Errorf("数据目录 %s "+state+WayBack+"（move.marked）", dir, m.At.In(calendar.Zone).Format("2006-01-02 15:04"), m.To, MarkPath(dir))
+}

@@ -1,0 +1,69 @@
+package filestore
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"gocloud.dev/blob"
+
+	"gongzhi/procedure"
+)
+
+// TestFilesAreMadeInTheirFolder: from the machine's temporary folder, a file could not be renamed into a folder on another mount. Here
+// there is no such folder at all.
+func TestFilesAreMadeInTheirFolder(t *testing.T) {
+	folder := t.TempDir()
+	t.Setenv("TMPDIR", filepath.Join(folder, "none"))
+	bucket, err := Open(t.Context(), "file://"+folder)
+	require.NoError(t, err)
+	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), "a", []byte("text"), "text/plain"))
+	require.NoError(t, bucket.Close())
+
+	bare, err := blob.OpenBucket(t.Context(), "file://"+folder)
+	require.NoError(t, err)
+	require.ErrorIs(t, Blobs{bare}.Put(t.Context(), "b", []byte("text"), "text/plain"), os.ErrNotExist, "the control")
+	require.NoError(t, bare.Close())
+}
+
+// TestChangedFile: what was put there comes back, and nobody gets what was written over it.
+func TestChangedFile(t *testing.T) {
+	t.Parallel()
+	folder := t.TempDir()
+	bucket, err := Open(t.Context(), "file://"+folder)
+	require.NoError(t, err)
+	defer func() { require.NoError(t, bucket.Close()) }()
+	const key = "982d9e3eb996f559e633f4d194def3761d909f5a3b647d1a851fead67c32c9d1" // SHA-256 of text
+	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), key, []byte("text"), "text/plain"))
+	content, err := Blobs{Bucket: bucket}.Open(t.Context(), key)
+	require.NoError(t, err)
+	read, err := io.ReadAll(content)
+	require.NoError(t, err)
+	require.Equal(t, "text", string(read))
+	require.NoError(t, os.WriteFile(filepath.Join(folder, key), []byte("next"), 0o600))
+	_, err = Blobs{Bucket: bucket}.Open(t.Context(), key)
+	require.Equal(t, "file.changed", procedure.AsError(err).Code)
+}
+
+func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
+	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+		t.Setenv(name, value)
+	}
+	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("X-Amz-Checksum-Crc32")+r.Header.Get("X-Amz-Trailer") != "" {
+			w.WriteHeader(http.StatusBadRequest)
+		}
+	}))
+	defer s3.Close()
+	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
+		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more)
+		require.NoError(t, err)
+		err = Try(t.Context(), bucket)
+		require.Equal(t, works, err == nil, "%s: %v", more, err)
+		require.NoError(t, bucket.Close())
+	}
+}

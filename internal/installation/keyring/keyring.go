@@ -1,0 +1,199 @@
+package keyring
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/record"
+)
+
+// Keys are the keys that a program is given. Each setting lists keys with commas between them: the first writes, all read.
+type Keys struct {
+	BallotKey     string
+	BallotKeyFile string // read if BallotKey is empty
+	PayloadKey    string
+}
+
+// givenUp begins the fingerprint of a key that the installation has declared lost.
+const givenUp = "given up "
+
+// Prints are the fingerprints of all keys of one kind that have written, oldest first.
+type Prints []string
+
+// PrintSetting names the setting of the i-th fingerprint, from 0.
+func PrintSetting(setting string, i int) string {
+	if i == 0 {
+		return setting
+	}
+	return setting + "." + strconv.Itoa(i+1)
+}
+
+func ReadPrints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
+	for {
+		kept, there, err := s.Setting(ctx, PrintSetting(setting, len(all)))
+		if err != nil || !there {
+			return all, err
+		}
+		all = append(all, kept)
+	}
+}
+
+// Required returns the fingerprints whose keys a program must have.
+func (k Prints) Required() []string {
+	return slices.DeleteFunc(slices.Clone(k), dispensed)
+}
+
+// dispensed reports whether a kept fingerprint is of a key that was given up or retired.
+func dispensed(kept string) bool {
+	return strings.HasPrefix(kept, givenUp) || strings.HasPrefix(kept, Retired)
+}
+
+// Lacking returns the places of the required fingerprints that are not among given.
+func (k Prints) Lacking(given []string) (at []int) {
+	for i, p := range k {
+		if !dispensed(p) && !slices.Contains(given, p) {
+			at = append(at, i)
+		}
+	}
+	return at
+}
+
+// hasAllThatWrote refuses keys among which one is missing that has written, and notes that the first of them does so now.
+func hasAllThatWrote(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
+	for { // again after noting: another program may have been first
+		kept, err := ReadPrints(ctx, s, setting)
+		switch {
+		case err != nil:
+			return nil, err
+		case kept.Lacking(prints) != nil:
+			return nil, refusal
+		case kept.refuseRetired(prints) != nil:
+			return nil, kept.refuseRetired(prints)
+		case slices.Contains(kept, prints[0]):
+			return kept, nil
+		}
+		if _, err := s.KeepSetting(ctx, PrintSetting(setting, len(kept)), prints[0]); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// Check is the check of a start for a command: it writes nothing, and refuses keys that are not the installation's. No command needs the
+// payload key, nor the ballot key of a cluster, so these may be absent; the key file of a data folder may be absent if optional is set.
+func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
+	if err := checkOverriddenFile(ctx, k, s); err != nil {
+		return err
+	}
+	for _, kind := range Kinds() {
+		kept, err := ReadPrints(ctx, s, kind.Setting)
+		if err != nil {
+			return err
+		}
+		given, err := kind.Given(k)
+		switch {
+		case err != nil:
+			return err
+		case kept.refuseRetired(given) != nil:
+			return fmt.Errorf("%s：%w", kind.Title, kept.refuseRetired(given))
+		case kept.Lacking(given) == nil:
+		case given != nil:
+			return kind.Wrong
+		case kind.Setting == BallotSetting && k.BallotKeyFile != "" && !optional:
+			return errNoBallotKey(k.BallotKeyFile)
+		}
+	}
+	return nil
+}
+
+// Kind is one of the installation's two keys.
+type Kind struct {
+	Name, Title, Setting string
+	Variable             string
+	Loss                 string // what giving it up costs
+	Wrong                error
+	Given                func(Keys) (prints []string, _ error)
+}
+
+func Kinds() []Kind {
+	return []Kind{
+		{"ballot", "表决密钥", BallotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
+			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
+			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", ErrOtherBallotKey, BallotPrints},
+		{"payload", "引擎密钥", PayloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
+			"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
+			ErrOtherPayloadKey, func(k Keys) ([]string, error) { return PayloadPrints(k.PayloadKey), nil }},
+	}
+}
+
+func KindNamed(name string) (Kind, error) {
+	for _, kind := range Kinds() {
+		if kind.Name == name {
+			return kind, nil
+		}
+	}
+	return Kind{}, errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
+}
+
+// keyStore keeps fingerprints and the audit log.
+type keyStore interface {
+	Settings
+	SaveSetting(ctx context.Context, name, value string) error
+	WriteAudit(ctx context.Context, e record.AuditEntry) error
+}
+
+// GiveUp lets programs start without those keys of a kind, ballot or payload, that have written and that k lacks. Unless confirmed, it
+// changes nothing and its error says what would be lost.
+func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool) (report string, _ error) {
+	kind, err := KindNamed(name)
+	if err != nil {
+		return "", err
+	}
+	if kind.Setting == BallotSetting {
+		if err := checkOverriddenFile(ctx, k, s); err != nil {
+			return "", err
+		}
+	}
+	kept, err := ReadPrints(ctx, s, kind.Setting)
+	if err != nil {
+		return "", err
+	}
+	given, err := kind.Given(k)
+	if err != nil {
+		return "", err
+	}
+	lost := kept.Lacking(given)
+	if lost == nil {
+		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.Title)
+	}
+	if !confirmed {
+		return "", fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
+			len(kept.Required()), kind.Title, len(lost), kind.Loss)
+	}
+	for _, i := range lost { // the audit entry first: no key is given up without one
+		entry := record.AuditEntry{Kind: record.AuditOperation, What: "放弃丢失的密钥", Thing: PrintSetting(kind.Setting, i), Name: kind.Title,
+			Changes: []record.AuditChange{{Name: "指纹", Before: kept[i], After: "已放弃"}}}
+		if err := s.WriteAudit(ctx, entry); err != nil {
+			return "", err
+		}
+		if err := s.SaveSetting(ctx, entry.Thing, givenUp+kept[i]); err != nil {
+			return "", err
+		}
+	}
+	return fmt.Sprintf("已放弃 %d 个%s，并写入管理记录。%s", len(lost), kind.Title, kind.Loss), nil
+}
+
+// SettingReader reads the settings of a database, or of a backup's manifest.
+type SettingReader interface {
+	Setting(ctx context.Context, name string) (string, bool, error)
+}
+
+// Settings is a database that keeps the fingerprints of keys in its settings.
+type Settings interface {
+	SettingReader
+	// KeepSetting keeps a value where there is none yet, and gives the one that is kept.
+	KeepSetting(ctx context.Context, name, value string) (string, error)
+}

@@ -1,0 +1,86 @@
+package keyring
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"strings"
+
+	commonpb "go.temporal.io/api/common/v1"
+
+	"gongzhi/internal/installation/codec"
+)
+
+// PayloadSetting keeps the fingerprint of the key of payloads. A program with another one, or without, could read no case, and no other
+// program could read what it writes. Keys that have written later are kept under the same name with .2, .3 and so on.
+const PayloadSetting = "payload.key"
+
+var (
+	ErrNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是加密的，而本程序没有设置 GONGZHI_PAYLOAD_KEY。" +
+		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同。确实丢了的，见命令 key give-up payload（payload.key_missing）")
+	ErrOtherPayloadKey = errors.New("GONGZHI_PAYLOAD_KEY 不是这个数据库用的那一个：在办的办件读不出来，新的办件别的程序也读不出。" +
+		"请改用原来的密钥再启动；更换过的，新的写在前，用过的都写在逗号后面。server 和 worker 须相同。" +
+		"确实丢了的，见命令 key give-up payload（payload.key_wrong）")
+)
+
+// CheckPayloadKey refuses a key that is not the installation's. Where no fingerprint is kept yet, the key has to open what the engine holds
+// of an open case: otherwise a program with a wrong key that starts first would shut out all the others. input gives that, or nil.
+func CheckPayloadKey(ctx context.Context, key string, s Settings, input func(context.Context) (*commonpb.Payload, error)) error {
+	kept, err := ReadPrints(ctx, s, PayloadSetting)
+	if err != nil {
+		return err
+	}
+	if key == "" && len(kept.Required()) > 0 {
+		return ErrNoPayloadKey
+	}
+	if len(kept) == 0 {
+		held, err := input(ctx)
+		if err != nil {
+			return err
+		}
+		if err := CheckOpens(key, held); err != nil {
+			return err
+		}
+	}
+	if key != "" {
+		_, err = hasAllThatWrote(ctx, PayloadSetting, PayloadPrints(key), s, ErrOtherPayloadKey)
+	}
+	return err
+}
+
+// PayloadPrints returns the fingerprints of keys with commas between them.
+func PayloadPrints(keys string) (prints []string) {
+	for one := range strings.FieldsFuncSeq(keys, func(r rune) bool { return r == ',' }) {
+		prints = append(prints, Fingerprint(one))
+	}
+	return prints
+}
+
+// CheckOpens tells whether a key can read a payload.
+func CheckOpens(key string, p *commonpb.Payload) error {
+	switch {
+	case !codec.IsSealed(p):
+		return nil
+	case key == "":
+		return ErrNoPayloadKey
+	}
+	s, err := codec.NewSealer(key)
+	if err != nil {
+		return err
+	}
+	if _, err := s.Decode([]*commonpb.Payload{p}); err != nil {
+		return ErrOtherPayloadKey
+	}
+	return nil
+}
+
+// Fingerprint names a key without telling it: it has 256 random bits.
+func Fingerprint(key string) string {
+	raw, err := codec.ParseKey(key)
+	if err != nil { // checked with the settings
+		return ""
+	}
+	sum := sha256.Sum256(append([]byte("gongzhi payload key 1 "), raw...))
+	return hex.EncodeToString(sum[:16])
+}

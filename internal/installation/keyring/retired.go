@@ -1,0 +1,49 @@
+package keyring
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/platform/seal"
+)
+
+// Retired begins the fingerprint of a key that programs no longer need and that must not write again. After that of a ballot key comes the
+// key itself, encrypted with the current one: see withRetired.
+const Retired = "retired "
+
+// ParseRetired splits a kept fingerprint that is marked as retired.
+func ParseRetired(kept string) (fingerprint, wrapped string, is bool) {
+	rest, is := strings.CutPrefix(kept, Retired)
+	fingerprint, wrapped, _ = strings.Cut(rest, " ")
+	return fingerprint, wrapped, is
+}
+
+// refuseRetired refuses keys whose first, which would write, has been retired.
+func (k Prints) refuseRetired(given []string) error {
+	for _, kept := range k {
+		if fingerprint, _, is := ParseRetired(kept); is && len(given) > 0 && given[0] == fingerprint {
+			return errors.New("写在最前面的密钥已经停用，不能再用来加密。请把现用的密钥写在最前面（key.retired）")
+		}
+	}
+	return nil
+}
+
+// WrapPurpose is the purpose of the key that encrypts retired keys.
+const WrapPurpose = "gongzhi retired keys 1"
+
+// WithRetired adds the retired keys that the given ones decrypt. What was derived from a key and has left the database, such as a receipt or
+// a public key, cannot be made again from another; so the database keeps the key, and the operator need not.
+func WithRetired(keys []seal.Key, publics []string, kept Prints) ([]seal.Key, []string) {
+	keys, publics = slices.Clone(keys), slices.Clone(publics)
+	for _, one := range slices.Backward(kept) { // a key is wrapped by a later one
+		public, wrapped, is := ParseRetired(one)
+		if !is || len(keys) == 0 || slices.Contains(publics, public) {
+			continue
+		}
+		if key, ok := (seal.Ring{Keys: keys}).Lock(WrapPurpose).OpenText(public, wrapped); ok && len(key) == len(seal.Key{}) {
+			keys, publics = append(keys, seal.Key([]byte(key))), append(publics, public)
+		}
+	}
+	return keys, publics
+}

@@ -1,0 +1,291 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	historypb "go.temporal.io/api/history/v1"
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/engine"
+	"gongzhi/internal/features/polls"
+	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/integrity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/stores"
+)
+
+// backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked or left out, and
+// collects the faults for its verdict.
+type backupCheck struct {
+	out     io.Writer
+	cfg     config.Config
+	rebuild string // the command that rebuilds running cases from the record
+	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
+	keysOptional bool
+	faults       []error
+	keyFaults    int // how many of them the right keys would remove
+}
+
+func (c *backupCheck) say(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
+
+func (c *backupCheck) fault(format string, args ...any) {
+	c.faults = append(c.faults, fmt.Errorf(format, args...))
+}
+
+// verdict returns the faults under a heading, or nil.
+func (c *backupCheck) verdict(ctx context.Context, heading string) error {
+	switch {
+	case ctx.Err() != nil:
+		return fmt.Errorf("核验没有做完：%w", ctx.Err())
+	case len(c.faults) > 0:
+		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.faults...))
+	}
+	return nil
+}
+
+// restored is the verdict on a restored backup. again says how to prepare for another run.
+func (c *backupCheck) restored(ctx context.Context, data, again string) error {
+	if len(c.faults) == c.keyFaults {
+		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
+	}
+	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
+}
+
+// manifest reports what backupfile.Open has compared.
+func (c *backupCheck) manifest(m *backupfile.Manifest) {
+	if m == nil {
+		c.say("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
+		return
+	}
+	c.say("清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
+		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
+}
+
+// counts compares a restored record with the manifest, if there is one.
+func (c *backupCheck) counts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
+	if m == nil {
+		return
+	}
+	if got, err := backupfile.Count(ctx, record); err != nil {
+		c.fault("记录读不出来：%w", err)
+	} else if got != m.Counts {
+		c.fault("恢复出来的数量与清单不符：清单是 %+v，恢复出来是 %+v", m.Counts, got)
+	}
+}
+
+// attachments looks for the attachments of all cases among the members of a backup.
+func (c *backupCheck) attachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
+	var wrong []string
+	all := 0
+	err := backupfile.EachAttachment(ctx, record, func(number, sha256 string) {
+		all++
+		if m.Members[datadir.FilesFolder+"/"+sha256].SHA256 != sha256 {
+			wrong = append(wrong, number)
+		}
+	})
+	switch {
+	case err != nil:
+		c.fault("记录读不出来：%w", err)
+	case len(wrong) > 0:
+		c.fault("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all", len(wrong), firstOf(wrong))
+	default:
+		c.say("附件：办件的 %d 个附件都在备份里，内容相符", all)
+	}
+}
+
+// chains verifies the record of every case and the audit log.
+func (c *backupCheck) chains(ctx context.Context, s *stores.Store) {
+	var details strings.Builder
+	if err := integrity.VerifyAll(ctx, &details, s, ""); err != nil {
+		c.fault("记录：%w。是哪些，见命令 verify all", err)
+		return
+	}
+	c.say("记录：全部办件的记录链和管理记录都完整")
+}
+
+// ballots compares the ledger of every vote with its signed checkpoints. That needs the key.
+func (c *backupCheck) ballots(ctx context.Context, s *stores.Store, unlocked bool) {
+	if !unlocked {
+		c.say("表决的票：没有核对，要有表决密钥")
+		return
+	}
+	switch l, err := polls.CheckLedgers(ctx, s); {
+	case err != nil:
+		c.fault("表决的票读不出来：%w", err)
+	case l.Faults != nil:
+		c.fault("表决的票不完整：%s", firstOf(l.Faults))
+	default:
+		c.say("表决的票：%d 次表决的 %d 条记录与检查点相符", l.Polls, l.Leaves)
+	}
+}
+
+// keys compares the keys at hand with the fingerprints in the record.
+func (c *backupCheck) keys(ctx context.Context, s keyring.SettingReader) {
+	for _, kind := range keyring.Kinds() {
+		kept, err := keyring.ReadPrints(ctx, s, kind.Setting)
+		given, unreadable := kind.Given(c.cfg.Keys())
+		setting := "GONGZHI_" + strings.ToUpper(kind.Name) + "_KEY"
+		switch err = errors.Join(err, unreadable); {
+		case err != nil:
+			c.fault("%s读不出来：%w", kind.Title, err)
+		case len(kept.Required()) == 0:
+			c.say("%s：这份数据不需要", kind.Title)
+		case kept.Lacking(given) == nil:
+			c.say("%s：与数据库记下的指纹相符", kind.Title)
+		case given != nil && kind.Setting == keyring.BallotSetting && kept.Lacking(c.keysOfFile()) == nil:
+			c.keyFaults++
+			c.fault("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
+				kind.Title, setting, datadir.KeyFile)
+		case given != nil:
+			c.keyFaults++
+			c.fault("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
+				kind.Title, len(kept.Required()), len(kept.Lacking(given)), setting)
+		case c.keysOptional:
+			c.say("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
+		default:
+			c.keyFaults++
+			c.fault("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.Title, setting)
+		}
+	}
+}
+
+// keysOfFile returns the fingerprints of the backup's own key file, whatever the settings say.
+func (c *backupCheck) keysOfFile() []string {
+	own, _ := keyring.BallotPrints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
+	return own
+}
+
+// withoutEngine reports what a backup of the record alone needs.
+func (c *backupCheck) withoutEngine(ctx context.Context, tables backupfile.Tables) {
+	open, err := backupfile.OpenCases(ctx, tables)
+	if err != nil {
+		c.fault("记录读不出来：%w", err)
+		return
+	}
+	c.say("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.remedy())
+	searched, err := backupfile.CasesWithoutInputs(ctx, tables)
+	if err != nil { // a cluster that has not been migrated yet lacks the table
+		searched = open
+	}
+	if len(searched) > 0 {
+		c.say("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s", len(searched), firstOf(searched), dryRunAdvice)
+	}
+	if err != nil {
+		return
+	}
+	switch long, err := backupfile.CasesWithManyInputs(ctx, tables, record.ManyInputs); {
+	case err != nil:
+		c.fault("记录读不出来：%w", err)
+	case len(long) > 0:
+		c.say("注意：其中 %d 件的经过很长，不一定能重建：%s。%s", len(long), firstOf(long), dryRunAdvice)
+	}
+}
+
+// dryRunAdvice says how to learn whether cases can be rebuilt. recover passes over those that its engine has.
+const dryRunAdvice = "能不能，请恢复到别处，对空的引擎执行 recover --dry-run；有不能重建的，要连引擎一起备份"
+
+func (c *backupCheck) remedy() string {
+	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
+}
+
+// engine reads the history of every open case from the engine's tables, and decrypts its input.
+func (c *backupCheck) engine(ctx context.Context, record, tables backupfile.Tables) {
+	open, err := backupfile.OpenCases(ctx, record)
+	if err != nil {
+		c.fault("记录读不出来：%w", err)
+		return
+	}
+	data, _, err := codec.Converters(c.cfg.PayloadKey)
+	if err != nil { // keys reports it
+		data, _, _ = codec.Converters("")
+	}
+	var missing, damaged, behind, locked []string
+	sealed := 0
+	e, err := backupfile.ReadEngine(ctx, tables, c.cfg.TemporalNamespace)
+	for i := 0; i < len(open) && err == nil; i++ {
+		reached, decoded := int64(0), true
+		input, reading := e.Find(ctx, procedure.WorkflowID(open[i]), func(event *historypb.HistoryEvent) {
+			seq, err := engine.LastSeq(data, event)
+			reached, decoded = max(reached, seq), decoded && err == nil
+		})
+		if reading == nil && decoded {
+			var last int64
+			if last, reading = backupfile.LastEvent(ctx, record, open[i]); reached < last {
+				behind = append(behind, open[i])
+			}
+		}
+		switch {
+		case errors.Is(reading, backupfile.ErrNotRunning):
+			missing = append(missing, open[i])
+		case errors.Is(reading, backupfile.ErrDamaged):
+			damaged = append(damaged, open[i])
+		case reading != nil:
+			err = reading
+		case codec.IsSealed(input):
+			sealed++
+			if keyring.CheckOpens(c.cfg.PayloadKey, input) != nil {
+				locked = append(locked, open[i])
+			}
+		}
+	}
+	switch {
+	case err != nil:
+		c.fault("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.remedy())
+		return
+	case len(missing) > 0:
+		c.fault("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), firstOf(missing), c.remedy())
+	case len(damaged)+len(behind) == 0:
+		c.say("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
+	}
+	if len(behind) > 0 {
+		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s", len(open), len(behind), firstOf(behind), c.remedy())
+	}
+	if len(damaged) > 0 {
+		c.fault("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), firstOf(damaged), c.remedy())
+	}
+	switch {
+	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
+	case len(locked) > 0:
+		if c.keyFaults > 0 { // otherwise the key is right, and the content is damaged
+			c.keyFaults++
+		}
+		c.fault("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), firstOf(locked))
+	default:
+		c.say("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
+	}
+}
+
+// firstOf names up to ten cases.
+func firstOf(numbers []string) string {
+	if len(numbers) > 10 {
+		return strings.Join(numbers[:10], "、") + " 等"
+	}
+	return strings.Join(numbers, "、")
+}
+
+// recordRestore skips in a restored database what may have been given out since the backup, and says so. m is nil for a backup without a
+// manifest.
+func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *backupfile.Manifest) {
+	var backedUp time.Time
+	if m != nil {
+		backedUp = m.Time
+	}
+	restore, err := s.RecordRestore(context.WithoutCancel(ctx), backedUp, time.Now()) // an interrupted restore may still be started
+	if err != nil {
+		c.fault("没能跳过备份以后可能用过的编号：%w", err)
+		return
+	}
+	c.say("编号：备份以后发出过的号不能再用，所以今年各类办件的编号和清单的版本号都跳过 %d 个。比如原来该编 001 的，现在编 %d。明年照常从 001 编起",
+		restore.Skipped, restore.Skipped+1)
+	c.say("对接系统：用这份数据启动以后，它们会收到一条「数据已从备份恢复」的事件，接着收到新的事件，不用重新设置")
+}

@@ -1,0 +1,333 @@
+package backup
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/internal/installation/backupfile"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/integrity"
+	"gongzhi/internal/platform/durable"
+	"gongzhi/procedure/catalog"
+	"gongzhi/store"
+	"gongzhi/store/stores"
+)
+
+// Folder is the data folder of one machine, for backup and restore. Config.TemporalNamespace is that of its embedded engine.
+type Folder struct {
+	Dir    string
+	Config config.Config
+	// hasKeys says that Config is that of the running program, so that a missing key is a fault.
+	HasKeys bool
+}
+
+// Backup writes the folder into one file, whether or not its program runs, and checks the result.
+func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
+		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
+	}
+	if err := f.backup(ctx, out, to, recordOnly); err != nil {
+		return err
+	}
+	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
+	noteGoodBackup(ctx, out, db, err)
+	return nil
+}
+
+func (f Folder) backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+	if err := f.Config.Backup.CheckPassphrase(); err != nil {
+		return err
+	}
+	if err := datadir.CheckBackupPlace(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
+		return notWritten(ctx, err)
+	}
+	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
+	if recordOnly {
+		databases = databases[:1]
+	} else if err := opensAsSQLite(ctx, databases[1]); err != nil {
+		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建", databases[1], err)
+	}
+	if err := hasRoom(f.Dir, databases); err != nil {
+		return err
+	}
+	stage, err := backupfile.NewScratch(f.Dir) // not beside the backup: the copies are not encrypted
+	if err != nil {
+		return err
+	}
+	defer stage.Remove()
+	m, err := backupfile.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backupfile.Writer) error {
+		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = config.Version(), backupfile.OneMachine, recordOnly
+		return withFiles(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
+	})
+	if err != nil {
+		return notWritten(ctx, err)
+	}
+	c := f.check(out, stage.Dir, "gongzhi recover")
+	c.keysOptional = !f.HasKeys
+	c.manifest(m)
+	c.folder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
+		c.chains(ctx, s)
+		c.attachments(ctx, record, m)
+	})
+	return c.written(ctx, to, m)
+}
+
+func opensAsSQLite(ctx context.Context, file string) error {
+	if _, err := os.Stat(file); err != nil {
+		return errors.Unwrap(err)
+	}
+	db, err := backupfile.OpenSQLite(file)
+	if err != nil {
+		return err
+	}
+	_, err = db.ExecContext(ctx, "SELECT count(*) FROM sqlite_master")
+	return errors.Join(err, db.Close())
+}
+
+// hasRoom refuses copies of files that would fill the disk of the running program.
+func hasRoom(dir string, files []string) error {
+	need := int64(64 << 20)
+	for _, file := range files {
+		for _, name := range []string{file, file + "-wal"} {
+			if info, err := os.Stat(name); err == nil {
+				need += info.Size()
+			}
+		}
+	}
+	if free, _, err := backupfile.Space(dir); err == nil && free < need {
+		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB", dir, need>>20, free>>20)
+	}
+	return nil
+}
+
+// addDatabases adds snapshots of the databases, which stay in stage together with the key file.
+func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage string, databases []string) error {
+	if err := backupfile.Snapshot(ctx, stage, databases...); err != nil {
+		return err
+	}
+	record, err := backupfile.OpenSQLite(filepath.Join(stage, datadir.RecordFile))
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(w.Manifest.Describe(ctx, record), record.Close()); err != nil {
+		return fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
+	}
+	key, err := os.ReadFile(filepath.Join(f.Dir, datadir.KeyFile))
+	if err == nil {
+		err = os.WriteFile(filepath.Join(stage, datadir.KeyFile), key, 0o600)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, name := range []string{datadir.RecordFile, datadir.EngineFile, datadir.KeyFile} {
+		if err := addFile(ctx, w, os.DirFS(stage), name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addFiles adds the stored files that the backup does not have yet. Their folder may be a link to another disk.
+func (f Folder) addFiles(ctx context.Context, w *backupfile.Writer) error {
+	folder := os.DirFS(f.Dir)
+	return fs.WalkDir(folder, datadir.FilesFolder, func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case errors.Is(err, fs.ErrNotExist):
+			return nil
+		case d != nil && datadir.IsNoData(d):
+			return fs.SkipDir
+		case err != nil || d.IsDir() || w.Has(name) || isTransient(d.Name()):
+			return err
+		}
+		return addFile(ctx, w, folder, name)
+	})
+}
+
+// addFile adds a file, unless it is absent.
+func addFile(ctx context.Context, w *backupfile.Writer, folder fs.FS, name string) error {
+	file, err := folder.Open(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return errors.Join(w.Copy(ctx, name, file), file.Close())
+}
+
+// Restore fills the folder, which must be absent or empty, from a backup, in the schema of this program, and checks it. A folder that fails
+// the check stays, because its record may still be of use.
+func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
+	_, err := os.Lstat(f.Dir)
+	exists := err == nil
+	if exists {
+		if entries, err := os.ReadDir(f.Dir); err != nil {
+			return fmt.Errorf("%s 已经存在，但不是读得了的目录：%w", f.Dir, errors.Unwrap(err))
+		} else if entries = slices.DeleteFunc(entries, datadir.IsNoData); len(entries) > 0 {
+			return fmt.Errorf("%s 已经存在，里面有 %s。恢复不覆盖任何东西：请先把里面的东西移走，或者换一个目录", f.Dir, entries[0].Name())
+		}
+	}
+	a, err := backupfile.Open(ctx, from, f.Config.Backup.Passphrase)
+	if err != nil {
+		return fmt.Errorf("没有恢复：%w", err)
+	}
+	defer a.Close()
+	switch {
+	case a.Has(recordDump):
+		return fmt.Errorf("没有恢复：%s 是集群的备份，不能恢复成单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from)
+	case !a.Has(datadir.RecordFile):
+		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, datadir.RecordFile)
+	}
+	if err := f.unpack(ctx, a, exists); err != nil {
+		return fmt.Errorf("没有恢复：%w", err)
+	}
+	c := f.check(out, f.Dir, "gongzhi recover --data "+f.Dir)
+	c.manifest(a.Manifest)
+	c.folder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
+		c.recordRestore(ctx, s, a.Manifest)
+		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir)); err != nil {
+			c.fault("记录和附件：%w", err)
+		}
+	})
+	if err := c.restored(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
+		return err
+	}
+	c.say("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
+	return nil
+}
+
+// unpack makes the folder, which gets its name when it is complete. One that exists may be a mount point, so it is filled from within.
+// Backups of earlier releases also have the databases' logs.
+func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) error {
+	parent := filepath.Dir(f.Dir)
+	if exists {
+		parent = f.Dir
+	}
+	scratch, err := backupfile.NewScratch(parent)
+	if err != nil {
+		return err
+	}
+	defer scratch.Remove()
+	err = a.Each(ctx, func(name string, content io.Reader) error {
+		if !strings.HasPrefix(name, datadir.FilesFolder+"/") && !slices.Contains([]string{datadir.RecordFile, datadir.EngineFile, datadir.KeyFile}, strings.TrimSuffix(name, "-wal")) {
+			return nil
+		}
+		name = filepath.Join(scratch.Dir, name)
+		if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+			return err
+		}
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(file, content)
+		return errors.Join(err, file.Sync(), file.Close())
+	})
+	if err := errors.Join(err, os.MkdirAll(filepath.Join(scratch.Dir, datadir.FilesFolder), 0o700)); err != nil {
+		return err
+	}
+	if !exists {
+		return durable.Rename(scratch.Dir, f.Dir)
+	}
+	for _, name := range []string{datadir.FilesFolder, datadir.KeyFile, datadir.EngineFile + "-wal", datadir.EngineFile, datadir.RecordFile + "-wal", datadir.RecordFile} { // the record is last
+		if err := durable.Rename(filepath.Join(scratch.Dir, name), filepath.Join(f.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
+}
+
+// check begins the check of a copy of the folder in dir.
+func (f Folder) check(out io.Writer, dir, rebuild string) *backupCheck {
+	cfg := f.Config
+	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
+	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
+}
+
+// folder checks a copy of a data folder, and migrates its record. contents checks the chains and the attachments.
+func (c *backupCheck) folder(ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables)) {
+	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
+	if err != nil {
+		c.fault("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)
+		return
+	}
+	defer record.Close()
+	c.say("%s：通过 SQLite 的完整性检查", datadir.RecordFile)
+	c.counts(ctx, record, m)
+	address := "sqlite:" + filepath.Join(dir, datadir.RecordFile)
+	if err := c.withStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
+		c.fault("%s 打不开：%w", datadir.RecordFile, err)
+	}
+	if m != nil && m.RecordOnly {
+		c.withoutEngine(ctx, record)
+		return
+	}
+	engine, err := openIntact(ctx, filepath.Join(dir, datadir.EngineFile))
+	if err != nil {
+		c.fault("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", datadir.EngineFile, err, c.remedy())
+		return
+	}
+	defer engine.Close()
+	c.say("%s：通过 SQLite 的完整性检查", datadir.EngineFile)
+	c.engine(ctx, record, engine)
+}
+
+// withStore migrates a copy of the record, lets verify read it, and tries the keys.
+func (c *backupCheck) withStore(ctx context.Context, address string, verify func(*stores.Store)) error {
+	if err := store.Migrate(ctx, address); err != nil {
+		return err
+	}
+	s, err := stores.Open(ctx, store.Options{URL: address, Catalog: catalog.All()})
+	if err != nil {
+		return err
+	}
+	unlocked, err := keyring.Unlock(ctx, s, c.cfg.Keys()) // the chains need no key, and keys reports what is wrong with it
+	verify(s)
+	c.keys(ctx, s)
+	c.ballots(ctx, s, unlocked && err == nil && c.keyFaults == 0)
+	return s.Close()
+}
+
+func openIntact(ctx context.Context, file string) (*sql.DB, error) {
+	if _, err := os.Stat(file); err != nil {
+		return nil, errors.New("备份里没有这个文件")
+	}
+	db, err := backupfile.OpenSQLite(file)
+	if err != nil {
+		return nil, err
+	}
+	if err := backupfile.Intact(ctx, db); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return db, nil
+}
+
+// withFiles adds the stored files before and after the databases, so that the backup has all that the snapshots name: a file is there
+// before a row names it and never changes, but it may be erased soon after the snapshots.
+func withFiles(w *backupfile.Writer, files, databases func() error) error {
+	if err := files(); err != nil {
+		return err
+	}
+	w.Manifest.Time = time.Now().Truncate(time.Second)
+	if err := databases(); err != nil {
+		return err
+	}
+	return files()
+}
+
+// isTransient recognises a probe of the file store, and an upload to a folder that is under way.
+func isTransient(key string) bool {
+	return strings.HasPrefix(key, "trial-") || strings.HasSuffix(key, ".tmp")
+}

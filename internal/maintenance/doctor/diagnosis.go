@@ -1,0 +1,246 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"go.temporal.io/sdk/client"
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/datadir"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/procedure"
+	"gongzhi/store"
+	"gongzhi/store/stores"
+)
+
+// Diagnosis is what the doctor command examines.
+type Diagnosis struct {
+	Config  config.Config
+	Unread  error    // what Load has reported
+	Unknown []string // variables that look like settings and are none
+	Server  bool     // the program serves the API, and so uses the file store and the identity provider
+	// Folder is the data folder of a single machine. Its engine is not running if Config has no address for it.
+	Folder string
+	// StoredEngine reads the identity of that engine from its file.
+	StoredEngine func(context.Context) (string, error)
+	MailTo       string // who gets a test mail; empty: nobody
+	SMSTo        string // the mobile number that gets test messages; empty: none
+	Limit        time.Duration
+}
+
+// examination is one run of a Diagnosis. The checks run at once and share two connections, each made by the first that needs it.
+type examination struct {
+	Diagnosis
+	store   func() (*stores.Store, error)
+	engine  func() (client.Client, error)
+	closers chan func() error
+}
+
+// Run tries every configured connection and prints what it finds. Apart from test messages it leaves nothing behind.
+func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
+	connecting, cancel := context.WithTimeout(ctx, d.Limit)
+	defer cancel()
+	e := &examination{Diagnosis: d, closers: make(chan func() error, 2)}
+	e.store = sync.OnceValues(func() (*stores.Store, error) {
+		s, err := stores.Open(connecting, store.Options{URL: d.Config.DatabaseURL, Inspect: true})
+		if err == nil {
+			e.closers <- s.Close
+		}
+		return s, err
+	})
+	e.engine = sync.OnceValues(func() (client.Client, error) {
+		if d.Config.TemporalAddress == "" {
+			return nil, errors.New("the engine is not running")
+		}
+		cfg := d.Config
+		if _, _, err := codec.Converters(cfg.PayloadKey); err != nil { // reported with the settings
+			cfg.PayloadKey = ""
+		}
+		c, err := cfg.Dial(cfg.TemporalNamespace, slog.New(slog.DiscardHandler), nil)
+		if err == nil {
+			e.closers <- func() error { c.Close(); return nil }
+		}
+		return c, err
+	})
+	err := Run(ctx, out, d.Limit, d.secrets(), slices.Concat(e.ownChecks(), e.engineChecks(), e.outsideChecks(), e.workplaceChecks()))
+	for len(e.closers) > 0 {
+		err = errors.Join(err, (<-e.closers)())
+	}
+	return err
+}
+
+func (d Diagnosis) secrets() []string {
+	c := d.Config
+	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey, os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
+	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
+		_, secrets, _ := Address(address)
+		all = append(all, secrets...)
+	}
+	return append(all, strings.Split(c.BallotKey+","+c.PayloadKey, ",")...)
+}
+
+// named returns the setting behind something of a cluster, which a single machine keeps in its data folder.
+func (d Diagnosis) named(setting string) string {
+	if d.Folder != "" {
+		return "--data"
+	}
+	return setting
+}
+
+func (e *examination) ownChecks() []Check {
+	checks := []Check{{Name: "设置", Run: e.settings}}
+	if e.Folder != "" {
+		checks = append(checks, Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.folder},
+			Check{Name: "数据文件", Settings: "--data", Run: e.dataFiles})
+	}
+	return append(checks, atAddress("数据库", e.Config.DatabaseURL, e.named("GONGZHI_DATABASE_URL"), e.database),
+		Check{Name: "密钥", Settings: e.named("GONGZHI_DATABASE_URL"), Run: e.keys})
+}
+
+// atAddress is the check of something that a URL names. A URL whose password cannot be told from the rest is not tried: errors would repeat it.
+func atAddress(name, address, setting string, run func(context.Context) Finding) Check {
+	public, _, ok := Address(address)
+	switch {
+	case strings.HasPrefix(address, "sqlite:"):
+		public = address
+	case address == "":
+		run = func(context.Context) Finding { return Say(Failed, "没有设置 %s", setting) }
+	case !ok:
+		run = func(context.Context) Finding {
+			return malformedAddress(setting)
+		}
+	}
+	return Check{Name: name, Target: public, Settings: setting, Run: run}
+}
+
+func malformedAddress(setting string) Finding {
+	return Finding{Level: Failed, Text: "地址的写法不对",
+		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
+}
+
+// ExplainAddress gives another command the doctor's words for an error of the thing at an address. Nil stays nil.
+func ExplainAddress(c config.Config, err error, setting, address string) error {
+	if err == nil {
+		return nil
+	}
+	f := Explain(err, setting)
+	if _, _, ok := Address(address); !ok {
+		f = malformedAddress(setting)
+	}
+	return errors.New(f.Describe(Diagnosis{Config: c}.secrets()))
+}
+
+func (e *examination) settings(context.Context) Finding {
+	f := Say(OK, "写法都对")
+	if e.Unknown != nil {
+		f = Say(Warning, "没有这些设置，是不是写错了：%s", strings.Join(e.Unknown, "、"))
+	}
+	if err := errors.Join(e.Unread, e.Config.Check(e.Server, e.Folder == "")); err != nil {
+		if e.Unknown != nil {
+			err = errors.Join(err, errors.New(f.Text))
+		}
+		return Say(Failed, "%v", err)
+	}
+	return f
+}
+
+// folder finds the files that a command run as root has left in a data folder, which the service cannot open.
+func (e *examination) folder(context.Context) Finding {
+	entries, err := os.ReadDir(e.Folder)
+	if err == nil {
+		err = WritableFolder(e.Folder, false)
+	}
+	if err != nil {
+		return Explain(err, "--data")
+	}
+	if err := datadir.CheckNotMoved(e.Folder); err != nil {
+		return Say(Failed, "%v", err)
+	}
+	owner := ownerOf(e.Folder)
+	for _, entry := range slices.DeleteFunc(entries, datadir.IsNoData) {
+		if o := ownerOf(filepath.Join(e.Folder, entry.Name())); owner > 0 && o >= 0 && o != owner {
+			return Finding{Level: Failed, Text: entry.Name() + " 不属于目录的所有者，服务可能打不开", Advice: "用 chown -R 把整个目录交给运行程序的账号"}
+		}
+	}
+	if owner != os.Geteuid() {
+		return Say(Warning, "当前账号不是目录的所有者，查不出权限的问题。请用运行程序的账号执行")
+	}
+	return Say(OK, "可以读写")
+}
+
+// ownerOf is -1 for a file that is gone.
+func ownerOf(name string) int {
+	var stat syscall.Stat_t
+	if syscall.Stat(name, &stat) != nil {
+		return -1
+	}
+	return int(stat.Uid)
+}
+
+func (e *examination) database(ctx context.Context) Finding {
+	setting := e.named("GONGZHI_DATABASE_URL")
+	if _, err := os.Stat(e.Folder); e.Folder != "" && err != nil {
+		return Say(Skipped, "先要有数据目录")
+	}
+	s, err := e.store()
+	if said := (*procedure.Error)(nil); errors.As(err, &said) && said.Code == "schema.older" && e.Folder != "" {
+		return Say(Warning, "结构旧于本程序，启动时自动升级。请先备份")
+	}
+	if err != nil {
+		return Explain(err, setting)
+	}
+	v, err := s.Vitals(ctx)
+	if err != nil {
+		return Explain(err, setting)
+	}
+	setup, err := s.Setup(ctx)
+	switch {
+	case err != nil:
+		return Explain(err, setting)
+	case setup.ReadOnly:
+		return Finding{Level: Failed, Text: "数据库是只读的", Advice: setting + "：是不是连到了备库"}
+	}
+	return Say(OK, "%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
+}
+
+func (e *examination) keys(ctx context.Context) Finding {
+	s, err := e.store()
+	if err != nil {
+		return Say(Skipped, "指纹在数据库里，先要打得开数据库")
+	}
+	ballot, err := keyring.ReadPrints(ctx, s, keyring.BallotSetting)
+	payload, err2 := keyring.ReadPrints(ctx, s, keyring.PayloadSetting)
+	if err := errors.Join(err, err2); err != nil {
+		return Explain(err, e.named("GONGZHI_DATABASE_URL"))
+	}
+	ballotOnly, payloadErr := e.Config, error(nil)
+	ballotOnly.PayloadKey = ""
+	switch key := e.Config.PayloadKey; {
+	case key == "" && len(payload.Required()) > 0:
+		payloadErr = keyring.ErrNoPayloadKey
+	case payload.Lacking(keyring.PayloadPrints(key)) != nil:
+		payloadErr = keyring.ErrOtherPayloadKey
+	}
+	err = keyring.Check(ctx, ballotOnly.Keys(), s, false)
+	if e.Config.BallotKey+e.Config.BallotKeyFile == "" {
+		err = errors.New("没有设置 GONGZHI_BALLOT_KEY")
+	}
+	if err := errors.Join(err, payloadErr); err != nil {
+		return Say(Failed, "%v", err)
+	}
+	if len(ballot)+len(payload) == 0 {
+		return Say(OK, "数据库里还没有指纹，第一次启动时登记")
+	}
+	return Say(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个", len(ballot.Required()), len(payload.Required()))
+}

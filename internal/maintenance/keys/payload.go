@@ -1,0 +1,206 @@
+package keys
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	commonpb "go.temporal.io/api/common/v1"
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/internal/engine"
+	"gongzhi/internal/installation/binding"
+	"gongzhi/internal/installation/codec"
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/repair"
+	"gongzhi/internal/record"
+	"gongzhi/internal/recovery"
+	"gongzhi/procedure"
+)
+
+// histories reads the workflows of one namespace.
+type histories interface {
+	Unfinished(ctx context.Context) ([]string, error)
+	EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error)
+}
+
+// payloadKeys retires keys of payloads. The database holds nothing under them. A history cannot be rewritten, so the open cases that have
+// a former key in theirs are rebuilt, which gives them a new one.
+func (r *retirement) payloadKeys(ctx context.Context) error {
+	needs := map[int][]keyNeed{}
+	mark := func(at int) string { return keyring.Retired + r.kept[at] }
+	if len(r.former) == 0 {
+		return r.finish(ctx, needs, mark)
+	}
+	if r.cfg.TemporalAddress == "" {
+		return errors.New("要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS")
+	}
+	if err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.findPayloadNeeds(ctx, m, needs) }); err != nil {
+		return err
+	}
+	r.say("流程引擎里的历史不能重新加密。停用以后，已办结的办件和重建以前的历史，在 Temporal 的控制台里读不出用旧密钥加密的部分；本系统的办理记录不受影响。")
+	return r.finish(ctx, needs, mark)
+}
+
+// findPayloadNeeds rebuilds the cases that need a former key, and adds to needs the work in the engine that still does.
+func (r *retirement) findPayloadNeeds(ctx context.Context, m repair.Repairer, needs map[int][]keyNeed) error {
+	if _, err := binding.Check(ctx, r.cfg, m.Store, m.Inspector); err != nil {
+		return err
+	}
+	if err := r.caseNeeds(ctx, m, needs); err != nil {
+		return err
+	}
+	outcomes, err := r.rebuildCases(ctx, m, needs)
+	if err != nil {
+		return err
+	}
+	if !r.dry && len(outcomes) > 0 { // the histories decide: a program may still write with a former key
+		clear(needs)
+		if err := r.caseNeeds(ctx, m, needs); err != nil {
+			return err
+		}
+	}
+	r.applyOutcomes(needs, outcomes)
+	namespace := config.SweepsNamespace(r.cfg.TemporalNamespace)
+	sweeps, err := r.cfg.Dial(namespace, slog.New(slog.DiscardHandler), nil)
+	if err != nil {
+		return err
+	}
+	defer sweeps.Close()
+	return r.payloadNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
+}
+
+// caseNeeds adds the cases that need a former key.
+func (r *retirement) caseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
+	var recorded []string
+	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
+	if err != nil {
+		return err
+	}
+	return r.payloadNeeds(ctx, h, recorded, needs)
+}
+
+// rebuildCases rebuilds the cases whose histories have a former key, or tries to in a dry run. For each it returns why that is
+// impossible, or nil.
+func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs map[int][]keyNeed) (map[string]*procedure.Error, error) {
+	var numbers []string
+	for _, list := range needs {
+		for _, n := range list {
+			if n.why == inHistory {
+				numbers = append(numbers, n.name)
+			}
+		}
+	}
+	numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
+	if len(numbers) == 0 {
+		return nil, nil
+	}
+	if !r.dry {
+		change := record.AuditChange{Name: "要重建的办件", After: strconv.Itoa(len(numbers))}
+		if err := r.audit(ctx, "为停用旧密钥按记录重建在办的办件", keyring.PayloadSetting, change); err != nil {
+			return nil, err
+		}
+	}
+	outcomes := map[string]*procedure.Error{}
+	rebuilt := 0
+	for i, number := range numbers {
+		r.progress("按记录重建", i, len(numbers))
+		err := r.rebuildCase(ctx, m, number)
+		outcomes[number] = procedure.AsError(err)
+		if err == nil {
+			rebuilt++
+		} else if outcomes[number] == nil {
+			return nil, err
+		}
+	}
+	did := "已按记录重建"
+	if r.dry {
+		did = "可以按记录重建"
+	}
+	r.say("有 %d 件在办的办件用着旧密钥，其中 %d 件%s，待办和期限不变。", len(numbers), rebuilt, did)
+	return outcomes, nil
+}
+
+func (r *retirement) rebuildCase(ctx context.Context, m repair.Repairer, number string) error {
+	drift, err := m.Examine(ctx, number)
+	switch {
+	case err != nil:
+		return err
+	case drift == record.Unrecorded:
+		return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable, "记录里还没有这件办件")
+	case r.dry:
+		return m.TryRebuild(ctx, number)
+	}
+	return m.Rebuild(ctx, number, drift, repair.RebuildRequest(ctx))
+}
+
+// applyOutcomes says of each case that is left why it was not rebuilt. In a dry run it removes those that can be.
+func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]*procedure.Error) {
+	for at, list := range needs {
+		var left []keyNeed
+		for _, n := range list {
+			switch why, tried := outcomes[n.name]; {
+			case why != nil:
+				n.why += "，又不能重建：" + why.Message
+			case tried && r.dry:
+				continue
+			case tried:
+				n.why = "重建以后又写入了用它加密的内容。请确认所有程序都已用「新,旧」重启"
+			}
+			left = append(left, n)
+		}
+		needs[at] = left
+	}
+}
+
+// inHistory is why a workflow needs a key.
+const inHistory = "引擎里的历史有用它加密的内容"
+
+// payloadNeeds adds the unfinished workflows whose history has a former key. The record's open cases are read whether or not the engine lists
+// them, and one that it lacks keeps every key.
+func (r *retirement) payloadNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
+	places := map[string]int{}
+	for key := range strings.SplitSeq(r.cfg.PayloadKey, ",") {
+		s, err := codec.NewSealer(key)
+		if err != nil {
+			return err
+		}
+		if at := slices.Index(r.kept, keyring.Fingerprint(key)); slices.Contains(r.former, at) {
+			places[s.ID] = at
+		}
+	}
+	ids, err := h.Unfinished(ctx)
+	if err != nil {
+		return err
+	}
+	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, recorded...))))
+	for i, id := range ids {
+		r.progress("已查看", i, len(ids))
+		why := map[int]string{}
+		known, err := h.EachPayload(ctx, id, func(p *commonpb.Payload) {
+			if at, former := places[string(p.GetMetadata()["key"])]; former && codec.IsSealed(p) {
+				why[at] = inHistory
+			}
+		})
+		if err != nil {
+			return err
+		}
+		if !known && slices.Contains(recorded, id) {
+			for at := range maps.Values(places) {
+				why[at] = "记录里在办，引擎里却没有，无法判断。请先执行 recover"
+			}
+		}
+		name, isCase := strings.CutPrefix(id, procedure.WorkflowID(""))
+		if !isCase {
+			name = "后台任务 " + id
+		}
+		for at, text := range why {
+			needs[at] = append(needs[at], keyNeed{name, text})
+		}
+	}
+	return nil
+}

@@ -1,0 +1,139 @@
+package keys
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/internal/installation/keyring"
+	"gongzhi/internal/maintenance/repair"
+	"gongzhi/internal/record"
+	"gongzhi/store/stores"
+)
+
+// keyNeed is a running case, or other work in the engine, that needs a former key.
+type keyNeed struct{ name, why string }
+
+// retirement is one run of RetireKeys.
+type retirement struct {
+	cfg    config.Config
+	store  *stores.Store
+	open   repair.Opener
+	out    io.Writer
+	dry    bool
+	kind   keyring.Kind
+	kept   keyring.Prints
+	given  []string
+	former []int // places in kept of the keys to retire
+	told   time.Time
+}
+
+// Retire lets programs start without the former keys of a kind, ballot or payload. It encrypts again what the database holds under them,
+// or rebuilds the cases whose histories have them, and retires each that no running case needs; the error says if one is left.
+// The features must have registered their columns with s. It can run beside the programs, and be repeated at any time. A dry run changes nothing.
+func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, open repair.Opener, name string, dry bool) error {
+	kind, err := keyring.KindNamed(name)
+	if err != nil {
+		return err
+	}
+	r := &retirement{cfg: cfg, store: s, open: open, out: out, dry: dry, kind: kind, told: time.Now()}
+	if err := r.choose(ctx); err != nil {
+		return err
+	}
+	run := r.payloadKeys
+	if kind.Setting == keyring.BallotSetting {
+		run = r.ballotKeys
+	}
+	err = run(ctx)
+	if ctx.Err() != nil && err != nil {
+		return fmt.Errorf("已中断。数据完好，再执行一次即可接着做：%w", ctx.Err())
+	}
+	return err
+}
+
+// choose finds the keys to retire. The first given key must be the last with which a program has started to write: by the steps of a
+// rotation, all programs can then read what it encrypts.
+func (r *retirement) choose(ctx context.Context) (err error) {
+	if r.given, err = r.kind.Given(r.cfg.Keys()); err != nil {
+		return err
+	}
+	if r.kept, err = keyring.ReadPrints(ctx, r.store, r.kind.Setting); err != nil {
+		return err
+	}
+	required := r.kept.Required()
+	switch {
+	case len(required) == 0:
+		return fmt.Errorf("这个数据库还没有用过%s，没有要停用的", r.kind.Title)
+	case len(r.given) == 0:
+		return fmt.Errorf("没有设置 %s。请写上新的和旧的密钥再执行，新的在前", r.kind.Variable)
+	case r.kept.Lacking(r.given) != nil:
+		return r.kind.Wrong
+	case !slices.Contains(required, r.given[0]):
+		return fmt.Errorf("还没有程序用写在最前面的%s启动过。请先用「新,旧」重启所有程序，再执行这条命令", r.kind.Title)
+	case r.given[0] != required[len(required)-1]:
+		return fmt.Errorf("写在最前面的%s不是最新的那个。请把最新的写在最前面；要停用的正是它，就先再换一个新的", r.kind.Title)
+	}
+	for i, p := range r.kept {
+		if p != r.given[0] && slices.Contains(required, p) {
+			r.former = append(r.former, i)
+		}
+	}
+	if r.dry {
+		r.say("试运行，不作改动。")
+	}
+	return nil
+}
+
+func (r *retirement) say(format string, args ...any) { fmt.Fprintf(r.out, format+"\n", args...) }
+
+// progress says how far a long step is, every few seconds.
+func (r *retirement) progress(what string, done, all int) {
+	if time.Since(r.told) >= 2*time.Second {
+		r.told = time.Now()
+		r.say("  %s：%d / %d", what, done, all)
+	}
+}
+
+func (r *retirement) audit(ctx context.Context, what, thing string, changes ...record.AuditChange) error {
+	return r.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: thing, Name: r.kind.Title, Changes: changes})
+}
+
+// finish retires the former keys that nothing needs, and names what needs the others. needs and mark go by the place in kept; mark returns
+// what is kept of a retired key.
+func (r *retirement) finish(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
+	left := 0
+	for _, at := range r.former {
+		name := fmt.Sprintf("设置里的第 %d 个%s", slices.Index(r.given, r.kept[at])+1, r.kind.Title)
+		if len(needs[at]) > 0 {
+			left++
+			r.say("%s还不能停用，有 %d 件在办的要用它：", name, len(needs[at]))
+			for _, n := range needs[at] {
+				r.say("  %s：%s", n.name, n.why)
+			}
+			continue
+		}
+		if r.dry {
+			r.say("%s可以停用：没有在办的办件要用它。", name)
+			continue
+		}
+		setting := keyring.PrintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
+		if err := r.audit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"}); err != nil {
+			return err
+		}
+		if err := r.store.SaveSetting(ctx, setting, mark(at)); err != nil {
+			return err
+		}
+		r.say("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。", name)
+	}
+	if len(r.former) == 0 {
+		r.say("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
+	}
+	if left > 0 && !r.dry {
+		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）", left, r.kind.Title)
+	}
+	return nil
+}

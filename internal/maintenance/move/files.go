@@ -1,0 +1,95 @@
+package move
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gocloud.dev/blob"
+	"golang.org/x/sync/errgroup"
+
+	"gongzhi/internal/installation/filestore"
+)
+
+// filesAtOnce bounds the files in memory during a move.
+const filesAtOnce = 4
+
+// isContentKey tells a stored file, which is named by its SHA-256, from temporary files and the attributes of early releases.
+func isContentKey(name string) bool {
+	sum, err := hex.DecodeString(name)
+	return err == nil && len(sum) == sha256.Size
+}
+
+// folderFiles lists the stored files of a data folder, sorted, and those among them whose content does not match its name.
+func folderFiles(ctx context.Context, dir string) (keys, changed []string, _ error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, nil, err
+	}
+	for _, e := range entries {
+		if !isContentKey(e.Name()) {
+			continue
+		}
+		content, err := os.ReadFile(filepath.Join(dir, e.Name()))
+		if err := errors.Join(err, ctx.Err()); err != nil {
+			return nil, nil, err
+		}
+		keys = append(keys, e.Name())
+		if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != e.Name() {
+			changed = append(changed, e.Name())
+		}
+	}
+	return keys, changed, nil
+}
+
+// hasOnlyFiles refuses a bucket with the files of another installation, which would delete those that both have. It may have any of keys,
+// from an interrupted move.
+func hasOnlyFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
+	for list := bucket.List(nil); ; {
+		o, err := list.Next(ctx)
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if _, ours := slices.BinarySearch(keys, o.Key); !ours && isContentKey(o.Key) {
+			return errors.New("GONGZHI_BLOB_URL 指的地方不是空的，里面有别处的附件。请换一个空的目录或桶（move.files_not_empty）")
+		}
+	}
+}
+
+// copyFolderFiles stores the files of a folder in a bucket, and reads each back. Those that are there already are only compared.
+func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blob.Bucket) error {
+	g, each := errgroup.WithContext(ctx)
+	g.SetLimit(filesAtOnce)
+	for _, key := range keys {
+		if each.Err() != nil {
+			break
+		}
+		g.Go(func() error {
+			content, err := os.ReadFile(filepath.Join(dir, key))
+			if err != nil {
+				return err
+			}
+			if there, err := bucket.ReadAll(each, key); err == nil && slices.Equal(there, content) {
+				return nil
+			}
+			if err := (filestore.Blobs{Bucket: bucket}).Put(each, key, content, ""); err != nil {
+				return fmt.Errorf("附件 %s 写不进去：%w", key, err)
+			}
+			if there, err := bucket.ReadAll(each, key); err != nil || !slices.Equal(there, content) {
+				return errors.Join(fmt.Errorf("附件 %s 读回来与原件不同", key), err)
+			}
+			return nil
+		})
+	}
+	return errors.Join(g.Wait(), ctx.Err())
+}

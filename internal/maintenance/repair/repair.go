@@ -1,0 +1,216 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"gongzhi/internal/installation/config"
+
+	"gongzhi/internal/engine"
+	"gongzhi/internal/module"
+	"gongzhi/internal/record"
+	"gongzhi/internal/recovery"
+	"gongzhi/procedure"
+	"gongzhi/store/stores"
+)
+
+// Repairer sets going again what stands still in the machine.
+type Repairer struct {
+	*engine.Inspector
+	Store    *stores.Store
+	Tell     func(ctx context.Context, numbers []string, signal string, payload any) error
+	Features []module.Module // set by assemble
+	Recovery *recovery.Service
+}
+
+// Opener connects to the database and the engine of some settings, and calls use with a repairer on them. Package app provides it.
+type Opener func(ctx context.Context, cfg config.Config, use func(Repairer) error) error
+
+// Retry retries the unfinished activities of a case at once. The next sweep asks the engine whether they still fail.
+func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.Inspector.Retry(ctx, number, by); err != nil {
+		return err
+	}
+	return m.Store.DoubtFaults(ctx, number)
+}
+
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is lost, out
+// of step, unreadable or near a limit of the engine.
+func (m Repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
+	drift, err := m.Examine(ctx, number)
+	if err != nil {
+		return err
+	}
+	if drift == record.Unrecorded {
+		return m.fileAgain(ctx, number)
+	}
+	if err := m.Store.Refold(ctx, number); err != nil {
+		return err
+	}
+	if drift != record.InStep {
+		return explainFailedRebuild(m.Rebuild(ctx, number, drift, by), drift)
+	}
+	kase, err := m.Store.Case(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil || kase.State.Open() {
+		return err
+	}
+	return m.tellParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // whoever waits for it is told once more
+}
+
+// explainFailedRebuild adds to a refusal what is left to do.
+func explainFailedRebuild(err error, drift record.Drift) error {
+	why := procedure.AsError(err)
+	if why == nil {
+		return err
+	}
+	advice := "找回引擎的备份，或者「放弃并终止」以后重新发起。"
+	if drift == record.Long {
+		advice = "请通知发起单位尽早办结，余下的另行发起；已经办不动的，「放弃并终止」。"
+	}
+	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
+}
+
+// fileAgain mends a case of which nothing is on record. If its application is still kept, the engine ended it at once: it forgets it, and
+// the application is sent again. Otherwise the record is an older copy, and form and opinions are gone.
+func (m Repairer) fileAgain(ctx context.Context, number string) error {
+	waits, err := m.Store.Awaited(ctx, number)
+	if err != nil {
+		return err
+	}
+	if waits {
+		return m.Forget(ctx, number)
+	}
+	return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
+		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
+}
+
+// MayAbandon refuses a case that is sound, or that Reconcile would mend. One whose workflow has failed may fail again after that.
+func (m Repairer) MayAbandon(ctx context.Context, number string) error {
+	drift, err := m.Examine(ctx, number)
+	waits, err2 := m.Store.Awaited(ctx, number)
+	in, _, err3 := m.Inside(ctx, number)
+	switch err := errors.Join(err, err2, err3); {
+	case err != nil:
+		return err
+	case drift == record.InStep:
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的记录与引擎已经一致，不必放弃。")
+	case drift == record.Unrecorded && !waits, drift == record.Ended && in.Status == "Failed":
+		return nil
+	case !waits && drift != record.Outlived:
+		if err := m.TryRebuild(ctx, number); procedure.AsError(err) != nil {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
+}
+
+// Abandon ends a case that its workflow cannot end, in the name of whoever asked.
+func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
+	if err := m.MayAbandon(ctx, number); err != nil {
+		return err
+	}
+	last, err := m.Store.LastEvent(ctx, number)
+	if err != nil {
+		return err
+	}
+	in, _, err := m.Inside(ctx, number)
+	if err == nil && in.Running() {
+		err = m.Terminate(ctx, in, by)
+	}
+	switch {
+	case err != nil:
+		return err
+	case last.Seq == 0:
+		return m.Store.PassOver(ctx, number)
+	}
+	if err := m.Store.Refold(ctx, number); err != nil {
+		return err
+	}
+	return m.close(ctx, number, by)
+}
+
+// PassOverLost keeps an older copy of the record from giving numbers again that the engine knows. The times of a demo's
+// cases say nothing about the engine's.
+func (m Repairer) PassOverLost(ctx context.Context, demo bool) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	last, err := m.Store.LastStart(ctx)
+	if err != nil {
+		return err
+	}
+	if demo {
+		last = time.Unix(1, 0)
+	}
+	numbers, err := m.BegunSince(ctx, last.Add(-time.Second))
+	highest := map[string]string{} // by counter
+	for _, number := range numbers {
+		counter := number[:strings.LastIndex(number, "-")+1]
+		if other := highest[counter]; cmp.Or(cmp.Compare(len(number), len(other)), cmp.Compare(number, other)) > 0 {
+			highest[counter] = number
+		}
+	}
+	for _, number := range highest {
+		err = cmp.Or(err, m.Store.PassOver(ctx, number))
+	}
+	return err
+}
+
+// close writes the end of a case that its workflow did not write: it is gone, so nobody else gives numbers to events any more.
+func (m Repairer) close(ctx context.Context, number string, by record.RepairRequest) error {
+	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
+	if err != nil {
+		return err
+	}
+	deadlines, err := m.Store.CaseDeadlines(ctx, number)
+	if err != nil {
+		return err
+	}
+	const why = "办件在流程引擎中不能继续，由运行监控人员终止"
+	cleanup, err := cleanupOf(ctx, m.Store, desk.Case)
+	if err != nil {
+		return err
+	}
+	c := &closing{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
+	for _, t := range desk.Tasks {
+		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
+			c.add(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Why: why})
+		}
+	}
+	for _, d := range deadlines {
+		if d.State != "stopped" {
+			c.add(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
+		}
+	}
+	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
+	cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title)
+	if c.err != nil {
+		return c.err
+	}
+	c.add(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
+	if _, err = m.Store.Append(ctx, number, c.events); err != nil {
+		return err
+	}
+	return errors.Join(m.tellParent(ctx, desk.Case, o), m.tellChildren(ctx, number, o))
+}
+
+// tellParent tells the case that waits for one which has ended without its workflow, as the workflow would have done.
+func (m Repairer) tellParent(ctx context.Context, c record.Case, o procedure.Outcome) error {
+	if c.Parent == "" {
+		return nil
+	}
+	return m.Tell(ctx, []string{c.Parent}, procedure.FamilySignal, procedure.FamilyNews{Case: c.Number, Outcome: o})
+}
+
+// tellChildren ends those that end with it.
+func (m Repairer) tellChildren(ctx context.Context, number string, o procedure.Outcome) error {
+	ending, err := m.Store.ChildrenEndingWith(ctx, number)
+	if err != nil {
+		return err
+	}
+	return m.Tell(ctx, ending, procedure.FamilySignal, procedure.FamilyNews{Case: number, Outcome: o})
+}

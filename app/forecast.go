@@ -45,13 +45,13 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 			c.Workflow = own.Carry
 		}
 	}
-	c.Supposer, _ = f.kinds.intakes(nil)[filing.Kind].(procedure.Supposer)
+	c.Suppose = f.kinds.intakes(nil)[filing.Kind].Suppose
 	if filing.Definition != "" {
 		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
 		if p == nil {
 			return out, cmp.Or[error](err, forecast.ErrDiffers)
 		}
-		c.Procedure, c.Workflow, c.Filing.Text, c.Supposer = p.Procedure, workflows.Flow, p.Text, p.Definition
+		c.Procedure, c.Workflow, c.Filing.Text, c.Suppose = p.Procedure, workflows.Flow, p.Text, p.Definition.Suppose
 	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return out, err
@@ -64,7 +64,7 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 		if p == nil {
 			return out, cmp.Or[error](err, forecast.ErrDiffers)
 		}
-		c.Procedure, c.Supposer = p.Procedure, p.Definition
+		c.Procedure, c.Suppose = p.Procedure, p.Definition.Suppose
 	}
 	poll, err := pollstore.NewReader(f.store.Reader).Poll(ctx, filing.Case)
 	if none := (*procedure.Error)(nil); err != nil && !errors.As(err, &none) {

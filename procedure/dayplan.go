@@ -44,17 +44,17 @@ type DayStep struct {
 	Basis Basis `json:"basis"`
 }
 
-// DayPlanner is an Intake whose cases are planned from one day.
-type DayPlanner interface {
-	// PlanDays computes the schedule of the current application. done maps stage names to the days on which they finished, and the empty name to the
-	// filing day. other tries a day different from the form's.
-	PlanDays(cal *calendar.Calendar, form []byte, filed Filing, done map[string]calendar.Date, other, today calendar.Date) (DayPlan, error)
-}
-
-// RecordPlanner is an Intake whose cases are planned from one day and from their event log: what was announced keeps its days.
-type RecordPlanner interface {
-	// PlanFrom computes the schedule of the current application. other tries a day different from the form's.
-	PlanFrom(cal *calendar.Calendar, form []byte, events []Event, other, today calendar.Date) (DayPlan, error)
+// Planning is the input of Intake.PlanDays.
+type Planning struct {
+	Calendar *calendar.Calendar
+	Filed    Filing
+	Form     []byte // as it is in force
+	Events   []Event
+	// Done maps the names of stages to the days on which they ended, and the empty name to the filing day.
+	Done map[string]calendar.Date
+	// Other is a day to try in the place of the form's; zero: none.
+	Other calendar.Date
+	Today calendar.Date
 }
 
 // BasisOf converts a figure's source to the Basis printed on official forms. A product default is labelled as such.

@@ -11,13 +11,6 @@ import (
 // Elections is the board of a procedure that elects people: see Procedure.Board.
 const Elections = "elections"
 
-// Writer is an Intake whose notices name people. That part of a notice is added to the event log when it is published.
-type Writer interface {
-	// WriteNotice returns that part of a notice and its facts, from the current application and the earlier events in their order:
-	// the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it follows at once.
-	WriteNotice(n Posted, form []byte, before []Event) (Content, error)
-}
-
 // Counted is the payload of BallotCounted: a ballot's result, in numbers. The recorder adds the result with its names.
 type Counted struct {
 	Ballot   int                 `json:"ballot"` // from 1

@@ -1,9 +1,6 @@
 package procedure
 
-import (
-	"context"
-	"encoding/json"
-)
+import "encoding/json"
 
 // Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits for their outcomes.
 
@@ -78,21 +75,6 @@ type Joining struct {
 // EndsWith returns the outcome of a case whose parent has ended early.
 func (n FamilyNews) EndsWith() Outcome {
 	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.State.Ending() + "），本件随之终止"}
-}
-
-// Inheritor is an Intake whose cases take over fields from an earlier case that the application names.
-type Inheritor interface {
-	// Inherit completes an application that Check has passed. The result is what is stored.
-	Inherit(ctx context.Context, form []byte) ([]byte, error)
-}
-
-// Continuer is an Intake whose cases open children of their own kind that continue them from a later step. Nobody types the form of such
-// a child, so it does not pass Check.
-type Continuer interface {
-	// ChildForm derives the form of a child from its parent's record, and returns the rules that both run on.
-	ChildForm(ctx context.Context, parent Parent) (json.RawMessage, Rules, error)
-	// RepeatedForm returns the form with which a child repeats an answer of its parent; nil: the answer does not concern that child.
-	RepeatedForm(ctx context.Context, r Repetition) (json.RawMessage, error)
 }
 
 // Repetition is a request to give an answer of a parent in one of its children too, with the same opinion and files.

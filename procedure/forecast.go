@@ -42,12 +42,7 @@ type Assumption struct {
 	Day  calendar.Date `json:"day"`
 }
 
-// Supposer is an Intake whose stages establish facts on which the workflow branches. It gives a forecast their values on the happy path.
-type Supposer interface {
-	Suppose(Supposing) (Supposed, error)
-}
-
-// Supposing is the input of Supposer: a stage that a forecast is about to answer.
+// Supposing is the input of Intake.Suppose: a stage that a forecast is about to answer.
 type Supposing struct {
 	Stage       string
 	District    string

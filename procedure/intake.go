@@ -6,24 +6,79 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/blocks"
 	"gongzhi/rules"
 )
 
-// Intake validates the applications of one procedure before anything is stored. It never writes.
-type Intake interface {
-	Check(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
+// Intake is all that the core asks of a procedure outside of its workflow. Check and File are required. Any other function is nil if
+// the procedure has no such thing, so the zero value stands for a procedure without an intake. None of them writes or checks access.
+type Intake struct {
+	// Applications.
+
+	// Check validates an application before anything is stored.
+	Check func(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
 	// File converts a form that Check passed into a Filing, without a case number, and its title.
-	File(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
-}
+	File func(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
+	// Inherit completes an application that Check has passed with fields of an earlier case that it names. The result is what is stored.
+	Inherit func(ctx context.Context, form []byte) ([]byte, error)
+	// Parties returns the parties that a form names. Stage.Excludes says from which stages they recuse themselves.
+	Parties func(ctx context.Context, form []byte) ([]Party, error)
+	// Concerned returns the codes of the communities that a form concerns.
+	Concerned func(form []byte) []string
+	// Alike returns the other running applications for the same work.
+	Alike func(ctx context.Context, number string) ([]AlikeCase, error)
 
-// Publisher is an Intake whose cases change the district's list: it previews the change.
-type Publisher interface {
-	Publishes(ctx context.Context, number string) (ListPreview, error)
-}
+	// Open tasks.
 
-// Comparer is an Intake that finds other running applications for the same work.
-type Comparer interface {
-	Alike(ctx context.Context, number string) ([]AlikeCase, error)
+	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
+	// letter. Each has the reason and what to do instead.
+	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
+	// Recheck tells the holder of an open stage what has changed outside the case since its application was checked. A blocking finding
+	// refuses the answer Agree.
+	Recheck func(ctx context.Context, number, stage string) (Findings, error)
+	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a change of one, and derive
+	// its value when an answer leaves it out.
+	LockedFields func(ctx context.Context, number, stage string) ([]string, error)
+	// NameSubject returns the name of whom an open task is about, since the workflow has no names; empty: its subject says all.
+	NameSubject func(ctx context.Context, number, stage, subject string) (string, error)
+
+	// Notices.
+
+	// Announce previews the notices that an answer to a stage publishes, in order and in the workflow's words, from the facts after that
+	// answer.
+	Announce func(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
+	// WriteNotice returns the part of a notice that names people, and its facts. The recorder adds them to the event. before are the
+	// earlier events in their order: the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it
+	// follows at once.
+	WriteNotice func(n Posted, form []byte, before []Event) (Content, error)
+	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
+	ReadFormerNotice func(f Filing, n Posted) (Posted, error)
+
+	// The district's list (清单).
+
+	// Publishes previews how a case will change the list.
+	Publishes func(ctx context.Context, number string) (ListPreview, error)
+	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil if there is nothing
+	// to add to the workflow's. names resolves unit codes. ListNotice, which is set with it, words the entry for the list's notice.
+	ListEntry  func(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
+	ListNotice func(w Work) blocks.Body
+
+	// Linked cases.
+
+	// ChildForm derives the form of a child that continues a parent of its own kind from a later step, and returns the rules that both run
+	// on. Nobody types that form, so it does not pass Check.
+	ChildForm func(ctx context.Context, parent Parent) (json.RawMessage, Rules, error)
+	// RepeatedForm returns the form with which such a child repeats an answer of its parent; nil: the answer does not concern that child.
+	RepeatedForm func(ctx context.Context, r Repetition) (json.RawMessage, error)
+	// Winners tells a parent whom a case has elected, with their offices, as a text.
+	Winners func(ctx context.Context, number string) (string, error)
+
+	// Days to come.
+
+	// PlanDays computes the schedule of a case whose dates all follow from one day.
+	PlanDays func(Planning) (DayPlan, error)
+	// Suppose gives a forecast the facts that a stage establishes when all goes well, where the workflow branches on them.
+	Suppose func(Supposing) (Supposed, error)
 }
 
 // Filer is who applies, in which post, for which district.

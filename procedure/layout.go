@@ -1,7 +1,6 @@
 package procedure
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -67,13 +66,6 @@ func (p Procedure) Described() Procedure {
 	}
 	p.Stages = stages
 	return p
-}
-
-// FieldLocker is an Intake whose stages write some fields in some cases only. Its check refuses a change of a locked field, and derives the
-// value when an answer leaves the field out.
-type FieldLocker interface {
-	// LockedFields returns the fields that a stage may write in general but not in this case.
-	LockedFields(ctx context.Context, number, stage string) ([]string, error)
 }
 
 // Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds which fields only later

@@ -1,9 +1,6 @@
 package procedure
 
-import (
-	"context"
-	"encoding/json"
-)
+import "encoding/json"
 
 // ChildStartSuffix is the suffix of a stage at which a post files a child case.
 const ChildStartSuffix = "-child-start"
@@ -33,10 +30,4 @@ type VoteResult struct {
 	Agreed int64  `json:"agreed,omitempty"`
 	Seated int64  `json:"seated,omitempty"`
 	Text   string `json:"text,omitempty"`
-}
-
-// WinnerNamer is an Intake whose cases elect people.
-type WinnerNamer interface {
-	// Winners returns those whom a case has elected, with their offices, as a text.
-	Winners(ctx context.Context, number string) (string, error)
 }

@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// Content is what a Writer adds to a notice when it is recorded. It may name people, so it does not pass through the workflow.
+// Content is what Intake.WriteNotice adds to a notice when it is recorded. It may name people, so it does not pass through the workflow.
 type Content struct {
 	Body blocks.Body // follows the workflow's text
 	// Facts are the data that the notice states, such as a winner and a price, in a type that the procedure defines. Later steps read

@@ -2,7 +2,6 @@ package procedure
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"gongzhi/internal/identity"
@@ -21,11 +20,6 @@ type Party struct {
 	Name string // of a person with a post in Unit
 	Unit string // empty: the unit that filed the case
 	Why  string // completes «您……，应当回避»: 是本次选举的候选人
-}
-
-// PartyNamer is an Intake whose forms name parties. Stage.Excludes says from which stages they recuse themselves.
-type PartyNamer interface {
-	Parties(ctx context.Context, form []byte) ([]Party, error)
 }
 
 // Person is an account with the units in which it holds a post.

@@ -82,6 +82,8 @@ type Procedure struct {
 	Refuses  bool     `json:"refuses,omitempty"`
 	Segments []string `json:"segments"` // the parts of the stage bar, in order
 	Stages   []Stage  `json:"stages"`
+	// DoneNeedsAnswer: in its plan of days, a stage that closed without an answer is not done.
+	DoneNeedsAnswer bool `json:"-"`
 	// Displays are the notices without which the matter may not go on (公示).
 	Displays []Display `json:"displays,omitempty"`
 	// Investigations are the stages that reply to objections to its notices.

@@ -102,13 +102,6 @@ func Extended(cal *calendar.Calendar, closes time.Time, days int) (calendar.Dead
 // LastMoment returns the last instant within a window. A window closes at 24:00 of its last day, which is 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
 
-// Announcer is an Intake that previews the notices of its answers, in the same words as the workflow will publish them. A Writer adds
-// the names.
-type Announcer interface {
-	// Announce returns the notices that an answer to a stage publishes, in order, from the facts after that answer.
-	Announce(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
-}
-
 // NoticeInputs holds the inputs of a notice that are not in the filing.
 type NoticeInputs struct {
 	Now      time.Time

@@ -34,15 +34,15 @@ func (r *Reader) code(ctx context.Context, notices []*record.Notice) error {
 		if err != nil {
 			return err
 		}
-		knows, ok := r.intakes[began.Filing.Kind].(procedure.Recaller)
-		if !ok {
+		readFormer := r.intakes[began.Filing.Kind].ReadFormerNotice
+		if readFormer == nil {
 			continue
 		}
 		for _, n := range notices {
 			if n.Case != row.CaseNumber || !former(n) {
 				continue
 			}
-			as, err := knows.Recall(began.Filing, procedure.Posted{Title: n.Title, Until: n.Until})
+			as, err := readFormer(began.Filing, procedure.Posted{Title: n.Title, Until: n.Until})
 			if err != nil {
 				return fmt.Errorf("notices of %s: %w", n.Case, err)
 			}

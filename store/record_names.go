@@ -43,13 +43,12 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	return err
 }
 
-// writeNotice returns what the case's procedure.Writer adds to a notice. A notice that is directly followed by the end of its case reads
+// writeNotice returns what the case's intake adds to a notice. A notice that is directly followed by the end of its case reads
 // that event too, which has the reason.
 func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
 	var none procedure.Content
 	intake, err := s.intakeOf(tx, number, before)
-	writer, writes := intake.(procedure.Writer)
-	if !writes || err != nil {
+	if intake.WriteNotice == nil || err != nil {
 		return none, err
 	}
 	var filing filingRow
@@ -75,7 +74,7 @@ func (s *Store) writeNotice(tx *gorm.DB, number string, n procedure.Posted, befo
 	if err := s.openEvents(tx, past); err != nil {
 		return none, err
 	}
-	return writer.WriteNotice(n, form, past)
+	return intake.WriteNotice(n, form, past)
 }
 
 // detailCount adds the result of a ballot with its names to what the workflow says of it in numbers.

@@ -13,7 +13,7 @@ import (
 )
 
 // detail adds to a list on which a case puts its own matter, and to its notice, what the communities are to do and on what terms
-// (procedure.Lister), and to an entry in a register its values. The record keeps it with the event.
+// (Intake.ListEntry), and to an entry in a register its values. The record keeps it with the event.
 func (s *Store) detail(tx *gorm.DB, parts []part) error {
 	for _, p := range parts {
 		for i := range p.list {
@@ -47,24 +47,17 @@ func admits(p procedure.Published, number string) bool {
 	return slices.ContainsFunc(p.Changes, func(c procedure.ListChange) bool { return c.Op == "add" && c.Item.Case == number })
 }
 
-// intakeOf is the intake of a case, which knows its texts; nil: there is none.
+// intakeOf is the intake of a case, which knows its texts; zero: there is none.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
 	begun, err := earlier(tx, number, procedure.CaseStarted, before)
 	if err != nil || len(begun) == 0 {
-		return nil, err
+		return procedure.Intake{}, err
 	}
 	var p procedure.Started
 	if err := json.Unmarshal(begun[0].Data, &p); err != nil {
-		return nil, fmt.Errorf("the filing of %s: %w", number, err)
+		return procedure.Intake{}, fmt.Errorf("the filing of %s: %w", number, err)
 	}
 	return s.intakes[p.Filing.Kind], nil
-}
-
-// lister knows the texts of a case's procedure; nil: it has none to add.
-func (s *Store) lister(tx *gorm.DB, number string, before []procedure.Event) (procedure.Lister, error) {
-	intake, err := s.intakeOf(tx, number, before)
-	l, _ := intake.(procedure.Lister)
-	return l, err
 }
 
 func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
@@ -72,8 +65,8 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 	if json.Unmarshal(e.Data, &p) != nil || !admits(p, e.Case) {
 		return nil
 	}
-	lister, err := s.lister(tx, e.Case, before)
-	if lister == nil || err != nil {
+	intake, err := s.intakeOf(tx, e.Case, before)
+	if intake.ListEntry == nil || err != nil {
 		return err
 	}
 	var filing filingRow
@@ -89,7 +82,7 @@ func (s *Store) detailList(tx *gorm.DB, e *procedure.Event, before []procedure.E
 		return err
 	}
 	names := func(codes []string) ([]string, error) { return unitNames(tx, codes) }
-	work, err := lister.Entry(corrected(filing.Form, answers), answers, names)
+	work, err := intake.ListEntry(corrected(filing.Form, answers), answers, names)
 	if work == nil || err != nil {
 		return err
 	}
@@ -117,8 +110,8 @@ func corrected(filed string, answers []procedure.Event) []byte {
 
 // listedWork returns what the notice of a list's version says about the matter that the case has put on that list.
 func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedure.Event) (blocks.Body, error) {
-	lister, err := s.lister(tx, number, before)
-	if lister == nil || err != nil {
+	intake, err := s.intakeOf(tx, number, before)
+	if intake.ListEntry == nil || err != nil {
 		return nil, err
 	}
 	lists, err := earlier(tx, number, procedure.ListPublished, before)
@@ -129,7 +122,7 @@ func (s *Store) listedWork(tx *gorm.DB, number, version string, before []procedu
 		var p procedure.Published
 		var w procedure.Work
 		if json.Unmarshal(l.Data, &p) == nil && p.Version == version && json.Unmarshal(l.Fields, &w) == nil {
-			return lister.Notice(w), nil
+			return intake.ListNotice(w), nil
 		}
 	}
 	return nil, nil

@@ -26,7 +26,7 @@ type Options struct {
 	Kinds map[procedure.Kind]string
 	// Catalog are the procedures of the program, before those that districts publish.
 	Catalog []procedure.Procedure
-	// Intakes know the texts of their cases. The store asks those that are a procedure.Lister or a procedure.Recaller.
+	// Intakes know the texts of their cases. The store calls only their functions for notices and for the list.
 	Intakes map[procedure.Kind]procedure.Intake
 	// Traces, if there are any, follow statements.
 	Traces trace.TracerProvider

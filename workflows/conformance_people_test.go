@@ -89,9 +89,9 @@ func TestConformance_PartiesAndPrivateFields(t *testing.T) {
 	t.Parallel()
 	intakes := catalog.Intakes(nil)
 	for _, p := range catalog.All() {
-		_, names := intakes[p.Kind].(procedure.PartyNamer)
+		names := intakes[p.Kind].Parties != nil
 		excludes := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 })
-		require.Equal(t, excludes, names, "%s: Stage.Excludes and PartyNamer go together", p.Kind)
+		require.Equal(t, excludes, names, "%s: Stage.Excludes and Intake.Parties go together", p.Kind)
 		private, err := p.Private()
 		require.NoError(t, err)
 		for field, stages := range private {

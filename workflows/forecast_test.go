@@ -22,10 +22,9 @@ import (
 // foresee asks how a case goes on of which the harness's first lines are on record.
 func (c *harness) foresee(ctx context.Context, f procedure.Filing, lines int, now time.Time, assumed ...procedure.Assumption) (procedure.Forecast, error) {
 	all := catalog.All()
-	supposer, _ := catalog.Intakes(nil)[f.Kind].(procedure.Supposer)
 	return forecast.Of(ctx, forecast.Case{
 		Procedure: all[slices.IndexFunc(all, func(p procedure.Procedure) bool { return p.Kind == f.Kind })],
-		Workflow:  Catalog()[f.Kind], Supposer: supposer, Filing: f, Form: []byte(`{"until":"2027-11-30"}`), Events: c.events[:lines],
+		Workflow:  Catalog()[f.Kind], Suppose: catalog.Intakes(nil)[f.Kind].Suppose, Filing: f, Form: []byte(`{"until":"2027-11-30"}`), Events: c.events[:lines],
 		Command: func(_ context.Context, id string) (procedure.Command, error) {
 			return c.commands[slices.IndexFunc(c.commands, func(cmd procedure.Command) bool { return cmd.ID == id })], nil
 		},

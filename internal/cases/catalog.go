@@ -46,12 +46,12 @@ func (s *Service) ProcedureAt(t record.Task) procedure.Procedure {
 
 // IntakeOf returns the intake that validates a procedure's applications.
 func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedure.Intake, error) {
-	if intake := s.Intakes[p.Kind]; intake != nil {
+	if intake, compiled := s.Intakes[p.Kind]; compiled {
 		return intake, nil
 	}
 	published, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if published == nil {
-		return nil, cmp.Or[error](err, ErrNoProcedure)
+		return procedure.Intake{}, cmp.Or[error](err, ErrNoProcedure)
 	}
 	return published.Intake(s.FormReads), nil
 }
@@ -114,28 +114,28 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), inDistrict) {
-		return nil, procedure.Filer{}, ErrNoProcedure
+		return procedure.Intake{}, procedure.Filer{}, ErrNoProcedure
 	}
 	starters, no := Starters(access.From(ctx), p, func(r procedure.Role) bool { return may(p, r) })
 	if no != nil {
-		return nil, procedure.Filer{}, no
+		return procedure.Intake{}, procedure.Filer{}, no
 	}
 	intake, err := s.IntakeOf(ctx, p)
 	if err != nil {
-		return nil, procedure.Filer{}, err
+		return procedure.Intake{}, procedure.Filer{}, err
 	}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
-		return nil, procedure.Filer{}, err
+		return procedure.Intake{}, procedure.Filer{}, err
 	}
 	who := starters[0]
 	if who.Service != nil { // the definition may have changed since the account was allowed to start it
 		if no := FitsSystem(p, units[who.Active.Unit]); no != nil {
-			return nil, procedure.Filer{}, no
+			return procedure.Intake{}, procedure.Filer{}, no
 		}
 	}
 	filer, err := s.FilerIn(ctx, who.District, who.Actor())
-	return FilingIntake{intake, p, units}, filer, err
+	return WithCommonRules(intake, p, units), filer, err
 }
 
 // IsBlocking reports whether a finding prevents filing.

@@ -60,9 +60,9 @@ func (s *Service) concerned(ctx context.Context, m Loaded) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	if namer, names := intake.(interface{ Concerned(form []byte) []string }); names {
+	if intake.Concerned != nil {
 		form, err := s.Reader.CaseForm(ctx, m.Case.Number)
-		if codes := namer.Concerned(form); err != nil || len(codes) > 0 {
+		if codes := intake.Concerned(form); err != nil || len(codes) > 0 {
 			return codes, err
 		}
 	}

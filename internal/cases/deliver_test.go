@@ -110,25 +110,24 @@ func TestDoubleClickOnACase(t *testing.T) {
 }
 
 // crossed is an intake in whose check something else happens, once; it then finds the application filed already.
-type crossed struct {
-	servertest.Intake
-	by *func()
-}
-
-func (c crossed) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	if by := *c.by; by != nil {
-		*c.by = nil
-		by()
-		return procedure.Check{}, procedure.Conflictf("case.running", "已有相同的申请。")
+func crossed(pending *func()) procedure.Intake {
+	intake := servertest.Intake()
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+		if by := *pending; by != nil {
+			*pending = nil
+			by()
+			return procedure.Check{}, procedure.Conflictf("case.running", "已有相同的申请。")
+		}
+		return servertest.Intake().Check(ctx, form, who, now)
 	}
-	return c.Intake.Check(ctx, form, who, now)
+	return intake
 }
 
 // TestDoubleClickOnFiling: the same of an application, in whose way its own twin stands.
 func TestDoubleClickOnFiling(t *testing.T) {
 	t.Parallel()
 	var by func()
-	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = crossed{by: &by} })
+	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = crossed(&by) })
 	c, key := w.As("clerk"), servertest.NewKey()
 	click := func(key string) int {
 		return c.Keyed(key, http.MethodPost, "/cases", map[string]any{"kind": "admission", "form": map[string]any{"title": "摸底"}}).Code
@@ -172,7 +171,7 @@ func TestRefusedLater(t *testing.T) {
 // TestReapplicationTooLate: the check found nothing, but somebody else was quicker. Nothing is started, and the draft stays.
 func TestReapplicationTooLate(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = reapplying{} })
+	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = reapplying() })
 	c := w.As("clerk")
 	earlier := servertest.SampleCase()
 	earlier.Filing.Follows, earlier.Filing.Most = servertest.SampleNumber, 1
@@ -237,10 +236,12 @@ func TestLateAnswerIsRecorded(t *testing.T) {
 }
 
 // reapplying is an intake that accepts every form as the one reapplication that the sample case allows.
-type reapplying struct{ servertest.Intake }
-
-func (r reapplying) File(ctx context.Context, form []byte, who procedure.Filer, at time.Time) (procedure.Filing, string, error) {
-	filing, title, err := r.Intake.File(ctx, form, who, at)
-	filing.Follows, filing.Most = servertest.SampleNumber, 1
-	return filing, title, err
+func reapplying() procedure.Intake {
+	intake := servertest.Intake()
+	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, at time.Time) (procedure.Filing, string, error) {
+		filing, title, err := servertest.Intake().File(ctx, form, who, at)
+		filing.Follows, filing.Most = servertest.SampleNumber, 1
+		return filing, title, err
+	}
+	return intake
 }

@@ -120,12 +120,10 @@ func (s *Service) Detail(ctx context.Context, number string) (*CaseDetail, error
 
 // procedureHead is what the page of a case must know of its procedure.
 func (s *Service) procedureHead(ctx context.Context, m Loaded) ProcedureHead {
-	_, lists := s.Intakes[m.Case.Kind].(procedure.Publisher)
-	_, compares := s.Intakes[m.Case.Kind].(procedure.Comparer)
-	planned := PlansDays(s.Intakes[m.Case.Kind])
-	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board, Lists: lists, Slip: s.MayIssueSlip(ctx, m) == nil,
-		Compares: compares || countsCases(m.proc),
-		Refuses:  m.proc.Refuses, Planned: planned && m.proc.Board == "", Defined: m.proc.Definition != ""}
+	intake := s.Intakes[m.Case.Kind]
+	return ProcedureHead{Kind: m.Case.Kind, Name: m.Case.KindName, Stages: m.proc.Described().Stages, Board: m.proc.Board,
+		Lists: intake.Publishes != nil, Compares: intake.Alike != nil || countsCases(m.proc), Slip: s.MayIssueSlip(ctx, m) == nil,
+		Refuses: m.proc.Refuses, Planned: intake.PlanDays != nil && m.proc.Board == "", Defined: m.proc.Definition != ""}
 }
 
 // head reads the last event of a case.

@@ -101,8 +101,8 @@ func (s *Service) withForm(ctx context.Context, m Loaded, v TaskView) (TaskView,
 		return v, err
 	}
 	var locked []string
-	if locker, ok := s.Intakes[m.proc.Kind].(procedure.FieldLocker); ok {
-		if locked, err = locker.LockedFields(ctx, m.Case.Number, v.Stage); err != nil {
+	if lockedFields := s.Intakes[m.proc.Kind].LockedFields; lockedFields != nil {
+		if locked, err = lockedFields(ctx, m.Case.Number, v.Stage); err != nil {
 			return v, err
 		}
 	}

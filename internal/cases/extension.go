@@ -56,10 +56,10 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 }
 
 // blockers returns the blocked answers of open tasks, by task id: those of the procedure's extension, and those that its
-// procedure.AnswerGuard refuses. Buttons and actions both read the result.
+// Intake.RefusedAnswers refuses. Buttons and actions both read the result.
 func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
 	ofModule := s.extension(p).Blockers
-	guard, guarded := s.Intakes[p.Kind].(procedure.AnswerGuard)
+	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}
 	for _, t := range tasks {
 		if !t.Unfinished() || t.Owner != nil || t.Added != "" { // advice decides nothing
@@ -86,8 +86,8 @@ func (s *Service) blockers(ctx context.Context, p procedure.Procedure, tasks []r
 			}
 			maps.Copy(all[t.ID], found)
 		}
-		if guarded {
-			refused, err := guard.RefusedAnswers(ctx, t.Case, t.Stage, s.Clock.Now())
+		if refusedAnswers != nil {
+			refused, err := refusedAnswers(ctx, t.Case, t.Stage, s.Clock.Now())
 			if err != nil {
 				return nil, err
 			}

@@ -62,8 +62,9 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 		return nil, err
 	}
 	a := Application{CaseInput: CaseInput{Kind: o.Kind}, Call: call, Intake: intake, Filer: who, Parent: &o.Parent}
-	if c, continues := s.continuer(o); continues {
-		if a.Form, a.Filer.Rules, err = c.ChildForm(ctx, o.Parent); err != nil {
+	// A definition, which names the kinds above its children, opens only ordinary cases.
+	if childForm := s.Intakes[o.Kind].ChildForm; childForm != nil && len(o.Kinds) == 0 {
+		if a.Form, a.Filer.Rules, err = childForm(ctx, o.Parent); err != nil {
 			return nil, err
 		}
 		return s.StoreFiling(ctx, a)

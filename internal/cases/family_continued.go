@@ -11,13 +11,6 @@ import (
 	"gongzhi/procedure"
 )
 
-// continuer returns the intake that derives the form of a child, if the child continues its parent. A definition, which names the kinds
-// above its children, opens only ordinary cases.
-func (s *Service) continuer(o procedure.Opening) (procedure.Continuer, bool) {
-	c, continues := s.Intakes[o.Kind].(procedure.Continuer)
-	return c, continues && len(o.Kinds) == 0
-}
-
 // RepeatAnswer gives an answer of a parent in one of its children too, with all the checks that the person would meet there. It is
 // idempotent. A refusal is returned as text; any error is a fault.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
@@ -38,8 +31,8 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 		return err
 	}
 	var form json.RawMessage
-	if c, continues := s.Intakes[child.Kind].(procedure.Continuer); continues {
-		form, err = c.RepeatedForm(ctx, r)
+	if repeatedForm := s.Intakes[child.Kind].RepeatedForm; repeatedForm != nil {
+		form, err = repeatedForm(ctx, r)
 	}
 	if form == nil || err != nil {
 		return err

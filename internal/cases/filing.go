@@ -13,18 +13,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// FilingIntake adds the rules of all procedures to the check of a filing.
-type FilingIntake struct {
-	procedure.Intake
-	Of    procedure.Procedure
-	Units map[string]record.Unit // by code; nil: the form names no units
-}
-
-// Check implements procedure.Intake.
-func (i FilingIntake) Check(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	check, err := i.Intake.Check(ctx, form, who, now)
-	check.Findings = withUnitFindings(check.Findings, form, who.Actor, i.Units, true)
-	return withRefused(check, err, i.Of.Screen(form))
+// WithCommonRules returns an intake whose Check also applies the rules that all procedures have for a filing. units are all units by
+// code; nil if the form names none.
+func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[string]record.Unit) procedure.Intake {
+	own := intake.Check
+	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
+		check, err := own(ctx, form, who, now)
+		check.Findings = withUnitFindings(check.Findings, form, who.Actor, units, true)
+		return withRefused(check, err, of.Screen(form))
+	}
+	return intake
 }
 
 // withRefused adds what the rules of all procedures refuse to what an intake has found. An intake that fails on a value out of bounds
@@ -108,8 +106,8 @@ func (s *Service) checkAndStore(ctx context.Context, a Application) (*record.Com
 
 // storeFiling stores an application with the warnings and the identity numbers of its check.
 func (s *Service) storeFiling(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
-	if heir, inherits := s.Intakes[a.Kind].(procedure.Inheritor); inherits {
-		form, err := heir.Inherit(ctx, a.Form)
+	if inherit := s.Intakes[a.Kind].Inherit; inherit != nil {
+		form, err := inherit(ctx, a.Form)
 		if err != nil {
 			return nil, err
 		}

@@ -122,8 +122,8 @@ func (s *Service) answeredForm(ctx context.Context, command string) (json.RawMes
 
 // Winners returns those whom a case has elected, as a text; empty if its procedure elects nobody.
 func (s *Service) Winners(ctx context.Context, child procedure.Child) (string, error) {
-	if namer, elects := s.Intakes[child.Kind].(procedure.WinnerNamer); elects {
-		return namer.Winners(ctx, child.Case)
+	if winners := s.Intakes[child.Kind].Winners; winners != nil {
+		return winners(ctx, child.Case)
 	}
 	return "", nil
 }

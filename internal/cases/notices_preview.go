@@ -42,8 +42,8 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		return nil, no
 	}
 	previews := []NoticePreview{}
-	announcer, ok := s.Intakes[m.Case.Kind].(procedure.Announcer)
-	if !ok || t.Added != "" || t.Owner != nil {
+	intake := s.Intakes[m.Case.Kind]
+	if intake.Announce == nil || t.Added != "" || t.Owner != nil {
 		return previews, nil
 	}
 	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
@@ -69,7 +69,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
-	filed, _, err := s.Intakes[m.Case.Kind].File(ctx, form, m.applicant(t), s.Clock.Now())
+	filed, _, err := intake.File(ctx, form, m.applicant(t), s.Clock.Now())
 	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
@@ -102,15 +102,15 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if len(hung) > 0 {
 		on.Signed = hung[len(hung)-1].Signed
 	}
-	posted, err := announcer.Announce(filed.Facts, t.Stage, in.Answer, on)
+	posted, err := intake.Announce(filed.Facts, t.Stage, in.Answer, on)
 	if err != nil {
 		return nil, err
 	}
 	for _, n := range posted {
 		body := n.Blocks()
 		n.From = on.Now
-		if writer, writes := announcer.(procedure.Writer); writes {
-			added, err := writer.WriteNotice(n, form, before)
+		if intake.WriteNotice != nil {
+			added, err := intake.WriteNotice(n, form, before)
 			if err != nil {
 				return nil, err
 			}

@@ -63,14 +63,14 @@ func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (proc
 func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	if !ok {
-		return nil, procedure.Filer{}, ErrNoProcedure
+		return procedure.Intake{}, procedure.Filer{}, ErrNoProcedure
 	}
 	signers, err := s.Signers(ctx)
 	if err != nil {
-		return nil, procedure.Filer{}, err
+		return procedure.Intake{}, procedure.Filer{}, err
 	}
 	if signers = StartingSigners(signers, p); len(signers) == 0 {
-		return nil, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
+		return procedure.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
 			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。", p.Name, p.Initiator.Title())
 	}
 	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.Starts)

@@ -32,15 +32,14 @@ func (s *Service) parties(ctx context.Context, kind procedure.Procedure, number 
 		return nil, nil
 	}
 	intake, err := s.IntakeOf(ctx, kind)
-	namer, names := intake.(procedure.PartyNamer)
-	if err != nil || !names {
+	if err != nil || intake.Parties == nil {
 		return nil, err
 	}
 	current, err := read()
 	if err != nil {
 		return nil, err
 	}
-	parties, err := namer.Parties(ctx, current)
+	parties, err := intake.Parties(ctx, current)
 	if err != nil {
 		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
 	}

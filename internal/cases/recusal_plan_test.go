@@ -13,16 +13,16 @@ import (
 )
 
 // planning is an intake whose timetable has one step, in the filer's community.
-type planning struct{ servertest.Intake }
-
-func (planning) Check(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
-	return procedure.Check{Plan: []procedure.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
+func planning() procedure.Intake {
+	return procedure.Intake{Check: func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
+		return procedure.Check{Plan: []procedure.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
+	}}
 }
 
 func TestTheTimetableNamesTheSubstituteOfTheApplicant(t *testing.T) {
 	t.Parallel()
 	for secretary, want := range map[string]string{"witness": "槐荫社区", "director": "梧桐里街道办事处（社区党组织书记应当回避）"} {
-		w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = planning{} })
+		w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = planning() })
 		w.Kind.Initiator = procedure.CommunityDirector
 		w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "advice", Seat: procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator}})
 		w.AlsoHolds(secretary, "0101", procedure.PartySecretary)

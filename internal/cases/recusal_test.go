@@ -12,18 +12,12 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// accusing is an intake whose form names parties.
-type accusing struct {
-	servertest.Intake
-	parties []procedure.Party
-}
-
-func (a *accusing) Parties(context.Context, []byte) ([]procedure.Party, error) { return a.parties, nil }
-
 // withParty is a world in which a party is accused, and every stage excludes those who are.
 func withParty(t *testing.T, party procedure.Party, change ...func(*servertest.Config)) *servertest.World {
 	party.Kind, party.Why = "accused", "是被投诉人"
-	w := servertest.New(t, append(change, func(o *servertest.Config) { o.Intakes["admission"] = &accusing{parties: []procedure.Party{party}} })...)
+	accusing := servertest.Intake()
+	accusing.Parties = func(context.Context, []byte) ([]procedure.Party, error) { return []procedure.Party{party}, nil }
+	w := servertest.New(t, append(change, func(o *servertest.Config) { o.Intakes["admission"] = accusing })...)
 	for i := range w.Kind.Stages {
 		w.Kind.Stages[i].Excludes = []procedure.PartyKind{"accused"}
 	}

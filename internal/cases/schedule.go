@@ -10,24 +10,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// PlansDays reports whether an intake plans its cases from one key date.
-func PlansDays(intake procedure.Intake) bool {
-	switch intake.(type) {
-	case procedure.RecordPlanner, procedure.DayPlanner:
-		return true
-	}
-	return false
-}
-
-// stagesDone are the days on which stages ended. The last round says whether a stage is done; in an election, one that closed without an
-// answer counts for nothing.
+// stagesDone are the days on which stages ended. The last round says whether a stage is done; see also Procedure.DoneNeedsAnswer.
 func stagesDone(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
 		switch {
 		case stage.Left == nil:
 			delete(done, stage.Stage)
-		case stage.Text != "" || kind.Board != procedure.Elections:
+		case stage.Text != "" || !kind.DoneNeedsAnswer:
 			done[stage.Stage] = calendar.DateOf(*stage.Left)
 		}
 	}
@@ -62,16 +52,13 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 	}
 	kind, _ := s.Procedure(c.Kind)
 	out.Done = stagesDone(kind, c, out.Desk.Stages)
-	today := calendar.DateOf(s.Clock.Now())
-	switch planner := s.Intakes[c.Kind].(type) {
-	case procedure.RecordPlanner:
-		var events []procedure.Event
-		if events, err = s.Reader.Events(ctx, c.Number, 0, 0); err == nil {
-			out.Plan, err = planner.PlanFrom(cal, out.Form, events, other, today)
-		}
-	case procedure.DayPlanner:
-		out.Plan, err = planner.PlanDays(cal, out.Form, out.Filed, out.Done, other, today)
+	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
+	if err != nil {
+		return out, err
 	}
+	today := calendar.DateOf(s.Clock.Now())
+	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{Calendar: cal, Filed: out.Filed, Form: out.Form, Events: events,
+		Done: out.Done, Other: other, Today: today})
 	out.Line = marks(out.Plan, out.Done, today)
 	return out, err
 }

@@ -229,11 +229,11 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 
 // withSubject names, for its holder, whom an open task is about.
 func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
-	namer, ok := s.Intakes[v.Kind].(procedure.SubjectNamer)
-	if !ok || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {
+	nameSubject := s.Intakes[v.Kind].NameSubject
+	if nameSubject == nil || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {
 		return v, nil
 	}
-	name, err := namer.NameSubject(ctx, v.Case, v.Stage, v.Subject)
+	name, err := nameSubject(ctx, v.Case, v.Stage, v.Subject)
 	if name != "" && v.Subject != "" {
 		v.Subject += "："
 	}

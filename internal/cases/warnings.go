@@ -54,13 +54,13 @@ func (s *Service) warnings(ctx context.Context, m Loaded, filing record.Filing) 
 	return warnings, nil
 }
 
-// recheck returns the findings of a procedure.Rechecker for an open task.
+// recheck returns the findings of Intake.Recheck for an open task.
 func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Findings, error) {
-	rechecker, ok := s.Intakes[t.Kind].(procedure.Rechecker)
-	if !ok || !t.Unfinished() {
+	recheck := s.Intakes[t.Kind].Recheck
+	if recheck == nil || !t.Unfinished() {
 		return nil, nil
 	}
-	return rechecker.Recheck(ctx, t.Case, t.Stage)
+	return recheck(ctx, t.Case, t.Stage)
 }
 
 // recheckApproval refuses an approval that a finding of recheck blocks. It is no blocker of the task, because lists of tasks would then

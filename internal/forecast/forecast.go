@@ -28,7 +28,7 @@ import (
 type Case struct {
 	Procedure procedure.Procedure
 	Workflow  func(workflow.Context, procedure.Filing) (procedure.Outcome, error)
-	Supposer  procedure.Supposer // optional
+	Suppose   func(procedure.Supposing) (procedure.Supposed, error) // optional
 	Filing    procedure.Filing
 	Form      json.RawMessage
 

@@ -101,9 +101,9 @@ func (p *simulation) answer(ctx workflow.Context, t *task, given map[string][]pr
 		options = procedure.HelperOptions()
 	}
 	var s procedure.Supposed
-	if p.Supposer != nil && !advises {
+	if p.Suppose != nil && !advises {
 		var err error
-		s, err = p.Supposer.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.time(ctx)), Form: p.Form, Facts: p.facts,
+		s, err = p.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.time(ctx)), Form: p.Form, Facts: p.facts,
 			District: p.Filing.District, Figures: p.Filing.Figures, Calendar: p.Calendar})
 		if err != nil {
 			return err

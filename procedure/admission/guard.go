@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// RefusedAnswers implements procedure.AnswerGuard: work whose last day has passed is admitted only with new dates.
+// RefusedAnswers is part of procedure.Intake: work whose last day has passed is admitted only with new dates.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil

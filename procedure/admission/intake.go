@@ -25,17 +25,16 @@ type reads interface {
 // same work.
 type intake struct{ reads }
 
-var (
-	_ procedure.AnswerGuard = intake{}
-	_ procedure.Comparer    = intake{}
-	_ procedure.Lister      = intake{}
-	_ procedure.Publisher   = intake{}
-)
-
 // Intake returns the validator of applications.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r procedure.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Alike: i.Alike, RefusedAnswers: i.RefusedAnswers, Publishes: i.Publishes,
+		ListEntry: i.ListEntry, ListNotice: i.ListNotice,
+	}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -165,7 +164,7 @@ func filedOn(who procedure.Filer) calendar.Date {
 	return calendar.DateOf(who.Filed)
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -204,7 +203,7 @@ func (i intake) running(ctx context.Context, district string, f Form) ([]Running
 	return out, nil
 }
 
-// Alike implements procedure.Comparer.
+// Alike is part of procedure.Intake.
 func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
 	kase, form, err := i.filed(ctx, number)
 	if err != nil {
@@ -229,7 +228,7 @@ func (i intake) filed(ctx context.Context, number string) (procedure.Filed, Form
 	return *kase, form, err
 }
 
-// Publishes implements procedure.Publisher: the entry as it will appear on the list, with the conditions that have been set so far. A
+// Publishes is part of procedure.Intake: the entry as it will appear on the list, with the conditions that have been set so far. A
 // matter that is in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, form, err := i.filed(ctx, number)
@@ -254,7 +253,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	}
 	work := form.Work(names[1:], conditions)
 	item := work.On(form.Facts(names[0]).Item(number))
-	view := procedure.PreviewList(why+"："+form.Title, i.Notice(work).String())
+	view := procedure.PreviewList(why+"："+form.Title, i.ListNotice(work).String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil
 }

@@ -28,8 +28,8 @@ func (f Facts) Item(number string) procedure.ListItem {
 	return item
 }
 
-// Entry implements procedure.Lister: what the form asks for, on the conditions of the joint meeting.
-func (intake) Entry(form []byte, answers []procedure.Event, names func([]string) ([]string, error)) (*procedure.Work, error) {
+// ListEntry is part of procedure.Intake: what the form asks for, on the conditions of the joint meeting.
+func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]string) ([]string, error)) (*procedure.Work, error) {
 	f, err := Parse(form)
 	if err != nil {
 		return nil, nil // a form of another shape: the list says what the workflow knows
@@ -39,8 +39,8 @@ func (intake) Entry(form []byte, answers []procedure.Event, names func([]string)
 	return &w, err
 }
 
-// Notice implements procedure.Lister: what the notice of the change says about the work, a line each.
-func (intake) Notice(w procedure.Work) blocks.Body {
+// ListNotice is part of procedure.Intake: what the notice of the change says about the work, a line each.
+func (intake) ListNotice(w procedure.Work) blocks.Body {
 	var conditions blocks.Body
 	if w.Conditions != "" {
 		conditions = blocks.Pair("准入条件", w.Conditions)

@@ -36,11 +36,6 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 	}
 }
 
-// namer is an intake that names parties.
-type namer struct{ procedure.Intake }
-
-func (namer) Parties(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }
-
 // lawful is a small procedure that keeps every rule.
 func lawful() procedure.Procedure {
 	street := procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
@@ -60,7 +55,7 @@ func lawful() procedure.Procedure {
 // Each planted violation is found, and nothing else.
 func TestConformance_FindsPlantedViolations(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, check(lawful(), nil).faults)
+	require.Empty(t, check(lawful(), procedure.Intake{}).faults)
 	const review, report, move = 0, 1, 2
 	type P = procedure.Procedure
 	schema := func(old, changed string) func(*P) {
@@ -87,9 +82,10 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 	} {
 		p := lawful()
 		plant(&p)
-		faults := check(p, nil).faults
+		faults := check(p, procedure.Intake{}).faults
 		require.Len(t, faults, 1, want)
 		require.Contains(t, faults[0], want)
 	}
-	require.Equal(t, []string{"its intake names parties exactly when a stage excludes some"}, check(lawful(), namer{}).faults)
+	namer := procedure.Intake{Parties: func(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }}
+	require.Equal(t, []string{"its intake names parties exactly when a stage excludes some"}, check(lawful(), namer).faults)
 }

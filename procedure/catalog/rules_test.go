@@ -189,7 +189,7 @@ func (s *subject) recusal() {
 			}
 		}
 	}
-	if _, named := s.intake.(procedure.PartyNamer); s.Definition == "" && named != excludes {
+	if named := s.intake.Parties != nil; s.Definition == "" && named != excludes {
 		s.fault("its intake names parties exactly when a stage excludes some")
 	}
 }

@@ -22,9 +22,9 @@ var formerPapers = []struct {
 	{"：决算公告", PaperAccounts, Facts.ResultDisplay},
 }
 
-// Recall implements procedure.Recaller: it fills in a notice's kind and minimum display period, from the figures pinned in
+// ReadFormerNotice is part of procedure.Intake: it fills in a notice's kind and minimum display period, from the figures pinned in
 // the filing.
-func (intake) Recall(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
+func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
 	for _, p := range formerPapers {
 		if !strings.HasSuffix(n.Title, p.title) {
 			continue

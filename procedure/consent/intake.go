@@ -19,14 +19,13 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Recaller = intake{}
-)
-
 // Intake returns the validator of votes that are proposed.
-func Intake(r polling.Reads) procedure.Intake { return intake{r} }
+func Intake(r polling.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{Check: i.Check, File: i.File, ReadFormerNotice: i.ReadFormerNotice}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -102,7 +101,7 @@ func (i intake) failed(ctx context.Context, unit string, cal *calendar.Calendar,
 	return out, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -97,7 +97,7 @@ func TestAnnounce(t *testing.T) {
 	} {
 		facts, err := json.Marshal(Facts{Title: "公约", Host: "居民委员会", Meeting: Meeting{Body: Residents, Eligible: 100, Present: c.came}})
 		require.NoError(t, err)
-		posted, err := Intake(nil).(procedure.Announcer).Announce(facts, c.stage, c.answer, procedure.NoticeInputs{})
+		posted, err := Intake(nil).Announce(facts, c.stage, c.answer, procedure.NoticeInputs{})
 		require.NoError(t, err)
 		var what string
 		for _, p := range posted {

@@ -19,15 +19,13 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Announcer = intake{}
-	_ procedure.Supposer  = intake{}
-)
-
 // Intake returns the validator of revisions.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r procedure.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, Suppose: i.Suppose}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -89,7 +87,7 @@ func (i intake) plan(ctx context.Context, who procedure.Filer, now time.Time) ([
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -33,7 +33,7 @@ func (f Facts) publishes(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -129,7 +129,7 @@ func (k *incident) additions() (subject, text string) {
 	return subject, text + "每位选民只能在一处领票。"
 }
 
-// NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See procedure.Writer.
+// NoticeBody returns what the recorder adds to the notice of a decision: the reason, and where people vote. See Intake.WriteNotice.
 func (p Polling) NoticeBody(n procedure.Posted, before []procedure.Event) blocks.Body {
 	body := blocks.Pair("理由", incidentAt(n.What).LastOpinion(before))
 	switch {

@@ -14,19 +14,17 @@ import (
 
 type intake struct{ Shared }
 
-var (
-	_ procedure.Announcer     = intake{}
-	_ procedure.FieldLocker   = intake{}
-	_ procedure.PartyNamer    = intake{}
-	_ procedure.RecordPlanner = intake{}
-	_ procedure.Supposer      = intake{}
-	_ procedure.Writer        = intake{}
-)
-
 // Intake returns the validator of elections.
-func Intake(r electing.Reads) procedure.Intake { return intake{NewShared(r, Parse)} }
+func Intake(r electing.Reads) procedure.Intake {
+	i := intake{NewShared(r, Parse)}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, RefusedAnswers: i.RefusedAnswers,
+		LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		Winners: i.Winners, PlanDays: i.PlanDays, Suppose: i.Suppose,
+	}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -179,7 +177,7 @@ func ClaimCommittee(ctx context.Context, community string) error {
 	return procedure.ClaimUnit(ctx, Kind, community)
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -238,11 +236,11 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	return facts, nil
 }
 
-// PlanFrom implements procedure.RecordPlanner.
-func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
-	f, err := Parse(raw)
+// PlanDays is part of procedure.Intake.
+func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+	f, err := Parse(in.Form)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.PlanFrom(cal, events, other, today)
+	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// LockedFields implements procedure.FieldLocker.
+// LockedFields is part of procedure.Intake.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	return Form{}.LockedFields(ctx, i, number, stage)
 }

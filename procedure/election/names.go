@@ -31,7 +31,7 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// WriteNotice implements procedure.Writer: who is on a list, and who was elected.
+// WriteNotice is part of procedure.Intake: who is on a list, and who was elected.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -41,7 +41,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: body}, err
 }
 
-// NoticeBody returns the part of an election's or by-election's notice that names people: see procedure.Writer.
+// NoticeBody returns the part of an election's or by-election's notice that names people: see Intake.WriteNotice.
 func (f Form) NoticeBody(n procedure.Posted, before []procedure.Event) (blocks.Body, error) {
 	if IsIncident(n.What) {
 		return f.Polling().NoticeBody(n, before), nil

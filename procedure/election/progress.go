@@ -96,7 +96,7 @@ func (p *progress) announce(on, day calendar.Date, windows ...window) error {
 	return err
 }
 
-// PlanFrom plans an election that is under way, or a by-election: see procedure.RecordPlanner.
+// PlanFrom plans an election that is under way, or a by-election: see Intake.PlanDays.
 func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
 	h, err := f.fold(cal, events)
 	if err != nil {

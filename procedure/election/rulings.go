@@ -24,12 +24,6 @@ const VoidState = procedure.Rejected
 // LateFigure is the flag that forbids an election day after the end of the term unless the 换届 was postponed.
 const LateFigure = "late_election"
 
-var (
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.Inheritor    = intake{}
-	_ procedure.SubjectNamer = intake{}
-)
-
 // RulingsIn returns the complaints, annulments and postponements that concern a community.
 func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (electing.Rulings, error) {
 	filed, err := cases.Mentioning(ctx, community, electing.RulingKinds()...)
@@ -64,7 +58,7 @@ func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (elect
 	return all.About(number), err
 }
 
-// NameSubject implements procedure.SubjectNamer. It tells the street of the rulings on a result that it is about to file, and of
+// NameSubject is part of procedure.Intake. It tells the street of the rulings on a result that it is about to file, and of
 // void boxes that may have decided it.
 func (i Shared) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Review.Name {
@@ -107,7 +101,7 @@ func decisiveBoxes(ctx context.Context, cases procedure.Cases, number string) (s
 	return said, nil
 }
 
-// RefusedAnswers implements procedure.AnswerGuard. It allows a recount only when a complaint has ordered one, and then
+// RefusedAnswers is part of procedure.Intake. It allows a recount only when a complaint has ordered one, and then
 // holds back the filing until it is done.
 func (i Shared) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {

@@ -172,7 +172,7 @@ func (f Facts) Unlocked(stage string, answer procedure.Answer) (all []Hung) {
 	return all
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (Shared) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

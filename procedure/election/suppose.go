@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) { return Suppose(s) }
 
 // Suppose returns the happy-path results of the stages that an election shares with a by-election: the nominees are entered once.

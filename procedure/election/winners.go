@@ -3,13 +3,9 @@ package election
 import (
 	"context"
 	"strings"
-
-	"gongzhi/procedure"
 )
 
-var _ procedure.WinnerNamer = intake{}
-
-// Winners implements procedure.WinnerNamer: 甲（主任）、乙（委员）.
+// Winners is part of procedure.Intake: 甲（主任）、乙（委员）.
 func (i intake) Winners(ctx context.Context, number string) (string, error) {
 	held, err := readHeld(ctx, i, number)
 	var names []string

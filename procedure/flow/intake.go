@@ -34,10 +34,11 @@ type intake struct {
 	*Published
 }
 
-var _ procedure.PartyNamer = intake{}
-
 // Intake returns the validator of this version's applications.
-func (p *Published) Intake(r Reads) procedure.Intake { return intake{r, p} }
+func (p *Published) Intake(r Reads) procedure.Intake {
+	i := intake{r, p}
+	return procedure.Intake{Check: i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned}
+}
 
 // limits are how much a field of each type holds: unless it says less, and at most.
 var limits = map[procedure.FieldType][2]int64{
@@ -318,7 +319,7 @@ func (r *reading) own() string {
 	return r.who.Actor.Unit
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	r, err := i.read(ctx, raw, who, now)
 	if err != nil {
@@ -385,7 +386,7 @@ func (f Field) choice(title string) *Choice {
 // maxTitle is how long the title of a case is at most, in characters.
 const maxTitle = 80
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	r, err := i.read(ctx, raw, who, now)
 	if err != nil {
@@ -407,7 +408,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, title, err
 }
 
-// Suppose implements procedure.Supposer: the result is unknown if the stage fills in a field that the order uses.
+// Suppose is part of procedure.Intake: the result is unknown if the stage fills in a field that the order uses.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	used := d.used()
 	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil

@@ -11,7 +11,7 @@ import (
 // transfer cannot hand them the complaint.
 const accused procedure.PartyKind = "accused"
 
-// Parties implements procedure.PartyNamer.
+// Parties is part of procedure.Intake.
 func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, error) {
 	community, discreet := i.Definition.community(form)
 	if !discreet {

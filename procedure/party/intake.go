@@ -26,17 +26,15 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Announcer  = intake{}
-	_ procedure.PartyNamer = intake{}
-	_ procedure.Supposer   = intake{}
-	_ procedure.Writer     = intake{}
-)
-
 // Intake returns the validator of elections of a Party organisation.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r procedure.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+	}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -77,7 +75,7 @@ func blankVotes(names []string) (votes []Vote) {
 	return votes
 }
 
-// Parties implements procedure.PartyNamer: whoever stands or was named on a ballot, and the community that elects.
+// Parties is part of procedure.Intake: whoever stands or was named on a ballot, and the community that elects.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	names := slices.Clone(f.People)
@@ -165,7 +163,7 @@ func (i intake) plan(ctx context.Context, pack rules.Pack, who procedure.Filer, 
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -198,7 +196,7 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	}, nil
 }
 
-// WriteNotice implements procedure.Writer: who is to be elected, and who was.
+// WriteNotice is part of procedure.Intake: who is to be elected, and who was.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {

@@ -18,7 +18,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return p
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err == nil && stage == MoveDay.Name && answer == procedure.Submit {

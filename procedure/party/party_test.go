@@ -117,7 +117,7 @@ func TestTheSheetNamesWhoStands(t *testing.T) {
 // TestAnnounce: whoever approves sees whose names will hang.
 func TestAnnounce(t *testing.T) {
 	t.Parallel()
-	i := Intake(nil).(intake)
+	i := intake{}
 	form := []byte(`{"people": ["甲", "乙"], "secretary": "甲"}`)
 	for _, c := range []struct {
 		stage  string

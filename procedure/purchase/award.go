@@ -30,7 +30,7 @@ func (f Form) candidate(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerOf(ranked[place-1].Bidder), true
 }
 
-// NameSubject implements procedure.SubjectNamer: whoever confirms a candidate, or signs with one, is told who it is. Whoever returns
+// NameSubject is part of procedure.Intake: whoever confirms a candidate, or signs with one, is told who it is. Whoever returns
 // deposits is told which have been returned.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	deposits := stage == Losers.Name || stage == Winner.Name

@@ -61,7 +61,7 @@ func (f Form) resultChallengeEnd(h History, cal *calendar.Calendar, pack rules.P
 	return day
 }
 
-// RefusedAnswers implements procedure.AnswerGuard: no contract is signed on an unlawful result, or while a timely 质疑 is unanswered. The
+// RefusedAnswers is part of procedure.Intake: no contract is signed on an unlawful result, or while a timely 质疑 is unanswered. The
 // workflow holds the signing too, but only for the challenges that have told it to.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Signature.Name && stage != Appraisal.Name {

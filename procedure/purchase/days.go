@@ -13,19 +13,17 @@ import (
 	"gongzhi/rules"
 )
 
-// PlanDays implements procedure.DayPlanner: a purchase is planned from the day of its notice.
-func (intake) PlanDays(
-	cal *calendar.Calendar, raw []byte, filed procedure.Filing, done map[string]calendar.Date, other, today calendar.Date,
-) (procedure.DayPlan, error) {
-	f, err := Parse(raw)
+// PlanDays is part of procedure.Intake: a purchase is planned from the day of its notice.
+func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+	f, err := Parse(in.Form)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	pack, err := filed.Load(PackID)
+	pack, err := in.Filed.Load(PackID)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.plan(cal, pack, done, other, today)
+	return f.plan(in.Calendar, pack, in.Done, in.Other, in.Today)
 }
 
 // plan takes the steps that were taken for what they are. A purchase that was started again has forgotten the days of its first round.

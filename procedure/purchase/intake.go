@@ -25,21 +25,17 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Announcer    = intake{}
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.DayPlanner   = intake{}
-	_ procedure.FieldLocker  = intake{}
-	_ procedure.Writer       = intake{}
-	_ procedure.SubjectNamer = intake{}
-	_ procedure.Supposer     = intake{}
-	_ procedure.Writer       = intake{}
-)
-
 // Intake returns the validator of purchases.
-func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Recheck: i.Recheck, LockedFields: i.LockedFields,
+		NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice, ChildForm: i.ChildForm,
+		RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
+	}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -243,7 +239,7 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -70,7 +70,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// WriteNotice implements procedure.Writer: the body of a notice, in the layout of the official platform.
+// WriteNotice is part of procedure.Intake: the body of a notice, in the layout of the official platform.
 func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	n, err := newNotice(posted, raw, before)
 	if err != nil {
@@ -186,7 +186,7 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 var publishes = map[string]string{Publicity.Name: PaperIntent, Invitation.Name: PaperStart, Change.Name: PaperChange, Contract.Name: PaperContract, Acceptance.Name: PaperAccepted,
 	TerminationNotice.Name: PaperTerminated, Notice.Name: PaperResult, ContractChange.Name: PaperContractChange}
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

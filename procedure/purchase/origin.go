@@ -32,17 +32,13 @@ const (
 	RenewalKey = "renewal-%d" // the number of the attempt
 )
 
-var (
-	_ procedure.Continuer = intake{}
-)
-
 // lotOf is the number of the lot that a child's key names; 0: the child is no lot.
 func lotOf(key string) (n int) {
 	_, _ = fmt.Sscanf(key, LotKey, &n)
 	return n
 }
 
-// ChildForm implements procedure.Continuer. A child keeps what was settled before the notice. A lot gets the rest with the repeated notice.
+// ChildForm is part of procedure.Intake. A child keeps what was settled before the notice. A lot gets the rest with the repeated notice.
 func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.RawMessage, procedure.Rules, error) {
 	r, err := i.record(ctx, parent.Case)
 	if err != nil {
@@ -67,7 +63,7 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	return raw, r.History.Pinned, err
 }
 
-// RepeatedForm implements procedure.Continuer. A correction brings only what it has changed, so that a lot keeps its own corrections, and
+// RepeatedForm is part of procedure.Intake. A correction brings only what it has changed, so that a lot keeps its own corrections, and
 // it never brings the closing of a lot forward that was postponed by itself.
 func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (json.RawMessage, error) {
 	parent, err := i.record(ctx, rep.AsOf.Case)

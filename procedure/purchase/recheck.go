@@ -14,9 +14,7 @@ import (
 	"gongzhi/rules"
 )
 
-var _ procedure.Rechecker = intake{}
-
-// Recheck implements procedure.Rechecker: the reviewers of a purchase are told the year's total as it is now.
+// Recheck is part of procedure.Intake: the reviewers of a purchase are told the year's total as it is now.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	if !slices.Contains([]string{Funding.Name, Counsel.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil

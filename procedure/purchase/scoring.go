@@ -127,7 +127,7 @@ func (k *checker) scoringAsPublished() bool {
 	return false
 }
 
-// LockedFields implements procedure.FieldLocker: a report cannot change scoring rules that the notice has stated, nor its computed
+// LockedFields is part of procedure.Intake: a report cannot change scoring rules that the notice has stated, nor its computed
 // ranking, and a lot has no lots.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	if stage != Evaluation.Name && stage != Invitation.Name && stage != Again.Name {

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	switch s.Stage {
 	case Invitation.Name:

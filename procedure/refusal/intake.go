@@ -21,9 +21,12 @@ type reads interface {
 type intake struct{ reads }
 
 // Intake returns the validator of refusals.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r procedure.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{Check: i.Check, File: i.File}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -70,7 +73,7 @@ func (i intake) items(ctx context.Context, who procedure.Filer, matter string, t
 	return items, elsewhere, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

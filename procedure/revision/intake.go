@@ -18,12 +18,13 @@ type reads interface {
 // intake validates revisions and previews how each will change the list.
 type intake struct{ reads }
 
-var _ procedure.Publisher = intake{}
-
 // Intake returns the validator of revisions.
-func Intake(r procedure.Reads) procedure.Intake { return intake{r} }
+func Intake(r procedure.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{Check: i.Check, File: i.File, Publishes: i.Publishes}
+}
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -42,7 +43,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, _ ti
 	return check, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -56,7 +57,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ tim
 	return filing, form.Title, err
 }
 
-// Publishes implements procedure.Publisher: how the case will change the list that is in force now.
+// Publishes is part of procedure.Intake: how the case will change the list that is in force now.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {

@@ -25,7 +25,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	if !cases.PlansDays(s.Cases.Intakes[kase.Kind]) {
+	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "这个办件没有按日期排定的计划。")
 	}
 	cal, err := s.Reader.Calendar(ctx, "")

@@ -15,8 +15,8 @@ func (s *Service) caseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 		return nil, err
 	}
 	view := procedure.ListPreview{Changes: []ItemChange{}}
-	if p, ok := s.Cases.Intakes[kase.Kind].(procedure.Publisher); ok && kase.State.Open() {
-		view, err = p.Publishes(ctx, in.Number)
+	if preview := s.Cases.Intakes[kase.Kind].Publishes; preview != nil && kase.State.Open() {
+		view, err = preview(ctx, in.Number)
 	}
 	return rest.Answer(view), err
 }
@@ -28,15 +28,15 @@ func (s *Service) alikeCases(ctx context.Context, in *rest.CasePath) (*rest.Repl
 		return nil, err
 	}
 	found := []procedure.AlikeCase{}
-	p, ok := s.Cases.Intakes[kase.Kind].(procedure.Comparer)
-	if !ok && kase.State.Open() {
+	findAlike := s.Cases.Intakes[kase.Kind].Alike
+	if findAlike == nil && kase.State.Open() {
 		found, err = s.Cases.SamePersonCases(ctx, kase)
 		return rest.Answer(found), err
 	}
 	if !kase.State.Open() {
 		return rest.Answer(found), nil
 	}
-	alike, err := p.Alike(ctx, in.Number)
+	alike, err := findAlike(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

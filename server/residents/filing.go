@@ -238,7 +238,7 @@ func (s *Service) storeReport(ctx context.Context, p procedure.Procedure, d *flo
 		return nil, err
 	}
 	who := procedure.Filer{Actor: access.From(ctx).Actor(), District: p.District}
-	if err := s.Cases.Admissible(ctx, cases.FilingIntake{Intake: intake, Of: p}, form, who); err != nil {
+	if err := s.Cases.Admissible(ctx, cases.WithCommonRules(intake, p, nil), form, who); err != nil {
 		return nil, err
 	}
 	if err := s.rateLimit(ctx, "report", maxReports); err != nil {

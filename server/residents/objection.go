@@ -122,7 +122,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if form, err = s.Cases.CopyPapers(ctx, version.Procedure, form); err != nil {
 		return nil, err
 	}
-	intake := following{version.Intake(s.Cases.FormReads), filed.Case}
+	intake := withEarlierCase(version.Intake(s.Cases.FormReads), filed.Case)
 	who := procedure.Filer{Actor: procedure.ResidentOf(version.FiledIn(form)), District: filed.Filing.District}
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err != nil {
@@ -135,16 +135,15 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
 }
 
-// following is an intake whose filing follows an earlier case.
-type following struct {
-	procedure.Intake
-	earlier string
-}
-
-func (f following) File(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
-	filing, title, err := f.Intake.File(ctx, form, who, now)
-	filing.Follows, filing.Most = f.earlier, 1
-	return filing, title, err
+// withEarlierCase returns an intake whose filing follows an earlier case.
+func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
+	file := intake.File
+	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+		filing, title, err := file(ctx, form, who, now)
+		filing.Follows, filing.Most = earlier, 1
+		return filing, title, err
+	}
+	return intake
 }
 
 // requireFirstReport refuses a resident's own form that has the fields of a reopening.

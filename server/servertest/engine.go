@@ -88,10 +88,9 @@ func (b BlobStore) Open(_ context.Context, key string) (io.ReadCloser, error) {
 
 // Intake is a fake intake that blocks titles containing 扫码率, as the sample list's negative
 // item does.
-type Intake struct{}
+func Intake() procedure.Intake { return procedure.Intake{Check: checkForm, File: fileForm} }
 
-// Check implements procedure.Intake.
-func (Intake) Check(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
+func checkForm(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
 	c := procedure.Check{Findings: []procedure.Finding{{Level: "ok", Code: "list.clear", Message: "不在负面清单"}}, Money: &procedure.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000}}
 	if bytes.Contains(form, []byte("扫码率")) {
 		c.Findings = append(c.Findings, procedure.Finding{Level: "block", Code: "list.negative", Field: "title", Message: "属于负面清单第 20 项，不得要求社区承担。"})
@@ -99,8 +98,7 @@ func (Intake) Check(_ context.Context, form []byte, _ procedure.Filer, _ time.Ti
 	return c, nil
 }
 
-// File implements procedure.Intake.
-func (Intake) File(_ context.Context, _ []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func fileForm(_ context.Context, _ []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	return procedure.Filing{District: who.District, Facts: []byte(`{}`)}, "摸底登记", nil
 }
 

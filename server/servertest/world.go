@@ -79,7 +79,7 @@ func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 	w := &World{T: t, Log: &bytes.Buffer{}, Kind: casestest.Procedure(), Now: Monday, Clock: procedure.RealClock(), Blobs: map[string][]byte{}}
 	w.reader.w = w
 	c := Config{
-		Case: SampleCase(), Task: SampleTask(), Intakes: map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake{}},
+		Case: SampleCase(), Task: SampleTask(), Intakes: map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake()},
 		Reader: &w.reader, SSO: obliging{}, Rehearser: &Rehearsing{}, Demo: true, DemoClock: jumper{w}, DemoFaults: &fakeFaults{},
 	}
 	for _, apply := range change {

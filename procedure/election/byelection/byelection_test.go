@@ -151,7 +151,8 @@ func TestItsOwnRoll(t *testing.T) {
 	require.NoError(t, err)
 	first := func() string {
 		filed := procedure.NewEvent(procedure.CaseStarted, against.Today.Start(), procedure.SystemEngine, "", procedure.Started{Filing: procedure.Filing{Figures: against.Figures}})
-		p, err := intake{}.PlanFrom(calendar.Official(), raw, []procedure.Event{filed}, calendar.Date{}, against.Today)
+		p, err := Intake(nil).PlanDays(procedure.Planning{Calendar: calendar.Official(), Form: raw, Events: []procedure.Event{filed},
+			Today: against.Today})
 		require.NoError(t, err)
 		return p.Steps[0].Key
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
@@ -16,16 +15,15 @@ import (
 
 type intake struct{ election.Shared }
 
-var (
-	_ procedure.Announcer     = intake{}
-	_ procedure.PartyNamer    = intake{}
-	_ procedure.RecordPlanner = intake{}
-	_ procedure.Supposer      = intake{}
-	_ procedure.Writer        = intake{}
-)
-
 // Intake returns the validator of by-elections.
-func Intake(r electing.Reads) procedure.Intake { return newIntake(r) }
+func Intake(r electing.Reads) procedure.Intake {
+	i := newIntake(r)
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, RefusedAnswers: i.RefusedAnswers,
+		LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		PlanDays: i.PlanDays, Suppose: i.Suppose,
+	}
+}
 
 // Hooks returns the hooks of by-elections.
 func Hooks(r electing.Reads) electing.Hooks {
@@ -42,7 +40,7 @@ func newIntake(r electing.Reads) intake {
 	})}
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -179,7 +177,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: int64(len(c.Members))}, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -210,7 +208,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// WriteNotice implements procedure.Writer.
+// WriteNotice is part of procedure.Intake.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -220,14 +218,14 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: body}, err
 }
 
-// PlanFrom implements procedure.RecordPlanner. Before the scheme there is no day to plan from.
-func (intake) PlanFrom(cal *calendar.Calendar, raw []byte, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
-	f, err := Parse(raw)
-	if err != nil || f.Day.IsZero() && other.IsZero() {
+// PlanDays is part of procedure.Intake. Before the scheme there is no day to plan from.
+func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+	f, err := Parse(in.Form)
+	if err != nil || f.Day.IsZero() && in.Other.IsZero() {
 		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
 	}
-	if f.Enrolled, err = filedEnrolled(events); err != nil {
+	if f.Enrolled, err = filedEnrolled(in.Events); err != nil {
 		return procedure.DayPlan{}, err
 	}
-	return f.PlanFrom(cal, events, other, today)
+	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)
 }

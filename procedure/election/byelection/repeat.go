@@ -6,17 +6,10 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
-)
-
-var (
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.Inheritor    = intake{}
-	_ procedure.SubjectNamer = intake{}
 )
 
 // Inherit completes the application of a by-election for the seats that a ruling has opened.

@@ -3,15 +3,10 @@ package byelection
 import (
 	"context"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 )
 
-var (
-	_ procedure.FieldLocker = intake{}
-)
-
-// LockedFields implements procedure.FieldLocker.
+// LockedFields is part of procedure.Intake.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	enrolled, err := i.enrols(ctx, number, nil)
 	if err != nil {

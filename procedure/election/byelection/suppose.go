@@ -5,7 +5,7 @@ import (
 	"gongzhi/procedure/election"
 )
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage == Scheme.Name {
 		return procedure.Supposed{Unknown: true}, nil

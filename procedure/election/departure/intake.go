@@ -13,22 +13,20 @@ import (
 
 type intake struct{ committee.Reads }
 
-var (
-	_ procedure.Announcer  = intake{}
-	_ procedure.PartyNamer = intake{}
-	_ procedure.Supposer   = intake{}
-	_ procedure.Writer     = intake{}
-)
-
 // Intake returns the validator of departures.
-func Intake(r electing.Reads) procedure.Intake { return intake{r} }
+func Intake(r electing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+	}
+}
 
 // Hooks returns the hooks of departures.
 func Hooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -85,7 +83,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committ
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -112,7 +110,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce implements procedure.Announcer: that the seat is vacant, and what follows.
+// Announce is part of procedure.Intake: that the seat is vacant, and what follows.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Change.Name || answer != procedure.Publish {
@@ -121,7 +119,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return []procedure.Posted{f.Paper(committee.Vacancy(f.Serving-1, on.Figures))}, nil
 }
 
-// WriteNotice implements procedure.Writer: who has left.
+// WriteNotice is part of procedure.Intake: who has left.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
@@ -137,7 +135,7 @@ func (i intake) membersLeft(ctx context.Context, raw []byte) (electing.Remaining
 	return electing.Remaining{Known: c.Known(), Members: c.Without(f.Name)}, err
 }
 
-// Parties implements procedure.PartyNamer: the member who leaves.
+// Parties is part of procedure.Intake: the member who leaves.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err

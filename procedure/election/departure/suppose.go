@@ -2,7 +2,7 @@ package departure
 
 import "gongzhi/procedure"
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage == Adopt.Name {
 		return procedure.Adopting(), nil

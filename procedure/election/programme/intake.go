@@ -63,10 +63,11 @@ type intake struct {
 
 // Intake returns the validator of programmes.
 func Intake(r electing.Reads) procedure.Intake {
-	return intake{r, election.Intake(r), party.Intake(r)}
+	i := intake{r, election.Intake(r), party.Intake(r)}
+	return procedure.Intake{Check: i.Check, File: i.File}
 }
 
-// Check implements procedure.Intake. A finding about the days is reported once, one about a community with its name.
+// Check is part of procedure.Intake. A finding about the days is reported once, one about a community with its name.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := procedure.Decode[Form](raw)
 	if err != nil {
@@ -174,7 +175,7 @@ func (f Form) order(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.F
 		Message: fmt.Sprintf("党员大会宜早于%s（%s）：一般先换党组织，再换居民委员会", plan[i].Title, plan[i].DueDay)}}, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := procedure.Decode[Form](raw)
 	if err != nil {

@@ -60,7 +60,7 @@ func (f Form) names() []string {
 	return names
 }
 
-// Parties implements procedure.PartyNamer: the members who are to be recalled.
+// Parties is part of procedure.Intake: the members who are to be recalled.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	var parties []procedure.Party

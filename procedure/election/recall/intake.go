@@ -20,16 +20,14 @@ import (
 
 type intake struct{ committee.Reads }
 
-var (
-	_ procedure.Announcer  = intake{}
-	_ procedure.DayPlanner = intake{}
-	_ procedure.PartyNamer = intake{}
-	_ procedure.Supposer   = intake{}
-	_ procedure.Writer     = intake{}
-)
-
 // Intake returns the validator of recalls.
-func Intake(r electing.Reads) procedure.Intake { return intake{r} }
+func Intake(r electing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		PlanDays: i.PlanDays, Suppose: i.Suppose,
+	}
+}
 
 // Hooks returns the hooks of recalls.
 func Hooks(r electing.Reads) electing.Hooks {
@@ -41,7 +39,7 @@ func pollingHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -185,7 +183,7 @@ func (i intake) plan(ctx context.Context, f Form, who procedure.Filer, c committ
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -217,7 +215,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, facts.Title, err
 }
 
-// Announce implements procedure.Announcer: that people vote, again where the vote was void, the result, and that a seat is vacant. Who has called the
+// Announce is part of procedure.Intake: that people vote, again where the vote was void, the result, and that a seat is vacant. Who has called the
 // vote signs until then.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
@@ -240,7 +238,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return nil, nil
 }
 
-// WriteNotice implements procedure.Writer: who is to be recalled, why, what he says to it, and where people vote.
+// WriteNotice is part of procedure.Intake: who is to be recalled, why, what he says to it, and where people vote.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -294,26 +292,26 @@ func recalled(before []procedure.Event) (blocks.Body, error) {
 	return blocks.Names(names), nil
 }
 
-// PlanDays implements procedure.DayPlanner: a recall has one day, that of the vote.
-func (intake) PlanDays(_ *calendar.Calendar, raw []byte, filed procedure.Filing, _ map[string]calendar.Date, other, _ calendar.Date) (procedure.DayPlan, error) {
-	f, err := Parse(raw)
+// PlanDays is part of procedure.Intake: a recall has one day, that of the vote.
+func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
+	f, err := Parse(in.Form)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.latest(filed.Figures),
-		Basis: Call.Under(filed.Sources).Basis}
+	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.latest(in.Filed.Figures),
+		Basis: Call.Under(in.Filed.Sources).Basis}
 	if f.Day.IsZero() {
 		vote.Day, vote.Chosen, vote.Title = vote.Latest, false, "投票表决的最后一天"
 	}
 	if !f.Next.IsZero() {
 		vote.Day = f.Next
 	}
-	if !other.IsZero() {
-		vote.Day = other
+	if !in.Other.IsZero() {
+		vote.Day = in.Other
 	}
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
-		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。", vote.Latest.Long(), filed.Sources.Cite("recall_vote"))
+		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。", vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
 	}
 	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil
 }

@@ -7,7 +7,7 @@ import (
 	"gongzhi/procedure/election"
 )
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Call.Name && s.Stage != ByStreet().Name {
 		return procedure.Supposed{Unknown: s.Stage == Again.Name || s.Stage == election.PollRuling.Name}, nil

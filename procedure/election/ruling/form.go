@@ -187,7 +187,7 @@ func (f Facts) Papers(stage string, a procedure.Answer, figures map[string]int64
 	return all
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {
@@ -196,7 +196,7 @@ func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on p
 	return f.Papers(stage, answer, on.Figures), nil
 }
 
-// WriteNotice implements procedure.Writer: the reason of an annulment, and who loses a seat.
+// WriteNotice is part of procedure.Intake: the reason of an annulment, and who loses a seat.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil || n.What != electing.PaperAnnulled {
@@ -206,7 +206,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (
 	return procedure.Content{Body: body}, nil
 }
 
-// Suppose implements procedure.Supposer. Nobody can foresee what will be declared void, or the day of the new vote.
+// Suppose is part of procedure.Intake. Nobody can foresee what will be declared void, or the day of the new vote.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	return procedure.Supposed{Unknown: slices.Contains([]string{Street.Annul.Name, District.Annul.Name, Repeat.Name}, s.Stage)}, nil
 }

@@ -21,21 +21,20 @@ type intake struct {
 	of func() procedure.Procedure
 }
 
-var (
-	_ procedure.Announcer  = intake{}
-	_ procedure.Inheritor  = intake{}
-	_ procedure.PartyNamer = intake{}
-	_ procedure.Supposer   = intake{}
-	_ procedure.Writer     = intake{}
-)
-
 // ComplaintIntake returns the validator of complaints.
-func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints} }
+func ComplaintIntake(r electing.Reads) procedure.Intake { return intake{r, Complaints}.functions() }
 
 // AnnulmentIntake returns the validator of annulments.
-func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments} }
+func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annulments}.functions() }
 
-// Check implements procedure.Intake.
+func (i intake) functions() procedure.Intake {
+	return procedure.Intake{
+		Check: i.Check, File: i.File, Inherit: i.Inherit, Parties: i.Parties, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		Suppose: i.Suppose,
+	}
+}
+
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -95,7 +94,7 @@ func (f Form) held(ctx context.Context, r committee.Reads) (election.Held, error
 	return election.ReadHeld(ctx, r, *filed)
 }
 
-// File implements procedure.Intake. The case belongs to the election that it is about.
+// File is part of procedure.Intake. The case belongs to the election that it is about.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -162,7 +161,7 @@ func (i intake) decidedByDistrict(ctx context.Context, number string) (bool, err
 	return facts.District, err
 }
 
-// Parties implements procedure.PartyNamer: the candidates and winners, the community, and whom the complaint is against. They are
+// Parties is part of procedure.Intake: the candidates and winners, the community, and whom the complaint is against. They are
 // recused whether their post is in the community, in its street or in the unit that filed the case.
 func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)

@@ -78,21 +78,20 @@ func (p Postponing) Paper() procedure.Posted {
 
 type postponer struct{ committee.Reads }
 
-var (
-	_ procedure.Announcer   = postponer{}
-	_ procedure.AnswerGuard = postponer{}
-	_ procedure.Writer      = postponer{}
-)
-
 // PostponementIntake returns the validator of postponements.
-func PostponementIntake(r electing.Reads) procedure.Intake { return postponer{r} }
+func PostponementIntake(r electing.Reads) procedure.Intake {
+	i := postponer{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Announce: i.Announce, WriteNotice: i.WriteNotice,
+	}
+}
 
 // PostponementHooks returns the hooks of postponements.
 func PostponementHooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Moves: postponer{r}.listMoves}
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i postponer) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
@@ -198,7 +197,7 @@ func (r runningElection) tooLate() string {
 	return ""
 }
 
-// RefusedAnswers implements procedure.AnswerGuard: no notice announces a postponement while people vote.
+// RefusedAnswers is part of procedure.Intake: no notice announces a postponement while people vote.
 func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil || stage != Approve.Name {
@@ -285,7 +284,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 	return moves, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
@@ -307,7 +306,7 @@ func (i postponer) File(ctx context.Context, raw []byte, who procedure.Filer, _ 
 	return filing, facts.Title, err
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var p Postponing
 	if err := json.Unmarshal(facts, &p); err != nil || stage != Approve.Name || answer != procedure.Agree {
@@ -316,7 +315,7 @@ func (postponer) Announce(facts []byte, stage string, answer procedure.Answer, _
 	return []procedure.Posted{p.Paper()}, nil
 }
 
-// WriteNotice implements procedure.Writer: the reason.
+// WriteNotice is part of procedure.Intake: the reason.
 func (postponer) WriteNotice(_ procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := procedure.Decode[Request](raw)
 	return procedure.Content{Body: blocks.Pair("理由", f.Reason)}, err

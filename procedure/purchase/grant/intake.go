@@ -23,21 +23,19 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Announcer    = intake{}
-	_ procedure.Writer       = intake{}
-	_ procedure.SubjectNamer = intake{}
-	_ procedure.Supposer     = intake{}
-	_ procedure.Writer       = intake{}
-)
-
 // Intake returns the validator of calls.
-func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, NameSubject: i.NameSubject, Announce: i.Announce, WriteNotice: i.WriteNotice,
+		Suppose: i.Suppose,
+	}
+}
 
 // PlaceSubject is the subject of a task about one place of the ranking.
 const PlaceSubject = "第 %d 名"
 
-// NameSubject implements procedure.SubjectNamer: whoever decides on a successor is told who it is, and what it costs.
+// NameSubject is part of procedure.Intake: whoever decides on a successor is told who it is, and what it costs.
 func (i intake) NameSubject(ctx context.Context, number, stage, subject string) (string, error) {
 	var place int
 	if n, _ := fmt.Sscanf(subject, PlaceSubject, &place); n == 0 || stage != Succession.Name {
@@ -54,7 +52,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -174,7 +172,7 @@ func (i intake) timetable(ctx context.Context, c Context, who procedure.Filer, n
 	return t.Plan, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -48,7 +48,7 @@ func (f Facts) Paper(what string) procedure.Posted {
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
-// WriteNotice implements procedure.Writer: what a notice says of organisations and money, and whom to ask about it.
+// WriteNotice is part of procedure.Intake: what a notice says of organisations and money, and whom to ask about it.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -146,7 +146,7 @@ var publishes = map[string]map[procedure.Answer]string{
 	Result.Name: {procedure.Publish: PaperResult},
 }
 
-// Announce implements procedure.Announcer. Which place follows, and what the projects have come to, the record of the case knows alone.
+// Announce is part of procedure.Intake. Which place follows, and what the projects have come to, the record of the case knows alone.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil {

@@ -6,7 +6,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	var f Facts
 	err := json.Unmarshal(s.Facts, &f)

@@ -26,22 +26,22 @@ type intake struct {
 	of func() procedure.Procedure
 }
 
-var (
-	_ procedure.Announcer    = intake{}
-	_ procedure.AnswerGuard  = intake{}
-	_ procedure.SubjectNamer = intake{}
-)
-
 // InquiryIntake returns the validator of 询问.
-func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries} }
+func InquiryIntake(r purchasing.Reads) procedure.Intake { return intake{r, Inquiries}.functions() }
 
 // ChallengeIntake returns the validator of 质疑.
-func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges} }
+func ChallengeIntake(r purchasing.Reads) procedure.Intake { return intake{r, Challenges}.functions() }
 
 // ComplaintIntake returns the validator of 投诉.
-func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints} }
+func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Complaints}.functions() }
 
-// Check implements procedure.Intake.
+func (i intake) functions() procedure.Intake {
+	return procedure.Intake{
+		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, NameSubject: i.NameSubject, Announce: i.Announce,
+	}
+}
+
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -229,7 +229,7 @@ func (i intake) follows(ctx context.Context, k *checker, who procedure.Filer) er
 	return nil
 }
 
-// File implements procedure.Intake. The case belongs to the purchase that it is about.
+// File is part of procedure.Intake. The case belongs to the purchase that it is about.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

@@ -22,7 +22,7 @@ func (f Facts) Paper(a procedure.Answer) procedure.Posted {
 	return procedure.Posted{What: PaperDecision, Title: f.Title + "处理结果公告", Text: said[a], Signed: f.Host}
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Decision.Name || said[answer] == "" {

@@ -324,12 +324,12 @@ func TestRefusedRulings(t *testing.T) {
 		"the round is void":  {[]procedure.Event{candidate(1), void}, []procedure.Answer{purchase.Next, Compensate}},
 		"during the service": {[]procedure.Event{candidate(1), serving()}, []procedure.Answer{purchase.Next, purchase.Anew}},
 	} {
-		refused, err := ChallengeIntake(world{t: t, more: c.more}).(procedure.AnswerGuard).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
+		refused, err := ChallengeIntake(world{t: t, more: c.more}).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
 		require.NoError(t, err)
 		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
 	early := world{t: t, more: []procedure.Event{candidate(1)}, terminated: day(t, "2026-11-04")}
-	refused, err := ChallengeIntake(early).(procedure.AnswerGuard).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
+	refused, err := ChallengeIntake(early).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
 	require.NoError(t, err)
 	require.ElementsMatch(t, []procedure.Answer{purchase.Next, purchase.Anew}, slices.Collect(maps.Keys(refused)), "terminated before the service")
 }

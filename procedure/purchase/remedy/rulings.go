@@ -9,7 +9,7 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// NameSubject implements procedure.SubjectNamer. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
+// NameSubject is part of procedure.Intake. It repeats the warnings of the registration for whoever answers a 质疑: a letter that came
 // online has shown them to nobody.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
@@ -46,7 +46,7 @@ func (i intake) letter(ctx context.Context, number string) (form Form, bought *p
 	return form, bought, err
 }
 
-// RefusedAnswers implements procedure.AnswerGuard: a ruling may only order what the purchase can still do.
+// RefusedAnswers is part of procedure.Intake: a ruling may only order what the purchase can still do.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil

@@ -105,7 +105,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	return &purchasing.Settlement{Says: says + strings.Join(book.Returns, "")}, nil
 }
 
-// RefusedAnswers implements procedure.AnswerGuard: the case ends as the contract's book says.
+// RefusedAnswers is part of procedure.Intake: the case ends as the contract's book says.
 func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Performance.Name {
 		return nil, nil

@@ -16,16 +16,14 @@ import (
 
 type intake struct{ purchasing.Reads }
 
-var (
-	_ procedure.Announcer   = intake{}
-	_ procedure.AnswerGuard = intake{}
-	_ procedure.Rechecker   = intake{}
-	_ procedure.Supposer    = intake{}
-	_ procedure.Writer      = intake{}
-)
-
 // Intake returns the validator of small purchases.
-func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{
+		Check: i.Check, File: i.File, RefusedAnswers: i.RefusedAnswers, Recheck: i.Recheck, Announce: i.Announce,
+		WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+	}
+}
 
 // context reads what a form is validated against.
 func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
@@ -53,7 +51,7 @@ func (i intake) context(ctx context.Context, f Form, who procedure.Filer, now ti
 	return c, err
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -124,7 +122,7 @@ func (i intake) timetable(ctx context.Context, f Form, c Context, who procedure.
 	return t.Plan, err
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -147,7 +145,7 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return filing, f.Title, err
 }
 
-// Suppose implements procedure.Supposer.
+// Suppose is part of procedure.Intake.
 func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Acceptance.Name {
 		return procedure.Supposed{}, nil

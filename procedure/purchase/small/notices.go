@@ -37,7 +37,7 @@ func (f Facts) Termination() procedure.Posted {
 	return procedure.Posted{What: purchase.PaperVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
 }
 
-// WriteNotice implements procedure.Writer.
+// WriteNotice is part of procedure.Intake.
 func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -97,7 +97,7 @@ func endReason(events []procedure.Event) string {
 	return "不再购买。"
 }
 
-// Announce implements procedure.Announcer: the last approval of a tier with a display publishes the notice.
+// Announce is part of procedure.Intake: the last approval of a tier with a display publishes the notice.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree || !f.Tier.Display {

@@ -302,7 +302,7 @@ func (s *Service) tryDay(ctx context.Context, in *trialInput) (*rest.Reply[Elect
 	if err != nil {
 		return nil, err
 	}
-	if !cases.PlansDays(s.Cases.Intakes[kase.Kind]) {
+	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
 	}
 	now, err := s.planned(ctx, kase)

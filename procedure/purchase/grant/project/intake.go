@@ -21,15 +21,11 @@ type reads interface {
 
 type intake struct{ reads }
 
-var (
-	_ procedure.Announcer = intake{}
-	_ procedure.Writer    = intake{}
-	_ procedure.Supposer  = intake{}
-	_ procedure.Writer    = intake{}
-)
-
 // Intake returns the validator of projects.
-func Intake(r purchasing.Reads) procedure.Intake { return intake{r} }
+func Intake(r purchasing.Reads) procedure.Intake {
+	i := intake{r}
+	return procedure.Intake{Check: i.Check, File: i.File, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose}
+}
 
 // call is the call that has granted the money; nil: there is none.
 func (i intake) call(ctx context.Context, number string) (*grant.Form, error) {
@@ -41,7 +37,7 @@ func (i intake) call(ctx context.Context, number string) (*grant.Form, error) {
 	return &f, err
 }
 
-// Check implements procedure.Intake.
+// Check is part of procedure.Intake.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -76,7 +72,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	return procedure.Check{Findings: Check(form, who.Stage, c), Proposed: proposed(form, who.Stage, c)}, nil
 }
 
-// File implements procedure.Intake.
+// File is part of procedure.Intake.
 func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
 	form, err := Parse(raw)
 	if err != nil {

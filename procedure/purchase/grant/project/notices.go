@@ -18,7 +18,7 @@ func (f Facts) Paper() procedure.Posted {
 	return procedure.Posted{What: PaperResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
 }
 
-// WriteNotice implements procedure.Writer: an early end, the verdict on each item, who was heard, and the money.
+// WriteNotice is part of procedure.Intake: an early end, the verdict on each item, who was heard, and the money.
 func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -51,7 +51,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...))}, nil
 }
 
-// Announce implements procedure.Announcer.
+// Announce is part of procedure.Intake.
 func (intake) Announce(facts []byte, stage string, answer procedure.Answer, _ procedure.NoticeInputs) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || stage != Closing.Name || answer != procedure.Publish {

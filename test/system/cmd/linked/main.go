@@ -56,7 +56,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 		return err
 	}
 	a, err := app.New(ctx, cfg, app.Parts{Server: true, Worker: true, Logger: log,
-		Procedures: []app.Procedure{{Procedure: definition(), Carry: campaign(dying), Intake: judge{}}},
+		Procedures: []app.Procedure{{Procedure: definition(), Carry: campaign(dying), Intake: procedure.Intake{Check: acceptForm, File: fileForm}}},
 		Demo: &app.Demo{Now: time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC), Speed: 1, Password: demo.Password,
 			Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}})
 	if err != nil {
@@ -84,14 +84,12 @@ func definition() procedure.Procedure {
 		Schema: []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"什么工作"}}}`), UI: []byte(`{}`)}
 }
 
-// judge takes every application as it is.
-type judge struct{}
-
-func (judge) Check(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
+// acceptForm takes every application as it is.
+func acceptForm(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
 	return procedure.Check{Findings: []procedure.Finding{}}, nil
 }
 
-func (judge) File(context.Context, []byte, procedure.Filer, time.Time) (procedure.Filing, string, error) {
+func fileForm(context.Context, []byte, procedure.Filer, time.Time) (procedure.Filing, string, error) {
 	return procedure.Filing{Facts: []byte(`{}`)}, "集中拒绝", nil
 }
 

@@ -28,11 +28,6 @@ type ContactInput struct {
 	Workplace *string `json:"workplace,omitempty" maxLength:"80"`
 }
 
-type contactInput struct {
-	rest.IDPath
-	Body ContactInput
-}
-
 const ownWorkplace = "自己的企业微信或钉钉账号不能自己改，请另一位系统管理员填写，或者请运维人员用 gongzhi staff import 导入"
 
 // read validates the input and returns it in its stored form.
@@ -76,7 +71,7 @@ func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	return rest.Answer(UserContact{Contact: all[u.ID]}), err
 }
 
-func (s *Service) changeContact(ctx context.Context, in *contactInput) (*rest.Reply[UserContact], error) {
+func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInput]) (*rest.Reply[UserContact], error) {
 	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -49,11 +49,6 @@ type CustomPostInput struct {
 	Version int64            `json:"version,omitempty" doc:"of a change: the version that was read"`
 }
 
-type customPostChangeInput struct {
-	rest.IDPath
-	Body CustomPostInput
-}
-
 // customPosts returns the custom posts that can be held in the administrator's area.
 func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	all, err := s.Reader.CustomPosts(ctx)
@@ -148,7 +143,7 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.Staff(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
-func (s *Service) changeCustomPost(ctx context.Context, in *customPostChangeInput) (*rest.Reply[record.CustomPost], error) {
+func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.changeableCustomPost(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -28,11 +28,6 @@ type Handover struct {
 	Reason string `json:"reason" maxLength:"500"`
 }
 
-type handoverInput struct {
-	rest.IDPath
-	Body Handover
-}
-
 func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
 	w, err := s.workOf(ctx, in.ID)
 	return rest.Answer(w), err
@@ -81,7 +76,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 
 // handOver gives a departing user's posts to a successor atomically, then each task assigned to that user by name. If
 // tasks are left, it can be called again.
-func (s *Service) handOver(ctx context.Context, in *handoverInput) (*rest.Reply[OpenWork], error) {
+func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
 	w, err := s.workOf(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -27,11 +27,6 @@ type IdentityBinding struct {
 	Login string `json:"login" maxLength:"254" doc:"the value of GONGZHI_OIDC_LOGIN_CLAIM; empty: the binding is removed"`
 }
 
-type identityInput struct {
-	rest.IDPath
-	Body IdentityBinding
-}
-
 func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Reply[UserIdentity], error) {
 	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
@@ -47,7 +42,7 @@ func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Repl
 
 // bindIdentity lets somebody sign in as an account, so it has the rules of a password reset. It ends the account's sessions, except those
 // of the administrator himself.
-func (s *Service) bindIdentity(ctx context.Context, in *identityInput) (*rest.Reply[Person], error) {
+func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBinding]) (*rest.Reply[Person], error) {
 	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -3,7 +3,6 @@ package admin
 import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/server/rest"
 )
 
 // UnitPath is the path parameter of a unit code.
@@ -38,11 +37,6 @@ type UserChange struct {
 	Name     *string `json:"name,omitempty" minLength:"1" maxLength:"50"`
 	Disabled *bool   `json:"disabled,omitempty"`
 	Password *string `json:"password,omitempty" minLength:"1" maxLength:"256"`
-}
-
-type userChangeInput struct {
-	rest.IDPath
-	Body UserChange
 }
 
 // NewPost is the body that gives a user a post for a term.

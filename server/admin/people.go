@@ -113,7 +113,7 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	return rest.Answer(person(u)), s.People.CreateUser(ctx, u, hash)
 }
 
-func (s *Service) changeUser(ctx context.Context, in *userChangeInput) (*rest.Reply[Person], error) {
+func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
 	u, err := s.userInArea(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -110,24 +110,24 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[re
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
 }
 
-func (s *Service) checkCorrection(ctx context.Context, in *correctionInput) (*rest.Reply[procedure.Check], error) {
+func (s *Service) checkCorrection(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form))
 }
 
-func (s *Service) previewNotices(ctx context.Context, in *previewInput) (*rest.Reply[[]cases.NoticePreview], error) {
+func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {
 	list, err := s.Cases.PreviewNotices(ctx, in.ID, in.Body)
 	return rest.Answer(list), err
 }
 
-func (s *Service) check(ctx context.Context, in *checkInput) (*rest.Reply[procedure.Check], error) {
+func (s *Service) check(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
 }
 
-func (s *Service) actOnTask(ctx context.Context, in *taskActionInput) (*cases.ActionResult, error) {
+func (s *Service) actOnTask(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*cases.ActionResult, error) {
 	return s.Cases.ActOnTask(ctx, rest.CallOf(ctx), in.ID, in.Body)
 }
 
-func (s *Service) actOnCase(ctx context.Context, in *caseActionInput) (*cases.ActionResult, error) {
+func (s *Service) actOnCase(ctx context.Context, in *rest.CaseBody[cases.CaseAction]) (*cases.ActionResult, error) {
 	return s.Cases.ActOnCase(ctx, rest.CallOf(ctx), in.Number, in.Body, s.Auth.RequireProof)
 }
 

@@ -103,7 +103,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	return s.draftView(ctx, d)
 }
 
-func (s *Service) saveDraft(ctx context.Context, in *draftSaveInput) (*rest.Reply[DraftView], error) {
+func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*rest.Reply[DraftView], error) {
 	d, err := s.readableDraft(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -30,11 +30,6 @@ type ExportInput struct {
 	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
 }
 
-type exportInput struct {
-	rest.CasePath
-	Body ExportInput
-}
-
 // ArchiveKey is the public key that verifies a case's archives.
 type ArchiveKey struct {
 	Key string `json:"key"`
@@ -51,7 +46,7 @@ func (s *Service) archiveKey(ctx context.Context, in *rest.CasePath) (*rest.Repl
 }
 
 // exportCase gives a case as one signed archive, without what the session may not read.
-func (s *Service) exportCase(ctx context.Context, in *exportInput) (_ *rest.Stream, err error) {
+func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]) (_ *rest.Stream, err error) {
 	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -30,17 +30,7 @@ type FormAssumptions struct {
 	Form json.RawMessage `json:"form"`
 }
 
-type caseForecastInput struct {
-	rest.CasePath
-	Body Assumptions
-}
-
-type formForecastInput struct {
-	rest.KindPath
-	Body FormAssumptions
-}
-
-func (s *Service) caseForecast(ctx context.Context, in *caseForecastInput) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) caseForecast(ctx context.Context, in *rest.CaseBody[Assumptions]) (*rest.Reply[procedure.Forecast], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -55,7 +45,7 @@ func (s *Service) caseForecast(ctx context.Context, in *caseForecastInput) (*res
 	return s.forecast(ctx, filing, form, in.Body)
 }
 
-func (s *Service) formForecast(ctx context.Context, in *formForecastInput) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) formForecast(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
 	intake, who, err := s.Cases.IntakeForCheck(ctx, procedure.Kind(in.Kind))
 	if err != nil {
 		return nil, err

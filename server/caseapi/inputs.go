@@ -5,16 +5,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
-
-// correctionInput is a corrected application that is still being typed.
-type correctionInput struct {
-	rest.TaskPath
-	Body CheckInput
-}
 
 // DistrictPath names a district by its unit code.
 type DistrictPath struct {
@@ -42,11 +35,6 @@ type DraftSave struct {
 	Title   string          `json:"title" maxLength:"200"`
 	Form    json.RawMessage `json:"form"`
 	Files   []string        `json:"files" maxItems:"50" required:"false"`
-}
-
-type draftSaveInput struct {
-	rest.IDPath
-	Body DraftSave
 }
 
 type casesInput struct {
@@ -81,11 +69,6 @@ type ClockPath struct {
 	Clock string `path:"clock" maxLength:"80"`
 }
 
-type caseActionInput struct {
-	rest.CasePath
-	Body cases.CaseAction
-}
-
 type tasksInput struct {
 	rest.Paging
 	Box  string `query:"box" enum:"todo,done,overdue" default:"todo"`
@@ -93,11 +76,6 @@ type tasksInput struct {
 	Text string `query:"text" maxLength:"100"`
 	Kind string `query:"kind" maxLength:"40" doc:"of one procedure"`
 	Sort string `query:"sort" enum:"due,opened" doc:"opened: the newest first. What is done always begins with the last"`
-}
-
-type taskActionInput struct {
-	rest.TaskPath
-	Body cases.TaskAction
 }
 
 type copiesInput struct {
@@ -137,15 +115,4 @@ type uploadInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		File huma.FormFile `form:"file" required:"true"`
 	}]
-}
-
-type checkInput struct {
-	rest.KindPath
-	Body CheckInput
-}
-
-// previewInput is an answer that somebody is about to give.
-type previewInput struct {
-	rest.TaskPath
-	Body cases.PreviewInput
 }

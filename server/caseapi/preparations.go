@@ -12,11 +12,6 @@ type PreparationReturn struct {
 	Reason string `json:"reason" maxLength:"500" text:"lines"`
 }
 
-type preparationReturnInput struct {
-	rest.IDPath
-	Body PreparationReturn
-}
-
 func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Reply[cases.PreparationDesk], error) {
 	return rest.ReplyOf(s.Cases.PreparationDesk(ctx))
 }
@@ -33,11 +28,11 @@ func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest
 	return rest.ReplyOf(s.Cases.PreparingDetail(ctx, in.ID))
 }
 
-func (s *Service) prepareAnswer(ctx context.Context, in *taskActionInput) (*rest.Reply[cases.PreparationView], error) {
+func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*rest.Reply[cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
 }
 
-func (s *Service) returnPreparation(ctx context.Context, in *preparationReturnInput) (*rest.Done, error) {
+func (s *Service) returnPreparation(ctx context.Context, in *rest.IDBody[PreparationReturn]) (*rest.Done, error) {
 	return &rest.Done{}, s.Cases.ReturnPreparation(ctx, in.ID, in.Body.Reason)
 }
 

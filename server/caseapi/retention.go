@@ -33,11 +33,6 @@ type HoldInput struct {
 	Why  string `json:"why" maxLength:"500"`
 }
 
-type holdInput struct {
-	rest.CasePath
-	Body HoldInput
-}
-
 func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
@@ -51,7 +46,7 @@ func (s *Service) retention(ctx context.Context, in *rest.CasePath) (*rest.Reply
 	return rest.Answer(v), err
 }
 
-func (s *Service) holdRoll(ctx context.Context, in *holdInput) (*rest.Reply[RetentionView], error) {
+func (s *Service) holdRoll(ctx context.Context, in *rest.CaseBody[HoldInput]) (*rest.Reply[RetentionView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}

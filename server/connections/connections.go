@@ -136,7 +136,7 @@ func (s *Service) create(ctx context.Context, in *rest.Body[NewConnection]) (*re
 	return s.store(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
 
-func (s *Service) save(ctx context.Context, in *changeInput) (*rest.Reply[SavedConnection], error) {
+func (s *Service) save(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
 		return nil, err

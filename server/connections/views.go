@@ -1,7 +1,5 @@
 package connections
 
-import "gongzhi/server/rest"
-
 // ConnectionList is a district's connections, and the service accounts that can answer for one.
 type ConnectionList struct {
 	Items    []ConnectionView    `json:"items"`
@@ -46,11 +44,6 @@ type ConnectionChange struct {
 	Revision  int64 `json:"revision"`
 	NewSecret bool  `json:"new_secret,omitempty" doc:"replace the signing secret"`
 	ConnectionSettings
-}
-
-type changeInput struct {
-	rest.IDPath
-	Body ConnectionChange
 }
 
 // SavedConnection is the result of a change.

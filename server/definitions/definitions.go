@@ -108,11 +108,6 @@ type DefinitionDraft struct {
 	Bytes      []byte           `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
 }
 
-type draftDefinitionInput struct {
-	rest.KindPath
-	Body DefinitionDraft
-}
-
 type definitionFileInput struct {
 	rest.KindPath
 	Version int `query:"version" minimum:"0" doc:"absent: the draft, or else the version in force"`
@@ -310,7 +305,7 @@ func (d defined) written(text *flow.Definition) (*flow.Definition, error) {
 }
 
 // draftDefinition keeps what has been written, whatever is wrong with it. What waited for a second person waits no more.
-func (s *Service) draftDefinition(ctx context.Context, in *draftDefinitionInput) (*rest.Reply[DefinitionView], error) {
+func (s *Service) draftDefinition(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -331,7 +326,7 @@ func (s *Service) draftDefinition(ctx context.Context, in *draftDefinitionInput)
 	return s.saveDefined(ctx, d, nil, record.AuditEntry{})
 }
 
-func (s *Service) discardDefinition(ctx context.Context, in *revisionInput) (*rest.Done, error) {
+func (s *Service) discardDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Done, error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err

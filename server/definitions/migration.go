@@ -25,21 +25,11 @@ type MigrationRequest struct {
 	Reason  string   `json:"reason" maxLength:"500" text:"lines"`
 }
 
-type migrationInput struct {
-	rest.KindPath
-	Body MigrationRequest
-}
-
 // MigrationReview is the second person's decision on an order. Its proposer can only take it back.
 type MigrationReview struct {
 	ID     string `json:"id" maxLength:"80"`
 	Agree  bool   `json:"agree"`
 	Reason string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed to decline"`
-}
-
-type migrationReviewInput struct {
-	rest.KindPath
-	Body MigrationReview
 }
 
 // MigrationView is the latest order of a definition. Without an id there has been none.
@@ -81,7 +71,7 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
 
 // orderMigration stores an order. Like publishing, it waits for a second person where the three officers have been appointed.
-func (s *Service) orderMigration(ctx context.Context, in *migrationInput) (*rest.Reply[MigrationView], error) {
+func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[MigrationRequest]) (*rest.Reply[MigrationView], error) {
 	d, last, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -125,7 +115,7 @@ func (s *Service) orderMigration(ctx context.Context, in *migrationInput) (*rest
 	return migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
-func (s *Service) reviewMigration(ctx context.Context, in *migrationReviewInput) (*rest.Reply[MigrationView], error) {
+func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[MigrationView], error) {
 	d, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err

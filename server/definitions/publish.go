@@ -30,11 +30,6 @@ type ProofRequest struct {
 	From       calendar.Date   `json:"from,omitzero" doc:"the day on which it is filed; absent: now"`
 }
 
-type proofInput struct {
-	rest.KindPath
-	Body ProofRequest
-}
-
 // DefinitionProof is the result of validating and simulating a definition.
 type DefinitionProof struct {
 	Flaws    []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
@@ -52,21 +47,11 @@ type Revision struct {
 	Revision int64 `json:"revision"`
 }
 
-type revisionInput struct {
-	rest.KindPath
-	Body Revision
-}
-
 // DefinitionReview is the second person's approval or rejection of a draft.
 type DefinitionReview struct {
 	Revision int64  `json:"revision"`
 	Agree    bool   `json:"agree"`
 	Reason   string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed when he does not"`
-}
-
-type reviewInput struct {
-	rest.KindPath
-	Body DefinitionReview
 }
 
 // Retirement is a request to close a procedure to new filings, or to reopen it.
@@ -75,13 +60,8 @@ type Retirement struct {
 	Retired  bool  `json:"retired"`
 }
 
-type retirementInput struct {
-	rest.KindPath
-	Body Retirement
-}
-
 // proveDefinition validates a draft and simulates one of its paths. It never writes.
-func (s *Service) proveDefinition(ctx context.Context, in *proofInput) (*rest.Reply[DefinitionProof], error) {
+func (s *Service) proveDefinition(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
 	d, err := s.defined(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -206,7 +186,7 @@ const (
 )
 
 // rehearseDefinition starts the rehearsal of a draft and reports its progress. It never writes.
-func (s *Service) rehearseDefinition(ctx context.Context, in *revisionInput) (*rest.Reply[RehearsalProgress], error) {
+func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[RehearsalProgress], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -226,7 +206,7 @@ func (s *Service) provenDraft(ctx context.Context, d defined) error {
 
 // publishDefinition puts a draft in force. Where the three officers have been appointed it waits for a second person: a definition says
 // who decides, and who reads what.
-func (s *Service) publishDefinition(ctx context.Context, in *revisionInput) (*rest.Reply[DefinitionView], error) {
+func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -268,7 +248,7 @@ func (d defined) mayConfirm(who *access.Principal) error {
 	return nil
 }
 
-func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.Reply[DefinitionView], error) {
+func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[DefinitionReview]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err = cmp.Or(err, d.mayConfirm(access.From(ctx))); err != nil {
 		return nil, err
@@ -291,7 +271,7 @@ func (s *Service) reviewDefinition(ctx context.Context, in *reviewInput) (*rest.
 }
 
 // retireDefinition closes a procedure to new filings, or reopens it. Running cases continue.
-func (s *Service) retireDefinition(ctx context.Context, in *retirementInput) (*rest.Reply[DefinitionView], error) {
+func (s *Service) retireDefinition(ctx context.Context, in *rest.KindBody[Retirement]) (*rest.Reply[DefinitionView], error) {
 	d, err := s.definedAt(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err

@@ -67,11 +67,6 @@ type receivedInput struct {
 	State record.FeedbackState `query:"state" enum:"waiting,answered" default:"waiting"`
 }
 
-type answerInput struct {
-	rest.IDPath
-	Body FeedbackAnswer
-}
-
 type listReply = rest.Reply[record.Page[FeedbackView]]
 
 // cleanText trims a text, and refuses one without a letter or digit.
@@ -215,7 +210,7 @@ func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, er
 	return &rest.Done{}, s.Store.WithdrawFeedback(ctx, f.ID, s.Clock.Now())
 }
 
-func (s *Service) answer(ctx context.Context, in *answerInput) (*rest.Done, error) {
+func (s *Service) answer(ctx context.Context, in *rest.IDBody[FeedbackAnswer]) (*rest.Done, error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {
 		return nil, err

@@ -157,29 +157,29 @@ func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Re
 	return rest.Answer(page), err
 }
 
-func (s *Service) confirmBatch(ctx context.Context, in *batchOpinionInput) (*rest.Reply[BatchView], error) {
+func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
 	if err := s.provenForBatch(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
 }
 
-func (s *Service) runBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+func (s *Service) runBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
 	return s.startBatch(ctx, in, ops.BatchRun)
 }
 
-func (s *Service) resumeBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+func (s *Service) resumeBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
 	return s.startBatch(ctx, in, ops.BatchResume)
 }
 
 // stopBatch lets the current item finish and starts no other.
-func (s *Service) stopBatch(ctx context.Context, in *batchInput) (*rest.Reply[BatchView], error) {
+func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
 }
 
 // startBatch starts a batch. Its running state is stored first; if the engine is unreachable now, housekeeping starts
 // it later.
-func (s *Service) startBatch(ctx context.Context, in *batchInput, what string) (*rest.Reply[BatchView], error) {
+func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision], what string) (*rest.Reply[BatchView], error) {
 	if err := s.provenForBatch(ctx, in.ID); err != nil {
 		return nil, err
 	}

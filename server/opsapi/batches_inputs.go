@@ -52,16 +52,6 @@ type BatchOpinion struct {
 	Reason  string `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
 }
 
-type batchInput struct {
-	rest.IDPath
-	Body BatchDecision
-}
-
-type batchOpinionInput struct {
-	rest.IDPath
-	Body BatchOpinion
-}
-
 type batchRemediesInput struct {
 	Kind ops.Kind `query:"kind" doc:"of incidents; empty: of cases"`
 }

@@ -162,20 +162,20 @@ func (s *Service) sweepNow(ctx context.Context, _ *rest.None) (*rest.Reply[Swept
 	return nil, err
 }
 
-func (s *Service) acknowledgeIncident(ctx context.Context, in *incidentNoteInput) (*rest.Reply[IncidentView], error) {
+func (s *Service) acknowledgeIncident(ctx context.Context, in *rest.IDBody[IncidentNote]) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Acknowledge, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-func (s *Service) commentIncident(ctx context.Context, in *incidentReasonInput) (*rest.Reply[IncidentView], error) {
+func (s *Service) commentIncident(ctx context.Context, in *rest.IDBody[IncidentReason]) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Comment, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-func (s *Service) resolveIncident(ctx context.Context, in *incidentReasonInput) (*rest.Reply[IncidentView], error) {
+func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentReason]) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
 }
 
 // assignIncident gives an incident to somebody who can see it: a post of those who watch over the area.
-func (s *Service) assignIncident(ctx context.Context, in *incidentAssignInput) (*rest.Reply[IncidentView], error) {
+func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAssignment]) (*rest.Reply[IncidentView], error) {
 	area, err := s.area(ctx)
 	if err != nil {
 		return nil, err

@@ -58,11 +58,6 @@ type RemedyOrder struct {
 	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"what an outside body has answered"`
 }
 
-type remedyInput struct {
-	rest.IDPath
-	Body RemedyOrder
-}
-
 type proposalsInput struct {
 	State ops.ProposalState `query:"state" enum:"pending,confirmed,declined" default:"pending"`
 	After string            `query:"after" maxLength:"80" doc:"the last id of the page before; a page shorter than limit is the last"`
@@ -72,26 +67,6 @@ type proposalsInput struct {
 // SecondOpinion is the second person's reason for approving or declining a proposal.
 type SecondOpinion struct {
 	Reason string `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
-}
-
-type proposalInput struct {
-	rest.IDPath
-	Body SecondOpinion
-}
-
-type incidentNoteInput struct {
-	rest.IDPath
-	Body IncidentNote
-}
-
-type incidentReasonInput struct {
-	rest.IDPath
-	Body IncidentReason
-}
-
-type incidentAssignInput struct {
-	rest.IDPath
-	Body IncidentAssignment
 }
 
 type viewsInput struct {

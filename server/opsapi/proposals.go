@@ -165,7 +165,7 @@ func (s *Service) proposalToDecide(ctx context.Context, id string) (area string,
 }
 
 // confirmProposal has a proposal carried out in the name of whoever made it, as far as that person may still do so.
-func (s *Service) confirmProposal(ctx context.Context, in *proposalInput) (*rest.Reply[RemedyResult], error) {
+func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpinion]) (*rest.Reply[RemedyResult], error) {
 	area, p, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -227,7 +227,7 @@ func (s *Service) proposer(ctx context.Context, p ops.Proposal) (*access.Princip
 	return who.InActivePost(), err
 }
 
-func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest.Done, error) {
+func (s *Service) declineProposal(ctx context.Context, in *rest.IDBody[SecondOpinion]) (*rest.Done, error) {
 	area, p, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -237,7 +237,7 @@ func (s *Service) declineProposal(ctx context.Context, in *proposalInput) (*rest
 }
 
 // decideProposal notes what the second person says, in the proposal and in the history of its incident.
-func (s *Service) decideProposal(ctx context.Context, area string, in *proposalInput, state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
+func (s *Service) decideProposal(ctx context.Context, area string, in *rest.IDBody[SecondOpinion], state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
 	who := access.From(ctx)
 	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), in.Body.Reason, s.Clock.Now())
 	if err != nil || p.Incident == "" {

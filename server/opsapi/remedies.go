@@ -100,7 +100,7 @@ var remediesNeed = map[ops.Remedy]cases.Needs{
 
 // remedy applies a remedy to the cases of an incident, or stores it for a second person's approval. The action and
 // its outcome go into the incident's history; a change to a case is also in that case's record.
-func (s *Service) remedy(ctx context.Context, in *remedyInput) (*rest.Reply[RemedyResult], error) {
+func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
 	area, err := s.area(ctx)
 	if err != nil {
 		return nil, err

@@ -66,21 +66,6 @@ type ObjectionReply struct {
 	Answer string `json:"answer" maxLength:"2000" text:"lines" doc:"the objectors read it"`
 }
 
-type publicObjectionInput struct {
-	rest.IDPath
-	Body NoticeObjection
-}
-
-type counterObjectionInput struct {
-	rest.CasePath
-	Body CounterObjection
-}
-
-type objectionReplyInput struct {
-	rest.CasePath
-	Body ObjectionReply
-}
-
 var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found", "没有这份公示。请重新扫一次公示上的二维码。")
 
 // display finds a notice that takes objections or has taken them. The id of a notice names its case: «number.nseq».
@@ -126,7 +111,7 @@ func (s *Service) publicNotice(ctx context.Context, in *rest.IDPath) (*rest.Repl
 	return rest.Answer(out), nil
 }
 
-func (s *Service) objectPublicly(ctx context.Context, in *publicObjectionInput) (*rest.Reply[PublicReceipt], error) {
+func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObjection]) (*rest.Reply[PublicReceipt], error) {
 	k, n, err := s.display(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -135,7 +120,7 @@ func (s *Service) objectPublicly(ctx context.Context, in *publicObjectionInput) 
 	return s.raise(asResident(ctx, k.District, call.Digest), CodeOf(call.Key), k, n, procedure.ResidentOf(k.District), in.Body)
 }
 
-func (s *Service) takeObjection(ctx context.Context, in *counterObjectionInput) (*rest.Reply[PublicReceipt], error) {
+func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterObjection]) (*rest.Reply[PublicReceipt], error) {
 	k, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -189,7 +174,7 @@ func (s *Service) caseObjections(ctx context.Context, in *rest.CasePath) (*rest.
 	return rest.Answer(all), err
 }
 
-func (s *Service) replyToObjections(ctx context.Context, in *objectionReplyInput) (*rest.Reply[cases.CaseObjections], error) {
+func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[ObjectionReply]) (*rest.Reply[cases.CaseObjections], error) {
 	if err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer); err != nil {
 		return nil, err
 	}

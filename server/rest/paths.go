@@ -14,3 +14,27 @@ type TaskPath struct {
 type KindPath struct {
 	Kind string `path:"kind" maxLength:"64"`
 }
+
+// IDBody is an input with an ID in the path and a JSON body.
+type IDBody[T any] struct {
+	IDPath
+	Body T
+}
+
+// CaseBody is an input with a case number in the path and a JSON body.
+type CaseBody[T any] struct {
+	CasePath
+	Body T
+}
+
+// TaskBody is an input with a task ID in the path and a JSON body.
+type TaskBody[T any] struct {
+	TaskPath
+	Body T
+}
+
+// KindBody is an input with a procedure's kind in the path and a JSON body.
+type KindBody[T any] struct {
+	KindPath
+	Body T
+}

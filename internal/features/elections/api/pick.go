@@ -16,12 +16,7 @@ type RollSearch struct {
 	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"each a number, a name, a group or a home"`
 }
 
-type searchRollInput struct {
-	rest.CasePath
-	Body RollSearch
-}
-
-func (s *Service) searchRoll(ctx context.Context, in *searchRollInput) (*rest.Reply[[]electorate.Found], error) {
+func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch]) (*rest.Reply[[]electorate.Found], error) {
 	f, err := s.franchise(ctx, in.Number)
 	switch {
 	case err != nil:

@@ -222,12 +222,7 @@ type CorrectionView struct {
 	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off"`
 }
 
-type correctRollInput struct {
-	rest.CasePath
-	Body CorrectionInput
-}
-
-func (s *Service) correctElectorate(ctx context.Context, in *correctRollInput) (*rest.Reply[CorrectionView], error) {
+func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[CorrectionInput]) (*rest.Reply[CorrectionView], error) {
 	f, err := s.changing(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -283,12 +278,7 @@ type RollObjectionInput struct {
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
-type rollObjectionInput struct {
-	rest.CasePath
-	Body RollObjectionInput
-}
-
-func (s *Service) objectToRoll(ctx context.Context, in *rollObjectionInput) (*rest.Reply[electorate.Appeal], error) {
+func (s *Service) objectToRoll(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
 	f, err := s.changing(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -44,11 +44,6 @@ func (e ContractEntry) parts() (n int) {
 	return n
 }
 
-type contractEntryInput struct {
-	rest.IDPath
-	Body ContractEntry
-}
-
 var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；社区可以填写服务记录。请切换到相应的岗位。")
 
 // after is the last day of a period that begins with a day.
@@ -189,7 +184,7 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 }
 
 // writeContract adds to the book of a contract.
-func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*rest.Reply[ContractView], error) {
+func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.contract(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -202,7 +197,7 @@ func (s *Service) writeContract(ctx context.Context, in *contractEntryInput) (*r
 	})
 }
 
-func (s *Service) attemptEntry(ctx context.Context, in *contractEntryInput) (*rest.Reply[ContractView], error) {
+func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
 	h, err := s.contract(ctx, in.ID)
 	if err != nil {
 		return nil, err

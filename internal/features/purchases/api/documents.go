@@ -39,12 +39,7 @@ type DraftedDocument struct {
 	Word  []byte `json:"word" doc:"the .docx file"`
 }
 
-type draftInput struct {
-	rest.CasePath
-	Body DocumentDraft
-}
-
-func (s *Service) draftDocument(ctx context.Context, in *draftInput) (*rest.Reply[DraftedDocument], error) {
+func (s *Service) draftDocument(ctx context.Context, in *rest.CaseBody[DocumentDraft]) (*rest.Reply[DraftedDocument], error) {
 	if !slices.ContainsFunc(s.documentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
 		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "这种文书没有草稿。")
 	}

@@ -139,12 +139,7 @@ type TypedEvaluation struct {
 	Form json.RawMessage `json:"form" doc:"as it would be sent with the answer"`
 }
 
-type typedEvaluationInput struct {
-	rest.CasePath
-	Body TypedEvaluation
-}
-
-func (s *Service) computeEvaluation(ctx context.Context, in *typedEvaluationInput) (*rest.Reply[Evaluation], error) {
+func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[TypedEvaluation]) (*rest.Reply[Evaluation], error) {
 	m, typed, err := s.typing(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err

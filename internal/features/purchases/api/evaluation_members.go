@@ -24,12 +24,7 @@ type ScoringLink struct {
 	Hours int    `json:"hours" doc:"for which it works at most"`
 }
 
-type invitationInput struct {
-	rest.CasePath
-	Body ScoringInvitation
-}
-
-func (s *Service) inviteMember(ctx context.Context, in *invitationInput) (*rest.Reply[ScoringLink], error) {
+func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInvitation]) (*rest.Reply[ScoringLink], error) {
 	m, typed, err := s.typing(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err
@@ -73,12 +68,7 @@ type MemberChange struct {
 	Why    string `json:"why,omitempty" maxLength:"300" doc:"needed except to revoke"`
 }
 
-type memberChangeInput struct {
-	rest.CasePath
-	Body MemberChange
-}
-
-func (s *Service) changeMember(ctx context.Context, in *memberChangeInput) (*struct{}, error) {
+func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChange]) (*struct{}, error) {
 	m, typed, err := s.typing(ctx, in.Number, json.RawMessage("{}"))
 	if err != nil {
 		return nil, err

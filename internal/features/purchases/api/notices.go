@@ -59,11 +59,6 @@ type PlacementEntry struct {
 	Retract bool          `json:"retract,omitempty" doc:"the notice has not appeared after all"`
 }
 
-type placementInput struct {
-	rest.CasePath
-	Body PlacementEntry
-}
-
 // published is what a case has published.
 type published struct {
 	notices []record.Notice
@@ -192,7 +187,7 @@ func (s *Service) casePlacements(ctx context.Context, in *rest.CasePath) (*rest.
 }
 
 // placeNotice stores a placement, and then logs it in the case. A repeated request completes what the first left undone.
-func (s *Service) placeNotice(ctx context.Context, in *placementInput) (*rest.Reply[CasePlacements], error) {
+func (s *Service) placeNotice(ctx context.Context, in *rest.CaseBody[PlacementEntry]) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err

@@ -65,11 +65,6 @@ type SupplierResetDecision struct {
 	Why       string `json:"why,omitempty" maxLength:"200" doc:"needed where it is not confirmed"`
 }
 
-type resetDecisionInput struct {
-	rest.IDPath
-	Body SupplierResetDecision
-}
-
 // within reports whether a unit is another one or lies below it.
 func within(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
@@ -225,7 +220,7 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 }
 
 // decideReset records the second person's decision. Confirming ends the supplier's password and sessions.
-func (s *Service) decideReset(ctx context.Context, in *resetDecisionInput) (*rest.Reply[SupplierReset], error) {
+func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierResetDecision]) (*rest.Reply[SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err

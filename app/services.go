@@ -151,7 +151,7 @@ func (a *App) forHTTP(ctx context.Context, c *services) error {
 // api builds the server of the assembled modules, with the console.
 func (a *App) api(c *services) (*server.Server, error) {
 	o := server.Options{
-		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, Inbox: c.store, Audit: c.store, Idempotency: c.store,
+		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,
 		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: web.Handler(c.site.Rebase), Logger: c.log,
 		Traces: a.instruments.traces, Measure: a.instruments.measure(),
 	}

@@ -35,7 +35,7 @@ type Options struct {
 	Cases   *cases.Service
 
 	Reader      Reader
-	Inbox       Inbox
+	News        News
 	Audit       AuditLog
 	Idempotency rest.Idempotency
 	Clock       clock.Clock
@@ -59,8 +59,6 @@ type Options struct {
 // Reader is the part of the store that this package reads.
 type Reader interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
-	// Changes returns the recorded events after an id, in id order.
-	Changes(ctx context.Context, afterID int64, limit int) ([]record.Change, error)
 	// NextDue returns the earliest future time at which an open task or wait is due for attention.
 	NextDue(ctx context.Context) (at time.Time, ok bool, err error)
 	Ping(ctx context.Context) error
@@ -68,12 +66,14 @@ type Reader interface {
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 	// Audience returns who may see one of the cases.
 	Audience(ctx context.Context, numbers []string) (*record.Audience, error)
-	// LastChange returns the id of the newest change, or 0.
-	LastChange(ctx context.Context) (int64, error)
 }
 
-// Inbox tells the live stream who has new messages.
-type Inbox interface {
+// News tells the live stream what has changed and who has new messages.
+type News interface {
+	// Changes returns the recorded events after an id. Ids become visible in their order.
+	Changes(ctx context.Context, afterID int64, limit int) ([]record.Change, error)
+	// LastChange returns the id of the newest change, or 0.
+	LastChange(ctx context.Context) (int64, error)
 	// MessagesAfter returns the users with in-app messages after a sequence number, and the newest number.
 	MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error)
 	LastMessage(ctx context.Context) (int64, error)
@@ -90,7 +90,7 @@ type AuditLog interface {
 func (o Options) missing() error {
 	var errs []error
 	for name, absent := range map[string]bool{
-		"Access": o.Access == nil, "Auth": o.Auth == nil, "Cases": o.Cases == nil, "Reader": o.Reader == nil, "Inbox": o.Inbox == nil,
+		"Access": o.Access == nil, "Auth": o.Auth == nil, "Cases": o.Cases == nil, "Reader": o.Reader == nil, "News": o.News == nil,
 		"Audit": o.Audit == nil, "Idempotency": o.Idempotency == nil, "Clock": o.Clock.Engine == nil, "UnnamedProxy": o.UnnamedProxy == nil,
 		"Logger": o.Logger == nil,
 	} {
@@ -128,7 +128,7 @@ func New(o Options) (*Server, error) {
 		s.tracer = o.Traces.Tracer("gongzhi/server")
 	}
 	s.document = sync.OnceValues(func() ([]byte, error) { return documentAt(o.Site, o.Modules) })
-	s.hub = newHub(o.Reader, o.Inbox, cmp.Or(o.PollEvery, pollEvery), o.Logger)
+	s.hub = newHub(o.Reader, o.News, cmp.Or(o.PollEvery, pollEvery), o.Logger)
 	s.handler = s.chain()
 	return s, nil
 }

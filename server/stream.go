@@ -121,7 +121,7 @@ func (l *live) run(ctx context.Context, sub *subscription, from int64) error {
 		return err
 	}
 	if from >= 0 {
-		missed, err := l.s.Reader.Changes(ctx, from, maxReplayed)
+		missed, err := l.s.News.Changes(ctx, from, maxReplayed)
 		if err != nil {
 			return err
 		}

@@ -6,68 +6,51 @@ import (
 	"gongzhi/internal/record"
 )
 
-const (
-	maxPolled = 500
-	overlap   = 200 // ids read again: a transaction may commit after one with a later id
-)
+// maxPolled is how many changes one query reads.
+const maxPolled = 500
 
-// feed reads changes in order without losing those that were committed late.
+// feed remembers how far the changes and the in-app messages have been read.
 type feed struct {
-	reader Reader
-	inbox  Inbox
-	last   int64
-	seen   map[int64]bool // of the ids that are read again
-	newest int64          // number of the newest message
+	news        News
+	lastChange  int64
+	lastMessage int64
 }
 
 // newFeed starts at the present: what is already recorded is not news.
-func newFeed(ctx context.Context, r Reader, inbox Inbox) (*feed, error) {
-	last, err := r.LastChange(ctx)
+func newFeed(ctx context.Context, news News) (*feed, error) {
+	lastChange, err := news.LastChange(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f := &feed{reader: r, inbox: inbox, last: last, seen: map[int64]bool{}}
-	if f.newest, err = inbox.LastMessage(ctx); err != nil {
+	lastMessage, err := news.LastMessage(ctx)
+	if err != nil {
 		return nil, err
 	}
-	_, err = f.next(ctx)
-	return f, err
+	return &feed{news: news, lastChange: lastChange, lastMessage: lastMessage}, nil
 }
 
 // told returns the users who got messages since the last call.
 func (f *feed) told(ctx context.Context) (map[string]bool, error) {
-	users, newest, err := f.inbox.MessagesAfter(ctx, f.newest)
+	users, last, err := f.news.MessagesAfter(ctx, f.lastMessage)
 	if err != nil {
 		return nil, err
 	}
-	f.newest = newest
+	f.lastMessage = last
 	return users, nil
 }
 
-// next returns the changes not returned before.
+// next returns the changes since the last call. After an error it returns those that it has read.
 func (f *feed) next(ctx context.Context) ([]record.Change, error) {
-	var fresh []record.Change
-	for after := max(f.last-overlap, 0); ; {
-		page, err := f.reader.Changes(ctx, after, maxPolled)
-		if err != nil {
-			return fresh, err
+	var changes []record.Change
+	for {
+		page, err := f.news.Changes(ctx, f.lastChange, maxPolled)
+		if err != nil || len(page) == 0 {
+			return changes, err
 		}
-		for _, c := range page {
-			after = max(after, c.ID)
-			if !f.seen[c.ID] {
-				f.seen[c.ID] = true
-				fresh = append(fresh, c)
-			}
-		}
-		f.last = max(f.last, after)
+		changes = append(changes, page...)
+		f.lastChange = page[len(page)-1].ID
 		if len(page) < maxPolled {
-			break
+			return changes, nil
 		}
 	}
-	for id := range f.seen {
-		if id < f.last-overlap {
-			delete(f.seen, id)
-		}
-	}
-	return fresh, nil
 }

@@ -30,7 +30,7 @@ type news struct {
 // hub polls the feed of changes once for the whole process and passes it on to every stream.
 type hub struct {
 	reader Reader
-	inbox  Inbox
+	news   News
 	failed func(error)
 	every  time.Duration
 
@@ -61,7 +61,7 @@ func (h *hub) join(ctx context.Context, user string) (*subscription, error) {
 		return nil, errTooManyStreams
 	}
 	if h.cancel == nil {
-		f, err := newFeed(ctx, h.reader, h.inbox)
+		f, err := newFeed(ctx, h.news)
 		if err != nil {
 			return nil, err
 		}
@@ -150,9 +150,9 @@ func (h *hub) send(n news) {
 	}
 }
 
-func newHub(r Reader, inbox Inbox, every time.Duration, log *slog.Logger) *hub {
+func newHub(r Reader, news News, every time.Duration, log *slog.Logger) *hub {
 	return &hub{
-		reader: r, inbox: inbox, every: every, streams: map[*subscription]struct{}{}, people: map[string]int{},
+		reader: r, news: news, every: every, streams: map[*subscription]struct{}{}, people: map[string]int{},
 		failed: func(err error) { log.Warn("changes cannot be read", "error", err) },
 	}
 }

@@ -38,18 +38,6 @@ func TestStream(t *testing.T) {
 	m = l.Next()
 	require.Equal(t, "counts", m.Event)
 	require.JSONEq(t, `{"todo":1,"today":0,"yellow":0,"red":0,"done":0,"started":0,"copied":0,"overdue":0,"messages":0}`, m.Data)
-
-	// A change with an earlier id that was committed later is not lost.
-	commit := func(id int64, kind procedure.EventType) {
-		w.Exec("INSERT INTO changes (id, case_number, seq, type, at) VALUES (?, ?, ?, ?, 0)", id, servertest.SampleNumber, id, kind)
-	}
-	commit(20, procedure.TaskOpened)
-	require.Equal(t, "20", l.Next().Id)
-	require.Equal(t, "counts", l.Next().Event)
-	commit(19, procedure.StageLeft)
-	m = l.Next()
-	require.Contains(t, m.Data, "stage.left")
-	require.Equal(t, "20", m.Id, "ids never go back")
 }
 
 func TestStreamResumes(t *testing.T) {

@@ -34,8 +34,8 @@ type addition struct {
 	cause  trace.SpanContext
 }
 
-// newAppends lets the appends that come in while a transaction runs share the next one: all commits pass through one row (feed), so
-// they come one after the other anyway. A case is never twice in one.
+// newAppends lets the appends that come in while a transaction runs share the next one, which saves its statements and its commit.
+// A case is never twice in one.
 func newAppends(write func(ctx context.Context, list []*addition) error) *groupcommit.Writer[*addition] {
 	return &groupcommit.Writer[*addition]{
 		Write: write, Key: func(a *addition) string { return a.number }, Most: maxAdditions, Budget: additionBudget,
@@ -298,7 +298,7 @@ func (s *Store) extend(c *db.Script, parts []part) error {
 	if err := db.Insert(c, upsertChains, chains, chainRow.values); err != nil {
 		return fmt.Errorf("advance the records: %w", err)
 	}
-	return Announce(c, all) // last: it lines all commits up
+	return Announce(c, all)
 }
 
 // afterClosing indexes cases that have closed, and marks the messages about their tasks as obsolete.

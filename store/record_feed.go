@@ -4,14 +4,13 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"strconv"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
 
-// The feed tells the pages that are open what has changed.
+// The feed lists the events of all cases in one order, for open pages, API clients and subscriptions.
 
 type changeRow struct {
 	ID         int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -28,49 +27,72 @@ func (r changeRow) change() (record.Change, error) {
 	return record.Change{ID: r.ID, Case: r.CaseNumber, Seq: r.Seq, Type: procedure.EventType(r.Type), At: db.Moment(r.At), Tag: r.Tag}, nil
 }
 
-// tagLength gives a tag 50 random bits. It only has to tell apart events with the same case number and sequence number.
+// tagLength gives a tag 50 random bits. The changes of one transaction share a tag, which tells them apart from those of any other, even
+// with the same case number and sequence number.
 const tagLength = 10
 
-// Announce adds events to the feed. The row of feed stays locked until the commit, so ids become visible in order.
+// Announce stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so that commits of
+// different cases share no lock. SQLite has one writer anyway: numbering them at once spares its readers a commit.
 func Announce(c *db.Script, list []procedure.Event) error {
-	rows := make(db.Tuples, len(list)) // as texts, see join
-	for i, e := range list {
-		rows[i] = []any{
-			strconv.Itoa(len(list) - 1 - i), e.Case, strconv.FormatInt(e.Seq, 10), string(e.Type), strconv.FormatInt(db.Micros(e.At), 10),
-		}
-	}
-	if err := c.Add("UPDATE feed SET last = last + ? WHERE id = 1", len(list)); err != nil {
-		return fmt.Errorf("advance the feed: %w", err)
-	}
 	tag := rand.Text()[:tagLength]
-	for piece := range db.Pieces(rows) {
-		if err := c.Add(insertChanges, tag, piece); err != nil {
-			return fmt.Errorf("write the feed: %w", err)
+	values := func(e procedure.Event) []any { return []any{e.Case, e.Seq, string(e.Type), db.Micros(e.At), tag} }
+	if err := db.Insert(c, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values); err != nil {
+		return fmt.Errorf("write the changes: %w", err)
+	}
+	if c.Postgres() {
+		return nil
+	}
+	return numberChanges(c)
+}
+
+// numberChanges moves the committed rows of new_changes to the end of the feed. The row of feed stays locked until the commit, so
+// positions have no gaps and become visible in order. Rows that are committed meanwhile stay for the next call.
+func numberChanges(c *db.Script) error {
+	for _, statement := range []string{
+		`UPDATE feed SET last = last WHERE id = 1`,
+		`INSERT INTO changes (id, case_number, seq, type, at, tag)
+			SELECT last + row_number() OVER (ORDER BY new_changes.id), case_number, seq, type, at, tag FROM feed, new_changes`,
+		`DELETE FROM new_changes WHERE tag IN (SELECT tag FROM changes WHERE id > (SELECT last FROM feed))`,
+		`UPDATE feed SET last = coalesce((SELECT max(id) FROM changes), last) WHERE id = 1`,
+	} {
+		if err := c.Add(statement); err != nil {
+			return fmt.Errorf("number the changes: %w", err)
 		}
 	}
 	return nil
 }
 
-const insertChanges = `INSERT INTO changes (id, case_number, seq, type, at, tag)
-	SELECT last - CAST(v.column1 AS BIGINT), v.column2, CAST(v.column3 AS BIGINT), v.column4, CAST(v.column5 AS BIGINT),
-		CAST(? AS TEXT)
-	FROM feed, (VALUES ?) v WHERE feed.id = 1`
+// updateFeed makes the feed contain every change that was committed before the call.
+func (s *Store) updateFeed(ctx context.Context) error {
+	var waiting bool
+	if err := s.db.Read(ctx).Raw("SELECT EXISTS (SELECT 1 FROM new_changes)").Row().Scan(&waiting); err != nil {
+		return fmt.Errorf("look for new changes: %w", err)
+	}
+	if !waiting {
+		return nil
+	}
+	return s.db.Script(ctx, numberChanges)
+}
 
-// Changes returns the feed after an id, oldest first.
-func (r *Reader) Changes(ctx context.Context, afterID int64, limit int) ([]record.Change, error) {
+// Changes returns the feed after a position, oldest first.
+func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.Change, error) {
+	if err := s.updateFeed(ctx); err != nil {
+		return nil, err
+	}
 	var rows []changeRow
-	err := r.db.Read(ctx).Where("id > ?", afterID).Order("id").Limit(limit).Find(&rows).Error
-	if err != nil {
+	if err := s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the feed: %w", err)
 	}
 	return db.Convert(rows, changeRow.change)
 }
 
-// LastChange returns the id of the newest line of the feed, 0 when it is empty: where a new reader begins.
-func (r *Reader) LastChange(ctx context.Context) (int64, error) {
+// LastChange returns the position of the newest change, where a new reader begins. It is 0 if the feed is empty.
+func (s *Store) LastChange(ctx context.Context) (int64, error) {
+	if err := s.updateFeed(ctx); err != nil {
+		return 0, err
+	}
 	var last int64
-	err := r.db.Read(ctx).Table("feed").Select("last").Where("id = 1").Scan(&last).Error
-	if err != nil {
+	if err := s.db.Read(ctx).Raw("SELECT last FROM feed WHERE id = 1").Row().Scan(&last); err != nil {
 		return 0, fmt.Errorf("read the feed: %w", err)
 	}
 	return last, nil

@@ -65,7 +65,10 @@ func recordRestore(tx *gorm.DB, backedUp, now time.Time) (*record.Restore, error
 	if err := tx.Raw("UPDATE feed SET last = last WHERE id = 1 RETURNING last").Scan(&row.KeptPlace).Error; err != nil {
 		return nil, fmt.Errorf("lock the feed: %w", err)
 	}
-	if err := tx.Raw("SELECT at FROM changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1").Scan(&row.KeptUntil).Error; err != nil {
+	// Changes without a position get one after the mark: a reader may have seen them in another order, or not at all.
+	const lastEvent = `SELECT coalesce((SELECT at FROM new_changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1),
+		(SELECT at FROM changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1), 0)`
+	if err := tx.Raw(lastEvent).Scan(&row.KeptUntil).Error; err != nil {
 		return nil, fmt.Errorf("read the last event: %w", err)
 	}
 	row.LastYear = calendar.DateOf(db.Moment(max(row.At, row.KeptUntil))).Year // a demonstration's cases may be ahead of real time

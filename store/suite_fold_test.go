@@ -18,7 +18,7 @@ var (
 		"cases", "case_holders", "case_areas", "tasks", "copies", "stages", "deadlines", "waits", "spells", "notices", "list_versions", "list_items",
 		"register_entries", "case_words", "case_form_units",
 	}
-	everyTable = append([]string{"chains", "events", "changes", "feed", "commands", "filings", "copy_reads", "counters", "outbox"}, projections...)
+	everyTable = append([]string{"chains", "events", "changes", "new_changes", "feed", "commands", "filings", "copy_reads", "counters", "outbox"}, projections...)
 )
 
 func testFold(t *testing.T, b storetest.Bundle) {

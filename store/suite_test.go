@@ -221,7 +221,9 @@ func compareRows(t *testing.T, a, b string) {
 	storetest.Same(t, a, b, everyTable, func(s storetest.Bundle) {
 		storetest.SaveCases(t, s)
 		storetest.AppendAll(t, s, storetest.Full("XW-ZR-2026-009"))
-		_, _, err := s.SubmitCommand(t.Context(), Command("c1"))
+		_, err := s.LastChange(t.Context()) // PostgreSQL numbers the feed when it is read
+		require.NoError(t, err)
+		_, _, err = s.SubmitCommand(t.Context(), Command("c1"))
 		require.NoError(t, err)
 		_, _, err = s.StartCase(t.Context(), storetest.Filing("c2"))
 		require.NoError(t, err)

@@ -16,37 +16,21 @@ type Controllers map[string][]record.Control
 // ControllersOf returns the holder of an account and whoever controlled it at the time of an act, directly or through another
 // account. area is where the act counts: the first officers of an area are trusted only there.
 func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
-	return dir.controllersOf(ctx, dir.Reader.Controls, area, act)
-}
-
-// controlReader reads the controls of an account.
-type controlReader func(ctx context.Context, user string) ([]record.Control, error)
-
-// readingOnce returns a reader for one check, which asks for the same accounts several times.
-func (dir *Directory) readingOnce() controlReader {
-	known := map[string][]record.Control{}
-	return func(ctx context.Context, user string) (controls []record.Control, err error) {
-		controls, read := known[user]
-		if !read {
-			if controls, err = dir.Reader.Controls(ctx, user); err == nil {
-				known[user] = controls
-			}
-		}
-		return controls, err
+	controls, err := dir.Reader.Controls(ctx, act.User)
+	if err != nil {
+		return nil, err
 	}
+	return dir.findControllers(controls, area, act), nil
 }
 
-func (dir *Directory) controllersOf(ctx context.Context, read controlReader, area string, act record.Act) (Controllers, error) {
+// findControllers is ControllersOf on controls that have been read already.
+func (dir *Directory) findControllers(controls []record.Control, area string, act record.Act) Controllers {
 	found := Controllers{act.User: nil}
 	seen := map[string]bool{}
-	var follow func(user string, at time.Time, through []record.Control) error
-	follow = func(user string, at time.Time, through []record.Control) error {
-		controls, err := read(ctx, user)
-		if err != nil {
-			return err
-		}
+	var follow func(user string, at time.Time, through []record.Control)
+	follow = func(user string, at time.Time, through []record.Control) {
 		for _, c := range slices.Backward(controls) {
-			if seen[c.ID] || !c.Holds(at) || Trusted(c, area) {
+			if c.User != user || seen[c.ID] || !c.Holds(at) || Trusted(c, area) {
 				continue
 			}
 			seen[c.ID] = true
@@ -55,13 +39,11 @@ func (dir *Directory) controllersOf(ctx context.Context, read controlReader, are
 			if !known || c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier) { // a reset weighs more than a creation
 				found[c.By] = chain
 			}
-			if err := follow(c.By, c.At, chain); err != nil {
-				return err
-			}
+			follow(c.By, c.At, chain)
 		}
-		return nil
 	}
-	return found, follow(act.User, dir.timeOf(act), nil)
+	follow(act.User, dir.timeOf(act), nil)
+	return found
 }
 
 // Trusted reports whether a control does not count in an area, because its account is that of one of the first officers there.

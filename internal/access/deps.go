@@ -29,7 +29,7 @@ type Reader interface {
 	// ControlMarks returns the marks of a case; those of one control are adjacent.
 	ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error)
 	// Controls returns all controls that an account has ever been under, oldest first.
-	Controls(ctx context.Context, user string) ([]record.Control, error)
+	Controls(ctx context.Context, users ...string) ([]record.Control, error)
 	DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error)
 	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)

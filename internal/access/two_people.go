@@ -58,21 +58,21 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 		return nil, err
 	}
 	own := record.Act{User: From(ctx).User.ID}
-	read := dir.readingOnce()
-	second, err := dir.controllersOf(ctx, read, area, own)
+	users := []string{own.User}
+	for _, act := range earlier {
+		users = append(users, act.User)
+	}
+	controls, err := dir.Reader.Controls(ctx, users...)
 	if err != nil {
 		return nil, err
 	}
+	second := dir.findControllers(controls, area, own)
 	var shared []record.Control
 	for _, act := range earlier {
 		if act.User == own.User { // each step has its own rule and words for one account
 			continue
 		}
-		first, err := dir.controllersOf(ctx, read, area, act)
-		if err != nil {
-			return nil, err
-		}
-		through, _ := second.Shared(first)
+		through, _ := second.Shared(dir.findControllers(controls, area, act))
 		shared = append(shared, through...)
 	}
 	shared = DistinctControls(shared)

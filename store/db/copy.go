@@ -136,8 +136,8 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 	return sent, nil
 }
 
-// sameColumns refuses a table whose columns differ, or that takes numbers from a sequence. No migration can make one, because SQLite has no
-// sequences: counters are rows.
+// sameColumns refuses a table whose columns differ, or that takes numbers from a sequence. SQLite has no sequences, so counters are
+// rows.
 func sameColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	columns, err := column(ctx, tx, `SELECT attname::text FROM pg_attribute
 		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoted(t.name))

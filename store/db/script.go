@@ -61,6 +61,9 @@ func (d *DB) scriptOn(ctx context.Context, pool *gorm.DB, f func(*Script) error)
 	})
 }
 
+// Postgres reports whether the transaction runs on PostgreSQL.
+func (c *Script) Postgres() bool { return c.conn != nil }
+
 // Add takes a statement whose result nobody needs.
 func (c *Script) Add(text string, args ...any) error {
 	if c.conn == nil {

@@ -265,7 +265,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 	if len(entries) == 0 {
 		return nil
 	}
-	return store.Announce(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}}) // last: it lines all commits up
+	return store.Announce(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
 }
 
 // digestOf tells whether the cases of an incident are others than before.

@@ -146,9 +146,10 @@ func readControls(tx *gorm.DB, where string, args ...any) (controls []record.Con
 	return controls, nil
 }
 
-// Controls returns all controls that an account has ever been under, oldest first.
-func (r *Reader) Controls(ctx context.Context, user string) ([]record.Control, error) {
-	return readControls(r.db.Read(ctx), "user_id = ?", user)
+// Controls returns all controls that some accounts have ever been under, and those of the accounts that controlled them, oldest first.
+func (r *Reader) Controls(ctx context.Context, users ...string) ([]record.Control, error) {
+	return readControls(r.db.Read(ctx), `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
+		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`, db.Padded(users))
 }
 
 // OpenControls returns the controls of all enabled accounts that hold at a moment, oldest first.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/indicators"
+	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"

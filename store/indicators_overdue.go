@@ -3,7 +3,7 @@ package store
 import (
 	"slices"
 
-	"gongzhi/internal/indicators"
+	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"

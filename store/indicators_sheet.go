@@ -6,7 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/indicators"
+	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )

@@ -6,7 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/store/db"
 )
 

@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )

@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )

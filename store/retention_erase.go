@@ -9,7 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )

@@ -11,8 +11,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 )

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/document"
-	"gongzhi/internal/noticedoc"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/noticedoc"
 	"gongzhi/internal/record"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
-	"gongzhi/internal/vacancy"
+	"gongzhi/internal/domain/vacancy"
 	"gongzhi/procedure"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
-	"gongzhi/internal/staff"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

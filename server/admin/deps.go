@@ -10,11 +10,11 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/module"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/internal/vacancy"
 	"gongzhi/server/auth"
 )
 

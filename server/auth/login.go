@@ -19,7 +19,7 @@ import (
 	"github.com/alexedwards/argon2id"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

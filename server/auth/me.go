@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

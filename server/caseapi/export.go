@@ -17,8 +17,8 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/archive"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/archive"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

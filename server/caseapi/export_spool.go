@@ -7,7 +7,7 @@ import (
 	"os"
 	"runtime"
 
-	"gongzhi/internal/archive"
+	"gongzhi/internal/domain/archive"
 )
 
 // spool holds the attachments of an archive in a temporary file, between signing and sending them. The file has no name, so it

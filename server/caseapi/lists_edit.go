@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/lists"
+	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

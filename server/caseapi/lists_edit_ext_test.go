@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/lists"
+	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/caseapi"

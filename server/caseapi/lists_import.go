@@ -7,9 +7,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/lists"
+	"gongzhi/internal/domain/lists"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

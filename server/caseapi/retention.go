@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

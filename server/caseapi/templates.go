@@ -11,9 +11,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/document"
-	"gongzhi/internal/document/docx"
-	"gongzhi/internal/document/fill"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/docx"
+	"gongzhi/internal/domain/document/fill"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

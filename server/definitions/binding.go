@@ -5,9 +5,9 @@ import (
 	"crypto/rand"
 	"slices"
 
+	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
-	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )

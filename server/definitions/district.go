@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
-	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )

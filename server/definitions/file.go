@@ -3,7 +3,7 @@ package definitions
 import (
 	"bytes"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )

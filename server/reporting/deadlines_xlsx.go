@@ -7,8 +7,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/server/rest"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/indicators"
+	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/reporting"

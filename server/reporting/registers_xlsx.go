@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/server/rest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/module"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
 	"gongzhi/server/auth"
 )

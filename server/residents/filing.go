@@ -14,7 +14,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/platform/picture"
 	"gongzhi/internal/record"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )

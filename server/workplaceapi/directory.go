@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/staff"
 	"gongzhi/internal/record"
-	"gongzhi/internal/staff"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

@@ -9,7 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/awaited"
+	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/store"

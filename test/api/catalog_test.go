@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
-	"gongzhi/internal/vacancy"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/purchase/small"

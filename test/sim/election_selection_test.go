@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/archive"
+	"gongzhi/internal/domain/archive"
 	"gongzhi/procedure"
 )
 

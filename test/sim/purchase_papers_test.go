@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/domain/document/documenttest"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/procedure"
 )

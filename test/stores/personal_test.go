@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/features/polls/ballot"
 	pollstore "gongzhi/internal/features/polls/store"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/personal"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 )
@@ -24,7 +24,7 @@ var documents = map[string]reflect.Type{
 	"electorate_objections.body": reflect.TypeFor[electorate.Appeal](), "notify_choices.body": reflect.TypeFor[notify.Choice](),
 }
 
-// TestPersonalDataIsRegistered: whoever adds a column, or a field to one of these documents, says in internal/personal/register.json whether
+// TestPersonalDataIsRegistered: whoever adds a column, or a field to one of these documents, says in internal/domain/personal/register.json whether
 // it is about persons.
 func TestPersonalDataIsRegistered(t *testing.T) {
 	t.Parallel()
@@ -50,7 +50,7 @@ func TestPersonalDataIsRegistered(t *testing.T) {
 	r, err := personal.Load()
 	require.NoError(t, err)
 	registered := r.Entries()
-	const file = "internal/personal/register.json"
+	const file = "internal/domain/personal/register.json"
 	require.Empty(t, without(stored, registered), "not classified in "+file)
 	require.Empty(t, without(registered, stored), "gone, but still in "+file)
 	require.Len(t, registered, len(stored), "something stands twice in "+file)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/store"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 )
 
 // outcome is what becomes of the second of the four rows. The others are always read as in the clean table.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 )
 

@@ -12,7 +12,7 @@ import { livingCookieOf, passwords } from "./sessions.mjs";
 
 const fixture = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const staffTable = fixture("server/admin/testdata/staff-as-first-written.xlsx");
-const listTable = fixture("internal/lists/testdata/district.xlsx");
+const listTable = fixture("internal/domain/lists/testdata/district.xlsx");
 
 const admin = { login: "admin.one", password: "Linhe-first-2026" };
 // The head of 新华社区 in 东关街道 is its director and its Party secretary (一肩挑).

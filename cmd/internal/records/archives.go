@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/internal/archive"
+	"gongzhi/internal/domain/archive"
 )
 
 // Neither command opens a database: the file is all they need.

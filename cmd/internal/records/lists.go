@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
-	"gongzhi/internal/lists"
+	"gongzhi/internal/domain/lists"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
 )

@@ -15,10 +15,10 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/staff"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/record"
-	"gongzhi/internal/staff"
-	"gongzhi/internal/table"
 	"gongzhi/server/admin"
 	"gongzhi/store/stores"
 )

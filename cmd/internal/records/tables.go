@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 )
 
 type file struct {

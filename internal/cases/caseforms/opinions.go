@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/cases"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 )
 

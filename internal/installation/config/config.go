@@ -12,10 +12,10 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/installation/codec"
 	"gongzhi/internal/installation/keyring"
 	"gongzhi/internal/notify/channel"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/sso"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure/catalog"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/personal"
+	"gongzhi/internal/domain/personal"
 )
 
 func TestPeriods(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/resultcheck"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/record"
-	"gongzhi/internal/resultcheck"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/rules"

@@ -9,10 +9,10 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/internal/domain/resultcheck"
 	"gongzhi/internal/features/purchases/bidding"
 	purchasestore "gongzhi/internal/features/purchases/store"
 	"gongzhi/internal/installation/keyring"
-	"gongzhi/internal/resultcheck"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/purchase/purchasing"

@@ -12,7 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/domain/document/documenttest"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/electionstest"
 	"gongzhi/internal/record"

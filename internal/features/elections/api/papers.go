@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/elections/papers"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/election/electing"

@@ -3,9 +3,9 @@ package api
 import (
 	"context"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 )
 
 // reported has a row for each election of a whole committee: how it was prepared, who could vote, what there was to vote on.

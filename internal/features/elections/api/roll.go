@@ -7,9 +7,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
-	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"

@@ -6,9 +6,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 	"gongzhi/server/rest"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"

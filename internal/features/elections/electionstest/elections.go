@@ -13,12 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/roll"
 	electionapi "gongzhi/internal/features/elections/api"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	electionstore "gongzhi/internal/features/elections/store"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/byelection"

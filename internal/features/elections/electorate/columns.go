@@ -1,8 +1,8 @@
 package electorate
 
 import (
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 )
 
 // The columns, in the order of the template.

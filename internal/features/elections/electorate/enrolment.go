@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 )
 

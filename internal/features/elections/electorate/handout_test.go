@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 )
 
 // What a table does not say is not counted, and a word that nobody knows says nothing.

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 )
 
 // Traits are the voter attributes used in statistics (统计). Their columns are optional; a missing value stays empty

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"

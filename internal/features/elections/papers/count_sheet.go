@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )

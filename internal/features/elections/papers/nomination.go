@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure/election/electing"
 )
 

@@ -9,11 +9,11 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/internal/record"
-	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/document"
-	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/documenttest"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"

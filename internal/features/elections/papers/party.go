@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/identity/strokes"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure/election/electing"

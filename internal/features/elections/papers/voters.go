@@ -8,7 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/elections/electorate"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"

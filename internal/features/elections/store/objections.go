@@ -7,8 +7,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/roll"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

@@ -5,9 +5,9 @@ package store
 import (
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/elections/count"
 	"gongzhi/internal/features/elections/electorate"
-	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	core "gongzhi/store"

@@ -5,8 +5,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/roll"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )

@@ -7,9 +7,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

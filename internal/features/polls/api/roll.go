@@ -10,10 +10,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/record"
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )

@@ -3,11 +3,11 @@ package api
 import (
 	"time"
 
+	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/record"
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

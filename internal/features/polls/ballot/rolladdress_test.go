@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

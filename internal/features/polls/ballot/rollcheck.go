@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

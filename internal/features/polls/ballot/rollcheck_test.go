@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/xuri/excelize/v2"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 	"gongzhi/test/filetest"
 )

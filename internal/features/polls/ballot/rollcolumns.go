@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/roll"
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/roll"
+	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/roll"
 	"gongzhi/rules"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

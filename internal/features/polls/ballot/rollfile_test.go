@@ -15,8 +15,8 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"gongzhi/internal/demo"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/table"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 )

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/polls/ballot"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 	"gongzhi/rules"
 )
 

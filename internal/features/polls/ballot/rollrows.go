@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 )
 
 // An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/identity"
-	"gongzhi/internal/table"
 )
 
 // maxDenominator bounds a share.

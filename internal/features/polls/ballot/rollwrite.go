@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/rules"
 )
 

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/roll"
 	pollapi "gongzhi/internal/features/polls/api"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/roll"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"

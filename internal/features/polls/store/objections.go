@@ -8,8 +8,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/roll"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )

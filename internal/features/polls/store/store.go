@@ -7,8 +7,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/polls/ballot"
-	"gongzhi/internal/personal"
 	"gongzhi/internal/platform/groupcommit"
 	core "gongzhi/store"
 	"gongzhi/store/db"

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
 	"gongzhi/internal/features/purchases/contracts"
-	"gongzhi/internal/table"
 	"gongzhi/server/rest"
 )
 

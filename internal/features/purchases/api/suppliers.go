@@ -11,9 +11,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/rest"

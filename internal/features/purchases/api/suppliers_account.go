@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/notify"
-	"gongzhi/internal/personal"
 	"gongzhi/procedure"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"

@@ -9,7 +9,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/papers"
 	"gongzhi/internal/record"

@@ -15,10 +15,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/personal"
 	purchaseapi "gongzhi/internal/features/purchases/api"
 	"gongzhi/internal/features/purchases/bidding"
 	"gongzhi/internal/features/purchases/purchasestest"
-	"gongzhi/internal/personal"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/table"
+	"gongzhi/internal/domain/table"
 	"gongzhi/rules"
 )
 

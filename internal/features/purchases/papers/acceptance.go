@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/internal/features/purchases/contracts"
 	"gongzhi/internal/identity"
 	"gongzhi/procedure"

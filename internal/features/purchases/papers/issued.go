@@ -3,7 +3,7 @@ package papers
 import (
 	"context"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure/purchase/purchasing"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"gongzhi/internal/document"
+	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 )

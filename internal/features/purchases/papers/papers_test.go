@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/domain/document/documenttest"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/document"
-	"gongzhi/internal/document/documenttest"
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/documenttest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )

@@ -1,0 +1,186 @@
+// Package dochtml shows a Word file with direct formatting as HTML, for previews and for print. Texts are escaped, and styles are built
+// from numbers and fixed words, so nothing in a file becomes markup.
+package dochtml
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"io"
+	"strings"
+
+	"gongzhi/internal/domain/document/docx"
+)
+
+// base is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text.
+const base = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
+	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
+.doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
+.doc *{box-sizing:border-box}
+.doc :where(p,h1,h2,.p){margin:0;font:inherit;color:inherit;white-space:pre-wrap;tab-size:2em}
+.doc table{border-collapse:collapse;table-layout:fixed}
+.doc :where(td,th){font:inherit;text-align:left}
+.doc section{position:relative;isolation:isolate}
+.doc .break{display:block;break-after:page}
+@media screen{
+.doc section{background:#fff;margin:0 auto 16px;box-shadow:0 0 3px #0004;max-width:100%;overflow-x:auto}
+.doc :is(.break,.page-start){border-top:1px dashed #999;margin:24px 0}
+.doc .margin{position:absolute;left:0;right:0;white-space:pre-wrap;font-size:9pt;color:#555;padding:0 5%}}
+@media screen and (max-width:767px){.doc section{padding:32px 12px!important;min-height:0!important}.doc .margin{display:none}.doc .wide{min-width:600px}}
+@media print{body{margin:0}.doc .margin{display:none}}
+`
+
+// Write streams a file as a page. It stops at the first error of out.
+func Write(out io.Writer, title string, file *docx.File) error {
+	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{}}
+	w.put(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="doc">`)
+	for i, s := range file.Sections {
+		w.section(s, i == 0)
+	}
+	w.put("</div><style>", base, w.css.String(), "</style></body></html>")
+	return w.out.Flush()
+}
+
+type writer struct {
+	out     *bufio.Writer
+	err     error
+	css     strings.Builder
+	rules   map[string]bool
+	classes map[classKey]string
+	images  map[*docx.Image]string
+	page    docx.Page
+}
+
+// classKey identifies formatting by the nodes of the template, which all repetitions share.
+type classKey struct {
+	props, table *docx.Node
+	variant      int
+}
+
+func (w *writer) put(texts ...string) {
+	for _, s := range texts {
+		_, w.err = w.out.WriteString(s) // the writer keeps its first error
+	}
+}
+
+// rule adds a rule once, with its name in place of every &. The name is a hash, so that several documents can share a page of the console.
+func (w *writer) rule(css string) (name string) {
+	h := fnv.New64a()
+	_, _ = io.WriteString(h, css) // a hash does not fail
+	if name = fmt.Sprintf("d%010x", h.Sum64()>>24); !w.rules[name] {
+		w.rules[name] = true
+		w.css.WriteString(strings.ReplaceAll(css, "&", name) + "\n")
+	}
+	return name
+}
+
+func (w *writer) style(declarations string) string { return w.rule(".doc .&{" + declarations + "}") }
+
+func (w *writer) class(key classKey, declarations func() string) string {
+	name, known := w.classes[key]
+	if !known {
+		name = w.style(declarations())
+		w.classes[key] = name
+	}
+	return name
+}
+
+func (w *writer) section(s docx.Section, first bool) {
+	p := s.Page()
+	w.page = p
+	printed := "page:" + w.pageRule(s, first)
+	if !first && s.Props.Val("w:type") != "continuous" {
+		printed += ";break-before:page"
+	}
+	w.put(`<section class="`, w.rule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
+		printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columns(s))), `">`)
+	w.screenMargins(s)
+	w.blocks(s.Body, p.TextWidth())
+	w.put("</section>")
+}
+
+func columns(s docx.Section) string {
+	if n := s.Props.Child("w:cols").Int("w:num"); n > 1 {
+		return fmt.Sprint(n)
+	}
+	return "auto"
+}
+
+func (w *writer) blocks(parent *docx.Node, width int) {
+	for n := range parent.Children {
+		switch n.Name {
+		case "w:p":
+			w.paragraph(n)
+		case "w:tbl":
+			w.table(n, width)
+		}
+		if w.err != nil {
+			return
+		}
+	}
+}
+
+func (w *writer) paragraph(p *docx.Node) {
+	props, element, extra := p.Child("w:pPr"), "p", ""
+	for _, r := range p.Kids {
+		if r.Name == "w:r" && graphic(r) != nil {
+			element, extra = "div", " p "+w.style("position:relative") // a text box holds paragraphs
+		}
+	}
+	if level := props.Val("w:outlineLvl"); level != "" && level != "9" && element == "p" && len(p.Kids) > 1 {
+		element = cmp.Or(map[string]string{"0": "h1"}[level], "h2")
+	}
+	if props.On("w:pageBreakBefore") {
+		w.put(`<div class="page-start `, w.style("break-before:page"), `"></div>`)
+	}
+	w.put("<", element, ` class="`, w.class(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p) }), extra, `">`)
+	empty := true
+	for _, r := range p.Kids {
+		if r.Name == "w:fldSimple" {
+			r = r.Child("w:r")
+		}
+		if r != nil && r.Name == "w:r" && !r.Child("w:rPr").On("w:vanish") {
+			w.run(r)
+			empty = empty && graphic(r).Find("wp:anchor") != nil
+		}
+	}
+	if empty {
+		w.put("<br>")
+	}
+	w.put("</", element, ">")
+}
+
+func (w *writer) run(r *docx.Node) {
+	props := r.Child("w:rPr")
+	if g := graphic(r); g != nil {
+		w.graphic(g)
+		return
+	}
+	w.put(`<span class="`, w.class(classKey{props: props}, func() string { return runStyle(props) }), `">`)
+	for _, k := range r.Kids {
+		switch k.Name {
+		case "w:t":
+			w.put(docx.Escape(k.Text))
+		case "w:tab", "w:ptab":
+			w.put("\t")
+		case "w:noBreakHyphen":
+			w.put("‑")
+		case "w:sym":
+			w.put(symbol(k))
+		case "w:br", "w:cr":
+			if k.Attr("w:type") == "page" {
+				w.put(`<span class="break"></span>`)
+			} else {
+				w.put("<br>")
+			}
+		}
+	}
+	w.put("</span>")
+}
+
+// symbol returns a character of a symbol font. Forms use these for boxes and ticks.
+func symbol(n *docx.Node) string {
+	code := strings.ToUpper(n.Attr("w:char"))
+	return cmp.Or(map[string]string{"52": "☑", "FE": "☑", "FC": "✓", "50": "✓", "FB": "✗", "A1": "○", "99": "○"}[code[max(0, len(code)-2):]], "□")
+}

@@ -1,0 +1,161 @@
+package dochtml
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"gongzhi/internal/domain/document/docx"
+)
+
+// wideTable is the number of columns from which a table scrolls on a phone.
+const wideTable = 4
+
+func (w *writer) table(t *docx.Node, room int) {
+	if t.Find("w:tr") == nil {
+		return
+	}
+	props, grid, width := t.Child("w:tblPr"), docx.Columns(t), 0
+	for _, c := range grid {
+		width += c
+	}
+	css := "width:" + percent(cmp.Or(width, room), room) + ";margin-left:" +
+		cmp.Or(map[string]string{"center": percent(room-width, 2*room), "right": percent(room-width, room)}[alignment(props)], pt(props.Child("w:tblInd").Int("w:w")))
+	w.put(`<table class="`, w.style(css))
+	if len(grid) >= wideTable && border(props.Child("w:tblBorders", "w:insideV")) != "none" {
+		w.put(" wide")
+	}
+	w.put(`"><colgroup>`)
+	for _, c := range grid {
+		w.put(`<col class="`, w.style("width:"+percent(c, width)), `">`)
+	}
+	w.put("</colgroup>")
+	// Rows are held back until those that are merged with them have come.
+	var held []*docx.Node
+	first := true
+	for row := range t.Children {
+		if row.Name != "w:tr" {
+			continue
+		}
+		if len(held) > 0 && !slices.ContainsFunc(row.Kids, continues) && !(first && isHeader(held[0]) && isHeader(row)) {
+			w.rows(props, grid, held, first, false)
+			if w.err != nil {
+				return
+			}
+			held, first = held[:0], false
+		}
+		held = append(held, row)
+	}
+	w.rows(props, grid, held, first, true)
+	w.put("</table>")
+}
+
+func percent(part, whole int) string {
+	return strconv.FormatFloat(100*float64(part)/float64(max(1, whole)), 'f', 3, 64) + "%"
+}
+
+func isHeader(row *docx.Node) bool { return row.Child("w:trPr").On("w:tblHeader") }
+
+// continues reports whether a cell is merged with the one above.
+func continues(cell *docx.Node) bool {
+	merge := cell.Child("w:tcPr", "w:vMerge")
+	return merge != nil && merge.Attr("w:val") != "restart"
+}
+
+// cellsOf returns the cells of a row by the column in which they begin.
+func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
+	at := max(0, row.Child("w:trPr", "w:gridBefore").Int("w:val"))
+	for _, cell := range row.Kids {
+		if cell.Name == "w:tc" {
+			columns, cells, at = append(columns, at), append(cells, cell), at+docx.Span(cell)
+		}
+	}
+	return columns, cells
+}
+
+// rows writes rows that belong together. first and last say whether they begin and end the table.
+func (w *writer) rows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
+	element := "td"
+	if first && isHeader(rows[0]) {
+		element = "th"
+		w.put("<thead>")
+		defer w.put("</thead>")
+	}
+	for i, row := range rows {
+		props := row.Child("w:trPr")
+		w.put(`<tr class="`, w.class(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }), `">`)
+		columns, cells := cellsOf(row)
+		if len(columns) > 0 && columns[0] > 0 {
+			w.put(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
+		}
+		for j, width := range docx.CellWidths(row, grid) {
+			if i > 0 && continues(cells[j]) {
+				continue
+			}
+			down, across := 1+mergedBelow(rows[i+1:], columns[j]), docx.Span(cells[j])
+			edges := [4]bool{first && i == 0, j == len(cells)-1, last && i+down == len(rows), j == 0}
+			w.put("<", element, ` class="`, w.cellClass(table, cells[j].Child("w:tcPr"), edges), `"`)
+			if down > 1 || across > 1 {
+				w.put(` rowspan="`, strconv.Itoa(down), `" colspan="`, strconv.Itoa(across), `"`)
+			}
+			w.put(">")
+			w.cell(cells[j], props.Child("w:trHeight"), width, down)
+			w.put("</", element, ">")
+		}
+		w.put("</tr>")
+	}
+}
+
+// cell writes the content of a cell. In a row of exact height it is cut off as in Word, so that cards keep their places on the page.
+func (w *writer) cell(cell, height *docx.Node, width, rows int) {
+	if height.Attr("w:hRule") == "exact" && rows == 1 {
+		w.put(`<div class="`, w.class(classKey{props: height}, func() string { return "overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
+		defer w.put("</div>")
+	}
+	w.blocks(cell, width)
+}
+
+func mergedBelow(rows []*docx.Node, column int) (n int) {
+	for _, row := range rows {
+		columns, cells := cellsOf(row)
+		if i := slices.Index(columns, column); i < 0 || !continues(cells[i]) {
+			break
+		}
+		n++
+	}
+	return n
+}
+
+func rowStyle(props *docx.Node) string {
+	css := "height:" + pt(props.Child("w:trHeight").Int("w:val"))
+	if props.On("w:cantSplit") || props.Child("w:trHeight").Attr("w:hRule") == "exact" {
+		css += ";break-inside:avoid"
+	}
+	return css
+}
+
+// cellClass returns the class of a cell. edges says which of its sides lie on the table's edge, in the order of sides.
+func (w *writer) cellClass(table, cell *docx.Node, edges [4]bool) string {
+	key := classKey{props: cell, table: table}
+	for i, outer := range edges {
+		if outer {
+			key.variant |= 1 << i
+		}
+	}
+	return w.class(key, func() string {
+		css := "vertical-align:" + cmp.Or(map[string]string{"center": "middle", "bottom": "bottom"}[cell.Val("w:vAlign")], "top")
+		for i, name := range sides {
+			line := table.Child("w:tblBorders", []string{"w:insideH", "w:insideV"}[i%2])
+			if edges[i] {
+				line = side(table.Child("w:tblBorders"), name)
+			}
+			padding := cmp.Or(side(cell.Child("w:tcMar"), name), side(table.Child("w:tblCellMar"), name))
+			css += fmt.Sprintf(";border-%s:%s;padding-%s:%s", name, border(cmp.Or(side(cell.Child("w:tcBorders"), name), line)), name, pt(padding.Int("w:w")))
+		}
+		if direction := cell.Val("w:textDirection"); direction == "tbRl" || direction == "tbRlV" {
+			css += ";writing-mode:vertical-rl"
+		}
+		return css + shading(cell)
+	})
+}

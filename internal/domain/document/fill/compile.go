@@ -1,0 +1,258 @@
+package fill
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/document/docx"
+)
+
+// Template is a Word file whose placeholders are resolved. It is safe for concurrent use.
+type Template struct {
+	file     *docx.File
+	sections []section
+}
+
+type section struct {
+	body    *step
+	margins []*step
+}
+
+// step is a node of a compiled template: an element, a placeholder or a block.
+type step struct {
+	node *docx.Node
+	kids []*step
+	// fixed means that the element is the same in every document.
+	fixed bool
+	// divides means that a cell of the element is split into columns.
+	divides bool
+	item    *docx.ListItem
+
+	tag   *tag
+	field *Field
+	up    int // how many scopes lie between the tag and its field
+}
+
+// The fields of a list's own scope.
+var (
+	position = &Field{Name: positionName, Type: Text}
+	item     = &Field{Name: itemName, Type: Text}
+)
+
+// Compile checks a file against the placeholders that it may use, given as scopes from the outermost in. It takes the file over. Every error
+// is a refusal that names its cause.
+func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
+	c := &compiler{tags: tags{}, lists: file.Flatten(), scopes: scopes, used: map[*Field]bool{}}
+	t := &Template{file: file}
+	for _, s := range file.Sections {
+		body, err := c.part(s.Body)
+		if err != nil {
+			return nil, err
+		}
+		compiled := section{body: body}
+		for _, m := range s.Margins {
+			margin, err := c.part(m.Root)
+			if err != nil {
+				return nil, err
+			}
+			compiled.margins = append(compiled.margins, margin)
+		}
+		t.sections = append(t.sections, compiled)
+	}
+	if len(c.unknown) > 0 {
+		return nil, refuse("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。", strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
+	}
+	if missing := c.missing(slices.Concat(scopes...), ""); len(missing) > 0 {
+		return nil, refuse("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
+	}
+	return t, nil
+}
+
+type compiler struct {
+	tags    tags
+	lists   map[*docx.Node]docx.ListItem
+	scopes  [][]*Field
+	open    []*Field // the lists that are being repeated
+	used    map[*Field]bool
+	printed int // placeholders so far
+	unknown []string
+}
+
+func (c *compiler) part(root *docx.Node) (*step, error) {
+	if err := c.tags.find(root); err != nil {
+		return nil, err
+	}
+	starts, err := c.tags.pair(root)
+	if err != nil {
+		return nil, err
+	}
+	c.tags.lift(root)
+	if err := c.tags.hoist(root, starts); err != nil {
+		return nil, err
+	}
+	return c.element(root)
+}
+
+func (c *compiler) element(n *docx.Node) (s *step, err error) {
+	if n.Name == "w:p" {
+		if err := c.singleBraces(n); err != nil {
+			return nil, err
+		}
+	}
+	s = &step{node: n}
+	if s.kids, err = c.steps(n.Kids); err != nil {
+		return nil, err
+	}
+	if item, ok := c.lists[n]; ok {
+		s.item = &item
+	}
+	s.fixed = s.item == nil && !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!isContainer(n) || endsInParagraph(n))
+	s.divides = divides(s.kids)
+	return s, nil
+}
+
+func divides(steps []*step) bool {
+	return slices.ContainsFunc(steps, func(k *step) bool { return k.divides && (k.node == nil || k.node.Name != "w:tbl") })
+}
+
+func (c *compiler) steps(nodes []*docx.Node) (steps []*step, err error) {
+	for i := 0; i < len(nodes); i++ {
+		var s *step
+		switch t := c.tags[nodes[i]]; {
+		case t == nil:
+			s, err = c.element(nodes[i])
+		case t.sign == "":
+			s, err = c.placeholder(t)
+		default:
+			end := slices.Index(nodes[i:], t.partner)
+			if end < 0 {
+				return nil, refuse("overlap", "%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
+			}
+			s, err = c.block(t, nodes[i+1:i+end])
+			i += end
+		}
+		if err != nil {
+			return nil, err
+		}
+		steps = append(steps, s)
+	}
+	return steps, nil
+}
+
+// resolve finds the field of a tag in the innermost scope that has it. An unknown name is noted, so that all can be refused at once.
+func (c *compiler) resolve(t *tag) *step {
+	for up := range c.scopes {
+		for _, f := range c.scopes[len(c.scopes)-1-up] {
+			if normal(f.Name) == t.name {
+				return &step{tag: t, field: f, up: up}
+			}
+		}
+	}
+	name := t.String()
+	if list := holderOf(slices.Concat(c.scopes...), t.name); list != nil {
+		name += "（只能写在 {{#" + list.Name + "}} 和 {{/" + list.Name + "}} 之间）"
+	}
+	if !slices.Contains(c.unknown, name) {
+		c.unknown = append(c.unknown, name)
+	}
+	return &step{tag: t}
+}
+
+// holderOf returns the list or group that has a placeholder, or nil.
+func holderOf(fields []*Field, name string) *Field {
+	for _, f := range fields {
+		if named(f.Fields, name) != nil {
+			return f
+		}
+		if inner := holderOf(f.Fields, name); inner != nil {
+			return inner
+		}
+	}
+	return nil
+}
+
+func (c *compiler) placeholder(t *tag) (*step, error) {
+	s := c.resolve(t)
+	if s.field != nil && (s.field.Type == List || s.field.Type == Group) {
+		return nil, refuse("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。", t, t.name, t.name)
+	}
+	if !t.props.On("w:vanish") {
+		c.used[s.field] = true
+		c.printed++
+	}
+	return s, nil
+}
+
+func (c *compiler) block(t *tag, nodes []*docx.Node) (s *step, err error) {
+	if s = c.resolve(t); s.field == nil {
+		return s, nil
+	}
+	f, scopes, open, printed := s.field, c.scopes, c.open, c.printed
+	switch {
+	case t.layout != "" && (t.sign == "^" || !f.repeats()):
+		return nil, refuse("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
+	case t.layout == flowing && (len(nodes) != 1 || nodes[0].Child("w:tc") == nil):
+		return nil, refuse("layout", "%s 和它的结束要写在一行的第一个单元格里，其余的单元格留空。", t)
+	case t.sign == "^":
+	case slices.Contains(open, f):
+		return nil, refuse("nested", "%s 不能套在它自己里面。", t)
+	case f.Type == Texts:
+		c.scopes, c.open = append(slices.Clip(scopes), []*Field{item, position}), append(open, f)
+	case f.Type == List:
+		c.scopes, c.open = append(slices.Clip(scopes), append(slices.Clip(f.Fields), position)), append(open, f)
+	case f.Type == Group:
+		c.scopes = append(slices.Clip(scopes), f.Fields)
+	}
+	s.kids, err = c.steps(nodes)
+	c.scopes, c.open = scopes, open
+	if t.sign == "#" && (f.Type == Flag || f.Type == List || (f.Type == Group || f.Type == Texts) && c.printed > printed) {
+		c.used[f] = true
+	}
+	s.divides = t.layout == dividing || divides(s.kids)
+	return s, err
+}
+
+// missing names the required placeholders that the template does not print. Those inside a list count only if the list is used.
+func (c *compiler) missing(fields []*Field, within string) (names []string) {
+	var choices []string
+	for _, f := range fields {
+		switch {
+		case c.used[f]:
+			names = append(names, c.missing(f.Fields, "{{#"+f.Name+"}} 里的 ")...)
+		case f.Required:
+			names = append(names, within+f.written())
+		case f.Either:
+			choices = append(choices, f.written())
+		}
+	}
+	if len(choices) > 0 && !slices.ContainsFunc(fields, func(f *Field) bool { return f.Either && c.used[f] }) {
+		names = append(names, within+strings.Join(choices, " 或者 "))
+	}
+	return names
+}
+
+// singleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
+func (c *compiler) singleBraces(p *docx.Node) error {
+	var text strings.Builder
+	for _, k := range p.Kids {
+		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
+			text.WriteString(t.Text)
+		}
+	}
+	fields := slices.Concat(c.scopes...)
+	for _, m := range singlePattern.FindAllStringSubmatch(text.String(), -1) {
+		if t := parseTag(m[1]); named(fields, t.name) != nil || holderOf(fields, t.name) != nil {
+			return refuse("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
+		}
+	}
+	return nil
+}
+
+// isContainer reports whether Word requires an element to end in a paragraph.
+func isContainer(n *docx.Node) bool {
+	return n.Name == "w:tc" || n.Name == "w:txbxContent" || n.Name == "w:hdr" || n.Name == "w:ftr"
+}
+
+func endsInParagraph(n *docx.Node) bool {
+	return len(n.Kids) > 0 && n.Kids[len(n.Kids)-1].Name == "w:p"
+}

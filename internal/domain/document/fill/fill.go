@@ -1,0 +1,179 @@
+package fill
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/document/docx"
+)
+
+// Fill returns the document for some values, one struct for each scope of Compile. Bodies and tables are filled while they are read.
+func (t *Template) Fill(values ...any) *docx.File {
+	var sc *scope
+	for _, v := range values {
+		sc = &scope{value: reflect.Indirect(reflect.ValueOf(v)), outer: sc}
+	}
+	file := &docx.File{Fonts: t.file.Fonts, Theme: t.file.Theme}
+	for i, s := range t.sections {
+		from := t.file.Sections[i]
+		filled := docx.Section{Props: from.Props, Body: &docx.Node{Name: "w:body", More: func(yield func(*docx.Node) bool) {
+			(&filler{counts: counts{}}).steps(s.body.kids, sc, yield)
+		}}}
+		for j, m := range s.margins {
+			filled.Margins = append(filled.Margins, docx.Margin{First: from.Margins[j].First, Root: (&filler{counts: counts{}}).element(m, sc)})
+		}
+		file.Sections = append(file.Sections, filled)
+	}
+	return file
+}
+
+type scope struct {
+	value    reflect.Value
+	position int
+	outer    *scope
+}
+
+func (sc *scope) lookup(s *step) reflect.Value {
+	for range s.up {
+		sc = sc.outer
+	}
+	switch s.field {
+	case position:
+		return reflect.ValueOf(sc.position)
+	case item:
+		return sc.value
+	}
+	v, _ := sc.value.FieldByIndexErr(s.field.index) // a nil embedded pointer has no value
+	return v
+}
+
+// filler holds the state of one pass over a part.
+type filler struct {
+	counts counts
+	// shares are the cells that a split made, each with the number of cells that share the original's width.
+	shares map[*docx.Node]share
+}
+
+type share struct{ index, of int }
+
+// steps yields the nodes of some steps, and reports whether the consumer wants more.
+func (f *filler) steps(steps []*step, sc *scope, yield func(*docx.Node) bool) bool {
+	for _, s := range steps {
+		more := true
+		switch {
+		case s.tag == nil:
+			if n := f.element(s, sc); n != nil {
+				more = yield(n)
+			}
+		case s.tag.sign == "":
+			if n := value(s, sc.lookup(s)); n != nil {
+				more = yield(n)
+			}
+		default:
+			more = f.block(s, sc, yield)
+		}
+		if !more {
+			return false
+		}
+	}
+	return true
+}
+
+func (f *filler) collect(steps []*step, sc *scope) []*docx.Node {
+	nodes := make([]*docx.Node, 0, len(steps))
+	f.steps(steps, sc, func(n *docx.Node) bool { nodes = append(nodes, n); return true })
+	return nodes
+}
+
+// element returns a filled element, or nil for a paragraph or a row that its blocks left empty.
+func (f *filler) element(s *step, sc *scope) *docx.Node {
+	if s.fixed {
+		return s.node
+	}
+	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image}
+	if n.Name == "w:tbl" && !s.divides && !numbered(s) {
+		head := slices.IndexFunc(s.kids, func(k *step) bool { return !k.fixed })
+		n.Kids = f.collect(s.kids[:head], sc)
+		n.More = func(yield func(*docx.Node) bool) { f.steps(s.kids[head:], sc, yield) }
+		return n
+	}
+	n.Kids = f.collect(s.kids, sc)
+	switch {
+	case n.Name == "w:p":
+		return f.paragraph(s, n)
+	case n.Name == "w:tr" && n.Child("w:tc") == nil:
+		return nil
+	case n.Name == "w:tbl" && s.divides:
+		return f.regrid(n)
+	case isContainer(n) && !endsInParagraph(n):
+		n.Add(docx.New("w:p"))
+	}
+	return n
+}
+
+// numbered reports whether a step has a numbered paragraph. Such a table is filled at once, because a lazy one may be read twice.
+func numbered(s *step) bool { return s.item != nil || slices.ContainsFunc(s.kids, numbered) }
+
+func (f *filler) paragraph(s *step, p *docx.Node) *docx.Node {
+	props := p.Child("w:pPr")
+	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
+		return nil
+	}
+	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing") != nil }) {
+		p.Kids[0] = docx.Merge(props, docx.New("w:pPr").Add(docx.New("w:spacing", "w:lineRule", "atLeast"))) // an exact line would cut the picture
+	}
+	if s.item != nil {
+		p.Kids = slices.Insert(p.Kids, 1, docx.Run(props.Child("w:rPr"), f.counts.next(*s.item)))
+	}
+	return p
+}
+
+// value returns the run of a placeholder, or nil if it prints nothing. The text is never read for placeholders again.
+func value(s *step, v reflect.Value) *docx.Node {
+	run := &docx.Node{Name: "w:r", Kids: append(make([]*docx.Node, 0, 2), s.tag.props)}
+	if s.field.Type == Picture {
+		if !present(v) {
+			return nil
+		}
+		img, _ := reflect.Indirect(v).Interface().(Image)
+		return run.Add(drawing(img, s.field.Name))
+	}
+	text := format(v)
+	if text == "" {
+		return nil
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		if len(run.Kids) > 1 {
+			run.Add(docx.New("w:br"))
+		}
+		run.Add(&docx.Node{Name: "w:t", Text: line})
+	}
+	return run
+}
+
+func (f *filler) block(s *step, sc *scope, yield func(*docx.Node) bool) bool {
+	v := sc.lookup(s)
+	switch {
+	case s.tag.layout == dividing:
+		return f.divide(s, sc, reflect.Indirect(v), yield)
+	case present(v) == (s.tag.sign == "^"):
+		return true
+	case s.tag.sign == "#" && s.field.Type == Group:
+		return f.steps(s.kids, &scope{value: reflect.Indirect(v), outer: sc}, yield)
+	case s.tag.sign == "^" || !s.field.repeats():
+		return f.steps(s.kids, sc, yield)
+	case s.tag.layout == flowing:
+		return f.flow(s, sc, reflect.Indirect(v), yield)
+	}
+	for i := range reflect.Indirect(v).Len() {
+		if i > 0 && s.tag.layout == newPage && !yield(docx.PageBreak()) || !f.steps(s.kids, sc.item(reflect.Indirect(v), i), yield) {
+			return false
+		}
+	}
+	return true
+}
+
+func (sc *scope) item(list reflect.Value, i int) *scope {
+	return &scope{value: list.Index(i), position: i + 1, outer: sc}
+}

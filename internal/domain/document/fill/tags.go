@@ -1,0 +1,216 @@
+package fill
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/width"
+
+	"gongzhi/internal/domain/document/docx"
+	"gongzhi/procedure"
+)
+
+func refuse(code, format string, args ...any) error {
+	return procedure.Errorf(procedure.Invalid, "template."+code, format, args...)
+}
+
+// The layouts of a repeated block.
+const (
+	newPage  = "分页"
+	flowing  = "横排"
+	dividing = "分列"
+)
+
+const maxTags = 2000
+
+// tag is a placeholder, or the start or end of a block. In the tree it is a node without a name.
+type tag struct {
+	sign         string // "", "#", "^" or "/"
+	name, layout string
+	props        *docx.Node // of the run in which it starts
+	partner      *docx.Node
+}
+
+func (t *tag) String() string {
+	return "{{" + t.sign + strings.TrimSpace(excerpt(t.name)+" "+t.layout) + "}}"
+}
+
+func excerpt(text string) string {
+	if runes := []rune(text); len(runes) > 30 {
+		return string(runes[:30]) + "…"
+	}
+	return text
+}
+
+var (
+	tagPattern    = regexp.MustCompile(`[{｛][\s\p{Zs}]*[{｛]([^{}｛｝]*)[}｝][\s\p{Zs}]*[}｝]`)
+	singlePattern = regexp.MustCompile(`[{｛]([^{}｛｝]{1,30})[}｝]`)
+	halfPattern   = regexp.MustCompile(`[{｛]{2}.{0,12}|.{0,12}[}｝]{2}`)
+)
+
+// normal returns a name without spaces, and with signs and letters in their usual width.
+func normal(text string) string { return strings.Join(strings.Fields(width.Fold.String(text)), "") }
+
+func parseTag(text string) *tag {
+	t := &tag{name: strings.Replace(normal(text), "……", "^", 1)} // Chinese input methods type …… for ^
+	if t.name != "" && strings.Contains("#^/", t.name[:1]) {
+		t.sign, t.name = t.name[:1], t.name[1:]
+	}
+	for _, layout := range []string{newPage, flowing, dividing} {
+		if name, ok := strings.CutSuffix(t.name, layout); ok && name != "" && t.sign != "" {
+			t.name, t.layout = name, layout
+		}
+	}
+	return t
+}
+
+// tags are the tags of a template by their nodes.
+type tags map[*docx.Node]*tag
+
+// find replaces the text of every tag in a tree by a node, however Word has split it over runs.
+func (all tags) find(n *docx.Node) error {
+	for _, k := range n.Kids {
+		if err := all.find(k); err != nil {
+			return err
+		}
+	}
+	if n.Name != "w:p" {
+		return nil
+	}
+	var text strings.Builder
+	for _, k := range n.Kids {
+		if t := k.Child("w:t"); t != nil && k.Name == "w:r" {
+			text.WriteString(t.Text)
+		}
+	}
+	whole := text.String()
+	if half := halfPattern.FindString(tagPattern.ReplaceAllString(whole, " ")); half != "" {
+		return refuse("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
+	}
+	found := tagPattern.FindAllStringSubmatchIndex(whole, maxTags+1)
+	if len(all)+len(found) > maxTags {
+		return refuse("complex", "占位符至多 %d 个。", maxTags)
+	}
+	kids, at, end := n.Kids, 0, 0 // at is where the text that is neither kept nor in a tag begins
+	n.Kids = nil
+	for _, k := range kids {
+		if k.Child("w:t") == nil || k.Name != "w:r" {
+			n.Add(k)
+			continue
+		}
+		props := k.Child("w:rPr")
+		for end += len(k.Child("w:t").Text); len(found) > 0 && found[0][0] < end; found = found[1:] {
+			m, node := found[0], &docx.Node{}
+			if at < m[0] {
+				n.Add(docx.Run(props, whole[at:m[0]]))
+			}
+			all[node], at = parseTag(whole[m[2]:m[3]]), m[1]
+			all[node].props = props
+			n.Add(node)
+		}
+		if at < end {
+			n.Add(docx.Run(props, whole[at:end]))
+			at = end
+		}
+	}
+	return nil
+}
+
+// pair links the start and the end of every block, and returns the starts in document order.
+func (all tags) pair(root *docx.Node) (starts []*docx.Node, err error) {
+	var open []*docx.Node
+	for n := range root.All {
+		switch t := all[n]; {
+		case t == nil || t.sign == "":
+		case t.sign != "/":
+			open, starts = append(open, n), append(starts, n)
+		case !slices.ContainsFunc(open, func(o *docx.Node) bool { return all[o].name == t.name }):
+			return nil, refuse("unopened", "%s 前面没有对应的 {{#%s}}。", t, excerpt(t.name))
+		case all[open[len(open)-1]].name != t.name:
+			return nil, unclosed(all[open[len(open)-1]])
+		default:
+			start := open[len(open)-1]
+			t.partner, all[start].partner, open = start, n, open[:len(open)-1]
+		}
+	}
+	if len(open) > 0 {
+		return nil, unclosed(all[open[len(open)-1]])
+	}
+	return starts, nil
+}
+
+func unclosed(t *tag) error {
+	return refuse("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。", t, excerpt(t.name))
+}
+
+// lift replaces the paragraphs and rows that hold nothing but the starts and ends of blocks by these tags.
+func (all tags) lift(n *docx.Node) {
+	var kids []*docx.Node
+	for _, k := range n.Kids {
+		if only := all.onlyTags(k); len(only) > 0 {
+			kids = append(kids, only...)
+		} else {
+			all.lift(k)
+			kids = append(kids, k)
+		}
+	}
+	n.Kids = kids
+}
+
+func (all tags) onlyTags(n *docx.Node) (only []*docx.Node) {
+	if n.Name != "w:p" && n.Name != "w:tr" {
+		return nil
+	}
+	for k := range n.All {
+		switch t := all[k]; {
+		case t != nil && t.sign != "" && (n.Name == "w:p" || !slices.Contains(only, t.partner)):
+			only = append(only, k)
+		case t != nil, k.Name == "w:r" && (k.Child("w:t") == nil || strings.TrimSpace(k.Child("w:t").Text) != ""):
+			return nil
+		}
+	}
+	return only
+}
+
+// hoist moves the start and the end of each block until they are siblings, around the runs, paragraphs, cells or rows that it repeats.
+func (all tags) hoist(root *docx.Node, starts []*docx.Node) error {
+	parents := map[*docx.Node]*docx.Node{}
+	for n := range root.All {
+		for _, k := range n.Kids {
+			parents[k] = n
+		}
+	}
+	// below returns the child of an ancestor that holds n, or nil.
+	below := func(ancestor, n *docx.Node) *docx.Node {
+		for n != nil && parents[n] != ancestor {
+			n = parents[n]
+		}
+		return n
+	}
+	for _, start := range starts {
+		t := all[start]
+		level := parents[start]
+		for below(level, t.partner) == nil || level.Name == "w:tr" && level != root {
+			level = parents[level]
+		}
+		if wanted := map[string]string{flowing: "w:tbl", dividing: "w:tr"}[t.layout]; wanted != "" {
+			for level != nil && level.Name != wanted {
+				level = parents[level]
+			}
+			if level == nil || below(level, start) != below(level, t.partner) {
+				return refuse("layout", "%s 和它的结束要写在表格的同一个单元格里。", t)
+			}
+		}
+		if t.layout == newPage && level.Name != "w:body" {
+			return refuse("layout", "%s 和它的结束要各占一段，写在表格外面。", t)
+		}
+		for after, n := range []*docx.Node{start, t.partner} {
+			if holder := below(level, n); holder != n {
+				parents[n].Kids = slices.DeleteFunc(parents[n].Kids, func(k *docx.Node) bool { return k == n })
+				level.Kids, parents[n] = slices.Insert(level.Kids, slices.Index(level.Kids, holder)+after, n), level
+			}
+		}
+	}
+	return nil
+}

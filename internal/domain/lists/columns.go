@@ -1,0 +1,105 @@
+// Package lists imports, exports and compares a district's list of community work (社区工作清单) as a spreadsheet.
+package lists
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
+)
+
+// column describes one column: its heading, the other headings that offices use for it, and the item field that it
+// holds.
+type column struct {
+	head    string
+	alike   []string
+	need    bool
+	help    string
+	choices []string // of the drop-down list in the template
+	limit   int
+	text    func(procedure.ListItem) string
+	set     func(*procedure.ListItem, string) (why string)
+}
+
+func plain(to func(*procedure.ListItem) *string) (func(procedure.ListItem) string, func(*procedure.ListItem, string) string) {
+	return func(i procedure.ListItem) string { return *to(&i) },
+		func(i *procedure.ListItem, text string) string { *to(i) = text; return "" }
+}
+
+// columns are those of the template, in order.
+var columns = func() []column {
+	text := func(head string, limit int, need bool, help string, to func(*procedure.ListItem) *string, alike ...string) column {
+		c := column{head: head, alike: alike, need: need, help: help, limit: limit}
+		c.text, c.set = plain(to)
+		return c
+	}
+	return []column{
+		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号", func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),
+		text("事项", 200, true, "必填，一行写一项", func(i *procedure.ListItem) *string { return &i.Title },
+			"事项名称", "工作事项", "项目", "项目名称", "名称", "清单事项", "具体事项", "社区工作事项"),
+		{head: "类别", alike: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"}, need: true, limit: 40,
+			help: "必填：职责、协助、负面三者之一", choices: []string{"职责", "协助", "负面"},
+			text: func(i procedure.ListItem) string { return kindTitles[i.Kind] }, set: setKind},
+		text("牵头部门", 200, false, "", func(i *procedure.ListItem) *string { return &i.Department },
+			"责任部门", "主管部门", "牵头单位", "责任单位", "对应部门", "业务主管部门", "部门"),
+		text("社区做什么", 1000, false, "社区具体做到哪一步", func(i *procedure.ListItem) *string { return &i.Part },
+			"社区职责", "社区工作内容", "工作内容", "协助内容", "具体内容", "主要内容", "内容", "社区任务"),
+		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string { return &i.Frequency }, "办理频次", "工作频次", "频率", "时限"),
+		text("依据", 1000, false, "法律、法规或政策", func(i *procedure.ListItem) *string { return &i.Basis },
+			"法律依据", "政策依据", "设定依据", "法规依据", "法律法规依据", "文件依据"),
+		{head: "检索词", alike: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
+			text: func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") }, set: setWords},
+		{head: "有效期至", alike: []string{"有效期", "截止日期", "到期日"}, limit: 40, help: "如 2026-12-31；长期有效的不填",
+			text: func(i procedure.ListItem) string { return i.ValidUntil }, set: setUntil},
+	}
+}()
+
+var kindTitles = map[string]string{"duty": "职责", "assist": "协助", "negative": "负面"}
+
+// kindWords are the ways in which offices name the three lists. A text is one of them as a whole or not at all: 不属于社区职责 is no duty.
+var kindWords = func() func(string) string {
+	all := map[string]string{}
+	for word, cores := range map[string]string{
+		"职责": "职责 自治 居民自治 自治职责 履职 履行职责 依法履行 法定 法定职责 DUTY",
+		"协助": "协助 配合 协助配合 协助政府 协助办理 ASSIST",
+		"负面": "负面 禁止 禁止性 禁入 禁止准入 不予准入 不得要求社区协助 不得要求社区承担 不应承担 NEGATIVE",
+	} {
+		for core := range strings.FieldsSeq(cores) {
+			for _, prefix := range []string{"", "社区", "社区工作", "依法", "社区依法"} {
+				for _, suffix := range []string{"", "类", "事项", "清单", "事项清单", "工作", "工作事项", "工作清单", "工作事项清单"} {
+					all[word] += " " + prefix + core + suffix
+				}
+			}
+		}
+	}
+	return table.Synonyms(all)
+}()
+
+func setKind(i *procedure.ListItem, text string) string {
+	for kind, title := range kindTitles {
+		if kindWords(strings.ToUpper(text)) == title {
+			i.Kind = kind
+			return ""
+		}
+	}
+	return "只能填职责、协助或负面"
+}
+
+func setWords(i *procedure.ListItem, text string) string {
+	i.Keywords = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("、，,；; /|\n\t", r) })
+	return ""
+}
+
+func setUntil(i *procedure.ListItem, text string) string {
+	if slices.Contains([]string{"", "长期", "长期有效", "长期性", "永久", "常年"}, text) {
+		i.ValidUntil = ""
+		return ""
+	}
+	day, why := table.Cell{Text: text}.Day()
+	if why != "" {
+		return "不是日期，写作 2026-12-31；长期有效的不填"
+	}
+	i.ValidUntil = day.String()
+	return ""
+}

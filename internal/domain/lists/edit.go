@@ -1,0 +1,87 @@
+package lists
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
+)
+
+// ListEntry is an item as the office edits it: without what only a case can give it.
+type ListEntry struct {
+	No         string   `json:"no,omitempty" doc:"its number on the list in force; empty for a new item"`
+	Title      string   `json:"title"`
+	Kind       string   `json:"kind" enum:"duty,assist,negative"`
+	Department string   `json:"department,omitempty"`
+	Part       string   `json:"part,omitempty"`
+	Frequency  string   `json:"frequency,omitempty"`
+	Basis      string   `json:"basis,omitempty"`
+	Keywords   []string `json:"keywords,omitempty" doc:"empty: derived from the title"`
+	ValidUntil string   `json:"valid_until,omitempty"`
+}
+
+// Edit validates the entries by the rules of an import, and returns them as numbered items. current are the items in force.
+func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListItem, error) {
+	if len(entries) == 0 {
+		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单至少要有一项。")
+	}
+	own := map[string]procedure.ListItem{}
+	for _, item := range Own(current) {
+		own[item.No] = item
+	}
+	r := reader{current: current}
+	numbers, titles := map[string]bool{}, map[[2]string]bool{}
+	for _, e := range entries {
+		item, why := e.item(own[e.No])
+		_, known := own[e.No]
+		switch {
+		case why != "":
+		case e.No != "" && !known:
+			why = "现行清单里没有可以修改的第 " + table.Shorten(e.No) + " 项。新增的不填序号；经准入列入的随办件进出"
+		case e.No != "" && numbers[e.No]:
+			why = "第 " + e.No + " 项写了两次"
+		case titles[[2]string{item.Kind, item.Title}]:
+			why = "同一张清单里已有同名的事项"
+		}
+		if why != "" {
+			return nil, procedure.Errorf(procedure.Invalid, "list.item", "事项「%s」：%s。清单没有改动。", table.Shorten(e.Title), why)
+		}
+		numbers[e.No], titles[[2]string{item.Kind, item.Title}] = true, true
+		r.report.Items = append(r.report.Items, item)
+	}
+	r.number()
+	return r.report.Items, nil
+}
+
+// item returns the entry as an item, or why it is invalid. was is the item of the same number in force: what is unchanged stays as it is.
+func (e ListEntry) item(was procedure.ListItem) (item procedure.ListItem, why string) {
+	given := procedure.ListItem{No: e.No, Title: strings.Join(strings.Fields(e.Title), " "), Kind: e.Kind, Department: e.Department, Part: e.Part,
+		Frequency: e.Frequency, Basis: e.Basis, Keywords: e.Keywords, ValidUntil: e.ValidUntil}
+	item = was
+	for _, c := range columns {
+		text := strings.TrimSpace(c.text(given))
+		switch {
+		case text == "" && c.need:
+			why = "没有填写"
+		case text == strings.TrimSpace(c.text(was)):
+			continue
+		default:
+			if why = (table.Cell{Text: strings.Join(strings.Fields(text), " ")}).Unfit(c.limit); why == "" {
+				why = c.set(&item, text)
+			}
+		}
+		if why != "" {
+			return item, c.head + "一栏" + why
+		}
+	}
+	if len(item.Keywords) == 0 && (item.Title != was.Title || len(was.Keywords) > 0) {
+		item.Keywords = derived(item.Title)
+	}
+	if !slices.Equal(item.Keywords, was.Keywords) {
+		if why = wordsFault(item.Keywords); why != "" {
+			return item, "检索词" + why
+		}
+	}
+	return item, ""
+}

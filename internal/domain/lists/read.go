@@ -1,0 +1,209 @@
+package lists
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
+
+const (
+	maxItems = 2000
+	maxWords = 20
+	// MaxBytes is the largest file that is read.
+	MaxBytes = 5 << 20
+)
+
+// Report is the result of parsing a file. Parsing stores nothing. A list is imported completely or not at all.
+type Report struct {
+	table.Summary
+	Items    []procedure.ListItem
+	Wordless []Wordless
+}
+
+// Wordless is an item for which neither the file nor the list in force has keywords. The import asks for them, and goes on without an
+// answer.
+type Wordless struct {
+	ID       string   `json:"id" doc:"the key in answers under which to send the keywords, separated by 、"`
+	Title    string   `json:"title"`
+	Kind     string   `json:"kind" enum:"duty,assist,negative"`
+	Keywords []string `json:"keywords" doc:"those of the answer, or else derived from the title"`
+}
+
+// spec describes the table. The kind may also be given by a row above the items, or by the name of their sheet.
+var spec = func() table.Spec {
+	s := table.Spec{Name: "清单", Code: "list", Subject: titleColumn, Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
+	for _, c := range columns {
+		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.alike, Kind: table.Prose, Required: c.need, Max: c.limit, Words: c.choices})
+	}
+	kind := &s.Columns[kindColumn]
+	kind.Kind, kind.Means, kind.PerSheet, kind.Sparse = table.Word, kindWords, true, true
+	kind.Labels = map[string]string{"职责": "职责：社区依法要做的", "协助": "协助：社区协助政府做的", "负面": "负面：不得要求社区做的"}
+	s.Columns[untilColumn].Kind = table.Day
+	return s
+}()
+
+// The places of columns that are asked for by name.
+const (
+	titleColumn = 1
+	kindColumn  = 2
+	wordsColumn = 7
+	untilColumn = 8
+)
+
+// Read parses a list from a file: one table with a column for the kind, or one table for each of the
+// three lists. current are the items in force; an item without a number keeps the one it has there. answers are those
+// to the questions of an earlier check.
+func Read(name string, content []byte, current []procedure.ListItem, answers map[string]string) (Report, error) {
+	t, err := table.Read(name, content, spec, answers)
+	if err != nil {
+		return Report{}, err
+	}
+	r := reader{table: t, seen: map[string]string{}, current: current, answers: answers, report: Report{Items: []procedure.ListItem{}, Wordless: []Wordless{}}}
+	for _, row := range t.Rows {
+		r.row(row)
+	}
+	if len(r.report.Items) > maxItems {
+		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。", maxItems, len(r.report.Items))
+	}
+	if r.number() {
+		t.Note("", 0, "序号有重复，已重新编号")
+	}
+	r.report.Summary = t.Summary()
+	return r.report, nil
+}
+
+type reader struct {
+	table   *table.Table
+	report  Report
+	seen    map[string]string // where a title of a kind stands
+	current []procedure.ListItem
+	answers map[string]string
+}
+
+func (r *reader) row(row *table.Row) {
+	var item procedure.ListItem
+	for i, c := range columns {
+		text := row.Text(i)
+		if c.need {
+			row.Require(i)
+		}
+		if i <= titleColumn {
+			text = strings.Join(strings.Fields(text), " ")
+		}
+		if i == 0 {
+			text = table.Cell{Text: norm.NFKC.String(text)}.Whole()
+		}
+		if text == "" {
+			continue
+		}
+		if why := c.set(&item, text); why != "" {
+			row.Reject(i, "%s", why)
+		}
+	}
+	if len(item.Keywords) > maxWords {
+		row.Reject(wordsColumn, "最多 %d 个", maxWords)
+	}
+	if row.Rejected() {
+		return
+	}
+	key := item.Kind + "\n" + item.Title
+	if first, twice := r.seen[key]; twice {
+		row.Reject(titleColumn, "与%s相同", first)
+		return
+	}
+	r.seen[key] = row.At()
+	if len(item.Keywords) == 0 {
+		var why string
+		if item.Keywords, why = r.keywords(item); why != "" {
+			row.Reject(wordsColumn, "%s", why)
+			return
+		}
+	}
+	if item.Kind == "negative" && len(item.Keywords) == 0 {
+		r.table.Note(row.Sheet, row.Number, "「%s」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词", item.Title)
+	}
+	r.report.Items = append(r.report.Items, item)
+}
+
+// keywords returns the keywords of an item that has none in the file: those it already has survive a file without that
+// column; for the others the user is asked.
+func (r *reader) keywords(item procedure.ListItem) (words []string, fault string) {
+	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameItem(c, item) })
+	if at >= 0 && len(r.current[at].Keywords) > 0 {
+		return r.current[at].Keywords, ""
+	}
+	id := fmt.Sprintf("words:%x", sha256.Sum256([]byte(item.Kind+"\n"+item.Title)))[:24]
+	setWords(&item, r.answers[id])
+	if len(item.Keywords) == 0 {
+		item.Keywords = derived(item.Title)
+	}
+	r.report.Wordless = append(r.report.Wordless, Wordless{ID: id, Title: item.Title, Kind: item.Kind, Keywords: append([]string{}, item.Keywords...)})
+	return item.Keywords, wordsFault(item.Keywords)
+}
+
+// derived returns the keywords that a title gives.
+func derived(title string) []string {
+	words := rules.Keywords(title)
+	return words[:min(len(words), maxWords)]
+}
+
+// wordsFault says why keywords that a person has typed on the page cannot be used. A single character would match nearly every matter.
+func wordsFault(words []string) string {
+	if len(words) > maxWords {
+		return fmt.Sprintf("最多 %d 个", maxWords)
+	}
+	for _, w := range words {
+		if utf8.RuneCountInString(w) < 2 {
+			return "「" + w + "」太短，每个词至少两个字"
+		}
+	}
+	return table.Cell{Text: strings.Join(words, "、")}.Unfit(columns[wordsColumn].limit)
+}
+
+// sameItem reports whether two items are the same item in different versions.
+func sameItem(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
+
+// number gives every item a unique number. An office's three lists often each begin with 1; then all items are
+// renumbered, which it reports.
+func (r *reader) number() (again bool) {
+	items, used := r.report.Items, map[string]bool{}
+	again = slices.ContainsFunc(items, func(i procedure.ListItem) bool {
+		twice := i.No != "" && used[i.No]
+		used[i.No] = true
+		return twice
+	})
+	if again {
+		for i := range items {
+			items[i].No = ""
+		}
+	}
+	used = map[string]bool{}
+	for _, i := range items {
+		used[i.No] = true
+	}
+	for _, c := range r.current { // numbers that admitted matters have, and that others had, are not given anew
+		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameItem(i, c) })
+		if at >= 0 && !used[c.No] {
+			items[at].No = c.No
+		}
+		used[c.No] = true
+	}
+	n := 1
+	for i := range items {
+		for ; items[i].No == ""; n++ {
+			if no := strconv.Itoa(n); !used[no] {
+				items[i].No, used[no] = no, true
+			}
+		}
+	}
+	return again
+}

@@ -1,0 +1,24 @@
+package lists
+
+import (
+	"gongzhi/internal/domain/table"
+	"gongzhi/procedure"
+)
+
+// Write writes a list as the .xlsx that Read reads. Without items it is the empty template. A second sheet explains the columns.
+func Write(items []procedure.ListItem) ([]byte, error) {
+	form := table.Form{Name: "清单", MaxRows: maxItems, Width: 16, Wrap: true, Help: [][]any{{"这一栏", "怎么填"}}, HelpWidth: 48}
+	for _, c := range columns {
+		form.Columns = append(form.Columns, table.Guide{Head: c.head, Choices: c.choices})
+		form.Help = append(form.Help, []any{c.head, c.help})
+	}
+	form.Help = append(form.Help, nil, []any{"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。"})
+	for _, item := range items {
+		row := make([]any, len(columns))
+		for i, c := range columns {
+			row[i] = c.text(item)
+		}
+		form.Rows = append(form.Rows, row)
+	}
+	return form.XLSX()
+}

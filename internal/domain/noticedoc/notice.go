@@ -1,0 +1,116 @@
+// Package noticedoc defines the kind of document that prints a notice by 党政机关公文格式 (GB/T 9704-2012).
+package noticedoc
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	_ "embed"
+	"fmt"
+	"image"
+	"image/draw"
+	"image/png"
+	"slices"
+	"strings"
+
+	"github.com/boombuler/barcode"
+	"github.com/boombuler/barcode/qr"
+
+	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/document/docx"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/blocks"
+)
+
+//go:embed notice.txt
+var template string
+
+// Sheet holds the placeholders of a notice.
+type Sheet struct {
+	Series string         `doc:"文头" help:"红线上面的红字，如“潮声社区第7届居民委员会换届选举公告”；不成系列的公告没有"`
+	No     string         `doc:"期号" help:"在系列里是第几号，如 2-1"`
+	Title  string         `doc:"标题,required" help:"公告的标题"`
+	Body   []Part         `doc:"正文,required" help:"正文的各个部分，每个部分只有下面的一种内容"`
+	Signed string         `doc:"落款,required" help:"发布公告的单位"`
+	Code   document.Image `doc:"二维码" help:"居民用手机看公告的二维码；没有公开页的公告没有"`
+	Scan   string         `doc:"二维码说明" help:"扫码能做什么：看全部公告，或者提异议"`
+}
+
+// Part is a block as a template sees it: exactly one field is set.
+type Part struct {
+	Heading   string   `doc:"小标题,required" help:"“一、……”这样的小标题"`
+	Text      string   `doc:"段落,required" help:"一段文字"`
+	Names     []string `doc:"名单,required" help:"一串姓名"`
+	LongNames []string `doc:"长名单,required" help:"一串名称，其中有超过六个字的"`
+	Rows      []Line   `doc:"表格,required" help:"连续几行“项目：内容”"`
+}
+
+// Line is a row as a template sees it.
+type Line struct {
+	Head string `doc:"项目,required" help:"冒号前面的字"`
+	Text string `doc:"内容,required" help:"冒号后面的字"`
+}
+
+// Kind returns the kind of document of notices. link returns the public page of a notice, or "" if it has none. Notices join the archive
+// as texts, which can be redacted, so their Word files stay out of it.
+func Kind(link func(context.Context, document.Case, record.Notice) string) document.Kind {
+	sample, _ := SheetOf(record.Notice{Series: "示例社区第 7 届居民委员会换届选举公告", No: "9", Title: "正式候选人公告", Signed: "示例社区居民选举委员会",
+		Body: blocks.Join(blocks.Text("经资格审查，现将正式候选人公布如下。"), blocks.Heading("一、委员候选人"),
+			blocks.Names([]string{"丁一", "于二", "王三", "刘四", "陈五"}), blocks.Pair("选举日", "2026年11月22日"), blocks.Pair("投票时间", "8:00 至 18:00"))},
+		nil, "https://example.org/gs") // a short link fits into a code
+	return document.Define(document.Spec[Sheet]{
+		Key: "notice", Title: "公告", Template: template, Sample: sample, OnePage: true, NoArchive: true,
+		List: func(_ context.Context, c document.Case) (all []document.Document[Sheet], _ error) {
+			for _, n := range c.Notices {
+				all = append(all, document.Document[Sheet]{ID: strings.TrimPrefix(n.ID, c.Number+"."), Title: n.Title, At: n.From,
+					Data: func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) }})
+			}
+			return all, nil
+		},
+	})
+}
+
+// SheetOf lays out a notice. Without a signature it is the district's, under the name that the district had then.
+func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
+	const widest = 12 // half characters of a name that stands in a row of four
+	s = Sheet{Series: blocks.CloseUp(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
+	for _, b := range n.Body.Layout() {
+		var p Part
+		switch {
+		case b.Kind == blocks.KindHeading:
+			p.Heading = b.Text
+		case slices.ContainsFunc(b.Names, func(name string) bool { return docx.HalfWidths(name) > widest }):
+			p.LongNames = b.Names
+		default:
+			p.Text, p.Names = b.Text, b.Names
+		}
+		for _, r := range b.Rows {
+			p.Rows = append(p.Rows, Line(r))
+		}
+		s.Body = append(s.Body, p)
+	}
+	if link != "" {
+		s.Scan = "扫码看全部公告"
+		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
+			s.Scan = "有异议，请扫码提出"
+		}
+		s.Code, err = qrCode(link)
+	}
+	return s, err
+}
+
+func qrCode(link string) (document.Image, error) {
+	const pixels, millimetres = 8, 22 // of a module; of the code
+	code, err := qr.Encode(link, qr.M, qr.Auto)
+	if err == nil {
+		code, err = barcode.Scale(code, code.Bounds().Dx()*pixels, code.Bounds().Dy()*pixels)
+	}
+	if err != nil {
+		return document.Image{}, fmt.Errorf("the QR code of a notice: %w", err)
+	}
+	grey := image.NewGray(code.Bounds())
+	draw.Draw(grey, grey.Bounds(), code, image.Point{}, draw.Src)
+	var file bytes.Buffer
+	err = png.Encode(&file, grey)
+	return document.Image{PNG: file.Bytes(), Width: millimetres, Height: millimetres}, err
+}

@@ -1,0 +1,90 @@
+package personal_test
+
+import (
+	"crypto/sha256"
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/personal"
+)
+
+var update = flag.Bool("update", false, "write the register into the handbook")
+
+// mark is the heading below which the page of the handbook is written by this test.
+const mark = "\n## 登记表\n"
+
+// TestHandbook: what an office hands to an assessor is what the program keeps.
+func TestHandbook(t *testing.T) {
+	t.Parallel()
+	const file = "../../../docs/handbook/personal.md"
+	r, err := personal.Load()
+	require.NoError(t, err)
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	written, _, found := strings.Cut(string(text), mark)
+	require.True(t, found, "the page has no heading 登记表")
+	want := written + mark + page(r)
+	if *update {
+		require.NoError(t, os.WriteFile(file, []byte(want), 0o600))
+		return
+	}
+	require.Equal(t, want, string(text), "the register has changed: go test ./internal/domain/personal -update")
+}
+
+// page is the register as the handbook prints it.
+func page(r personal.Register) string {
+	var b strings.Builder
+	for _, s := range r.Sets {
+		fmt.Fprintf(&b, "\n### %s\n\n| | |\n| --- | --- |\n", s.Name)
+		for _, line := range [][2]string{{"谁的", s.Whose}, {"什么信息", s.What}, {"用来做什么", s.Purpose}, {"谁能看", s.Readers}, {"保存多久", s.Kept}, {"怎样保护", s.Protected}} {
+			fmt.Fprintf(&b, "| %s | %s |\n", line[0], line[1])
+		}
+	}
+	b.WriteString("\n## 告知\n\n居民选择和报事以前、供应商注册以前、工作人员登录以前看到的话。居民填写的栏目要公示的，告知后面逐个写明。看到的是第几版，和票、办件、账号一起保存。改动时加一版，旧的留着。\n")
+	for _, a := range []struct {
+		of   personal.Audience
+		name string
+	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"},
+		{personal.Applicant, "申请其他事项的居民"}, {personal.Objector, "对公示提异议的人"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
+		for version := personal.Newest(a.of).Version; version > 0; version-- {
+			fmt.Fprintf(&b, "\n**%s，第 %d 版：**%s\n", a.name, version, personal.Told(a.of, version).Text)
+		}
+	}
+	return b.String()
+}
+
+// TestNoticesStay: what somebody has read stays as it was. Whoever has more to say adds a version.
+func TestNoticesStay(t *testing.T) {
+	t.Parallel()
+	for a, want := range map[personal.Audience][]string{personal.Resident: {"0406e09d2ce70d83"}, personal.Supplier: {"0049898ecf02dee3"}, personal.Official: {"6d220e034fd070a9"}} {
+		require.GreaterOrEqual(t, personal.Newest(a).Version, len(want))
+		for i, digest := range want {
+			n := personal.Told(a, i+1)
+			require.Equal(t, i+1, n.Version)
+			require.Equal(t, digest, fmt.Sprintf("%x", sha256.Sum256([]byte(n.Text)))[:16], "%s %d", a, i+1)
+		}
+		require.Zero(t, personal.Told(a, personal.Newest(a).Version+1), "nobody was shown it")
+		require.Zero(t, personal.Told(a, 0))
+	}
+}
+
+// TestComplete: an entry says everything that an assessor asks.
+func TestComplete(t *testing.T) {
+	t.Parallel()
+	r, err := personal.Load()
+	require.NoError(t, err)
+	require.NotEmpty(t, r.Sets)
+	for _, s := range r.Sets {
+		for _, text := range []string{s.ID, s.Name, s.Whose, s.What, s.Purpose, s.Readers, s.Kept, s.Protected} {
+			require.NotEmpty(t, text, s.ID)
+		}
+		for at, what := range s.Fields {
+			require.NotEmpty(t, what, at)
+		}
+	}
+}

@@ -1,0 +1,220 @@
+package registers
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Report is the result of reading a file. Nothing has been stored.
+type Report struct {
+	table.Summary
+	Added   int `json:"added" doc:"rows that the register does not have yet"`
+	Updated int `json:"updated" doc:"rows that are merged into one that it has"`
+
+	Rows []record.ImportedRow `json:"-"`
+}
+
+// line is a row of the file with what was read from it.
+type line struct {
+	*table.Row
+	record.ImportedRow
+	id       string         // of the register's row; empty: it has no key
+	private  string         // its cells that are not imported: they may tell namesakes apart
+	problems map[int]string // by column; they count only if the register does not have the row as it is
+}
+
+type reader struct {
+	Register
+	layout    layout
+	table     *table.Table
+	directory directory
+}
+
+// Read reads the rows of a register from a file. answers resolve the questions of an earlier Report.
+func Read(name string, content []byte, answers map[string]string, register Register) (Report, error) {
+	r := &reader{Register: register, layout: register.layout(), directory: newDirectory(register)}
+	var err error
+	if r.table, err = table.Read(name, content, r.layout.Spec, answers); err != nil {
+		return Report{}, err
+	}
+	r.noteIgnored()
+	lines := make([]*line, len(r.table.Rows))
+	for i, row := range r.table.Rows {
+		lines[i] = r.read(row)
+	}
+	stored := r.leaveStored(lines)
+	for _, l := range lines {
+		if l.Good() || l.Rejected() {
+			r.check(l)
+		}
+	}
+	r.findRepeated(lines)
+	var report Report
+	for _, l := range lines {
+		if !l.Good() {
+			continue
+		}
+		if old, there := stored[l.id]; there {
+			report.Updated++
+			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s", table.Shorten(text(old.Name)), strings.Join(r.changes(l, old), "、"))
+		} else {
+			report.Added++
+			r.giveState(l)
+		}
+		report.Rows = append(report.Rows, l.ImportedRow)
+	}
+	report.Summary = r.table.Summary()
+	return report, nil
+}
+
+func (r *reader) noteIgnored() {
+	fields := r.fields()
+	for i, c := range fields {
+		if r.isKey(c.Field) && c.Private && r.table.Has[i] {
+			r.table.Note("", 0, "“%s”只用来认出同一条，号码不存入台账", c.Title)
+		} else if r.isKey(c.Field) && !r.table.Has[i] && len(r.table.Rows) > 0 {
+			r.table.Note("", 0, "文件里没有“%s”：每一行各占一条，以后的办件不会并入", c.Title)
+		}
+	}
+	for _, i := range r.layout.ignored {
+		switch {
+		case !r.table.Has[i]:
+		case i >= len(fields):
+			r.table.Note("", 0, "“%s”是别的事项记入的栏目，这一列不导入", r.table.Head(i))
+		case fields[i].Private:
+			r.table.Note("", 0, "“%s”是保密的栏目，台账里不存，这一列不导入", r.table.Head(i))
+		default:
+			r.table.Note("", 0, "“%s”是明细表或者附件，这一列不导入", r.table.Head(i))
+		}
+	}
+}
+
+// read converts the cells of a row, and empties those that are not imported.
+func (r *reader) read(row *table.Row) *line {
+	l := &line{Row: row, problems: map[int]string{}, ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}}}
+	for _, i := range r.layout.ignored {
+		l.private += row.Cells[i].Text + "\n"
+		row.Cells[i] = table.Cell{}
+	}
+	row.Cells[r.layout.source-1], row.Cells[r.layout.source] = table.Cell{}, table.Cell{}
+	row.Require(0)
+	for i, c := range r.fields() {
+		f := r.Definition.Field(c.Field)
+		if row.Text(i) != "" && c.Type == procedure.FieldPhone {
+			row.Cells[i].Text = r.phone(row, i, f)
+		}
+		if row.Text(i) == "" || c.Private && row.Text(i) == withheld {
+			continue
+		}
+		value, shown, why := r.value(f, row.Cells[i])
+		if why != "" {
+			l.problems[i] = why
+			continue
+		}
+		row.Cells[i] = (table.Cell{Text: shown})
+		if r.isKey(c.Field) {
+			l.ImportedRow.Number = shown
+		}
+		if imports(c) {
+			l.Values[c.Field] = encode(value)
+		}
+	}
+	if name := row.Text(r.layout.unit); name != "" {
+		u, why := r.directory.find(name, "")
+		l.Unit = u.Code
+		if why != "" {
+			l.problems[r.layout.unit] = why
+		} else {
+			row.Cells[r.layout.unit].Text = u.Name
+		}
+	}
+	if r.layout.state >= 0 {
+		l.State = row.Text(r.layout.state)
+	}
+	l.id = r.identify(l.ImportedRow)
+	return l
+}
+
+// withheld is what an export has in place of a private value, after its width was folded.
+const withheld = "(保密)"
+
+func (r *reader) identify(row record.ImportedRow) string {
+	switch {
+	case r.Identify != nil:
+		return r.Identify(row)
+	case r.Key == procedure.KeyName:
+		return row.Unit + "\n" + record.Typed(string(row.Values[r.Columns[0].Field]))
+	case row.Number != "":
+		n, _ := identity.ReadNumber(row.Number)
+		if n.Complete() {
+			return row.Unit + "\n" + folded(row.Number)
+		}
+	}
+	return ""
+}
+
+// check applies the rules of the form, and those on the units.
+func (r *reader) check(l *line) {
+	for i := range l.Cells {
+		if why := l.problems[i]; why != "" {
+			l.Reject(i, "%s", why)
+		}
+	}
+	own := r.Units[r.Unit]
+	if !Covers(own, r.Units[l.Unit]) {
+		l.Reject(r.layout.unit, "只能导入%s的，别的单位的由它自己导入", areaName(own))
+	}
+	findings := r.Definition.CheckPast(l.Values, r.Today)
+	for i, c := range r.Columns {
+		for _, f := range findings {
+			if f.Field == c.Field {
+				l.Reject(i, "%s", strings.TrimPrefix(f.Message, "「"+c.Title+"」"))
+			}
+		}
+		if c.Field == r.Definition.Concerned {
+			r.checkConcerned(l, i)
+		}
+	}
+}
+
+func areaName(own record.Unit) string {
+	if own.Level == procedure.Street {
+		return own.Name + "和它的社区"
+	}
+	return own.Name
+}
+
+// checkConcerned refuses a community for which the row's unit could not file.
+func (r *reader) checkConcerned(l *line, column int) {
+	var code string
+	var codes []string
+	value, of := l.Values[r.Columns[column].Field], r.Units[l.Unit]
+	if json.Unmarshal(value, &code) == nil {
+		codes = []string{code}
+	} else if json.Unmarshal(value, &codes) != nil {
+		return
+	}
+	outside := slices.ContainsFunc(codes, func(code string) bool { return !Covers(of, r.Units[code]) })
+	if outside && (of.Level == procedure.Street || of.Level == procedure.Community) {
+		l.Reject(column, "这一条记在%s名下，只能填%s", of.Name, strings.Replace(areaName(of), "和它的", "的", 1))
+	}
+}
+
+// giveState gives a new row whose state is empty the only one, or that which the user chooses for all such rows.
+func (r *reader) giveState(l *line) {
+	switch {
+	case l.State != "" || len(r.States) == 0:
+		return
+	case len(r.States) == 1:
+		l.State = r.States[0]
+	default:
+		l.State = r.table.AskBlank(l.Row, r.layout.state)
+	}
+	l.Cells[r.layout.state].Text = l.State
+}

@@ -1,0 +1,116 @@
+package registers
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+)
+
+func compared(value json.RawMessage) string {
+	var text string
+	if json.Unmarshal(value, &text) != nil {
+		text = string(value)
+	}
+	return record.Typed(text)
+}
+
+// changes returns the headings of the cells in which a line says something else than a stored row. An empty cell changes nothing.
+func (r *reader) changes(l *line, old record.RegisterRow) (heads []string) {
+	for i, c := range r.Columns[1:] {
+		value, filled := l.Values[c.Field]
+		same := func(cell record.RegisterCell) bool {
+			return cell.Title == c.Title && cell.Places == c.Places && compared(cell.Value) == compared(value)
+		}
+		if l.problems[i+1] != "" || filled && !slices.ContainsFunc(old.Cells, same) {
+			heads = append(heads, c.Title)
+		}
+	}
+	if compared(old.Name.Value) != compared(l.Values[r.Columns[0].Field]) {
+		heads = append(heads, r.Columns[0].Title)
+	}
+	if l.State != "" && l.State != old.State {
+		heads = append(heads, r.table.Head(r.layout.state))
+	}
+	return heads
+}
+
+// leaveStored leaves out the lines that the register has as they are, and returns its rows by ID. A stored row stands for one line only.
+func (r *reader) leaveStored(lines []*line) map[string]record.RegisterRow {
+	byID, byName := map[string]record.RegisterRow{}, map[string][]record.RegisterRow{}
+	for _, row := range r.Stored {
+		name := row.Unit + "\n" + compared(row.Name.Value)
+		byID[row.ID], byName[name] = row, append(byName[name], row)
+	}
+	for _, l := range lines {
+		if !l.Good() {
+			continue
+		}
+		if l.id != "" {
+			if old, there := byID[l.id]; there && len(r.changes(l, old)) == 0 {
+				l.Leave("台账里已有，内容相同")
+			}
+			continue
+		}
+		name := l.Unit + "\n" + compared(l.Values[r.Columns[0].Field])
+		alike := byName[name]
+		if len(alike) == 0 {
+			continue
+		}
+		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool { return len(r.changes(l, old)) == 0 }); {
+		case i < 0:
+			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，内容不同；这一行另记一条", table.Shorten(l.Text(0)))
+		case r.table.Has[r.layout.source] || r.askSame(l, "stored", "台账里已有的一条"): // an export has nothing but stored rows
+			l.Leave("台账里已有，内容相同")
+			alike[i] = alike[0]
+			byName[name] = alike[1:]
+		}
+	}
+	return byID
+}
+
+// askSame asks once whether lines without a key that read like another are that one. They may be namesakes, or a second payment.
+func (r *reader) askSame(l *line, about, other string) bool {
+	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
+		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
+		Choices: []table.Choice{{Value: "same", Label: "是同一条，不再导入"}, {Value: "other", Label: "是另一条，照样导入"}},
+	})
+	return answer != "other"
+}
+
+// findRepeated finds the rows that stand twice in the file. Of two with one key and different contents nobody knows which holds.
+func (r *reader) findRepeated(lines []*line) {
+	first := map[string]*line{}
+	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool { return c.Kind == table.Document })
+	if r.KeyField == "" {
+		key = 0
+	}
+	for _, l := range lines {
+		if !l.Good() {
+			continue
+		}
+		id := l.id
+		if id == "" {
+			id = r.contents(l) + l.private
+		}
+		switch earlier := first[id]; {
+		case earlier == nil:
+			first[id] = l
+		case r.contents(earlier) != r.contents(l):
+			earlier.Reject(key, "和%s是同一条，内容却不同，请只留一行", l.At())
+			l.Reject(key, "和%s是同一条，内容却不同，请只留一行", earlier.At())
+		case l.id != "" || r.askSame(l, "file", earlier.At()):
+			l.Leave("和%s重复", earlier.At())
+		}
+	}
+}
+
+func (r *reader) contents(l *line) string {
+	parts := []string{l.Unit, l.State}
+	for _, c := range r.Columns {
+		parts = append(parts, compared(l.Values[c.Field]))
+	}
+	return strings.Join(parts, "\n")
+}

@@ -1,0 +1,211 @@
+// Package registers reads the rows of a register (台账) from a spreadsheet. It stores nothing.
+package registers
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+)
+
+// The limits of one file.
+const (
+	MaxBytes = 10 << 20
+	MaxRows  = 5000
+)
+
+// Register is the register into which a file is read, and who reads it.
+type Register struct {
+	flow.Written
+	Definition *flow.Definition
+	Unit       string                 // of the post that imports
+	Units      map[string]record.Unit // those of the district, by code
+	Today      calendar.Date
+
+	// What the register holds already, as far as the importer reads it. All three are optional.
+	Shape    record.Register
+	Stored   []record.RegisterRow
+	Identify record.RowIdentifier
+}
+
+// layout is the Spec of a register. Its first columns are those of Register.Columns.
+type layout struct {
+	table.Spec
+	unit, state, source int   // state is -1 in a register without states
+	ignored             []int // recognised, so that nothing is asked about them, and not imported
+}
+
+// maxCell is above the longest text of any field: the form's own limits apply afterwards.
+const maxCell = 30_000
+
+var (
+	documentTitle = regexp.MustCompile(`(身份证|证件)(号码?)?$|信用代码$`)
+	documentHeads = []string{"身份证号码", "身份证号", "身份证", "公民身份号码", "证件号码", "证件号"}
+)
+
+// Template returns the empty table of a register as an .xlsx file.
+func Template(r Register) ([]byte, error) { return table.Template(r.layout().Spec, "xlsx") }
+
+// isKey reports whether a field holds the number by which rows are merged.
+func (r Register) isKey(field string) bool { return r.Key == procedure.KeyField && field == r.KeyField }
+
+// imports reports whether the values of a column are stored.
+func imports(c procedure.Column) bool {
+	return !c.Private && c.Type != procedure.FieldRows && c.Type != procedure.FieldFile
+}
+
+// fields returns the columns of the register, and the key field if it is none of them.
+func (r Register) fields() []procedure.Column {
+	if f := r.Definition.Field(r.KeyField); f != nil && !slices.ContainsFunc(r.Columns, func(c procedure.Column) bool { return c.Field == f.Name }) {
+		return append(slices.Clone(r.Columns), procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: true})
+	}
+	return r.Columns
+}
+
+func (r Register) layout() layout {
+	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
+		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
+	for i, c := range r.fields() {
+		if imports(c) || r.isKey(c.Field) {
+			l.add(r.column(c))
+		} else {
+			l.ignored = append(l.ignored, i)
+			l.add(ignored(c.Title, c.Type, c.Unit))
+		}
+	}
+	r.subject(&l.Columns[0])
+	unit := table.Column{Head: l.free("记入单位"), Kind: table.Label, Extra: len(r.area()) < 2, Words: suggestions(r.area()),
+		Note: "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name}
+	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
+		unit.Also = []string{"单位"}
+	}
+	l.unit = l.add(unit)
+	if states := r.states(); len(states) > 0 {
+		l.state = l.add(words(table.Column{Head: l.free("状态"), Required: len(r.States) > 1, Example: states[0]}, states))
+	}
+	l.add(ignored(l.free("最近记入"), procedure.FieldDate, ""))
+	l.source = l.add(ignored(l.free("来源办件"), procedure.FieldText, ""))
+	for i, c := range r.Shape.Columns {
+		if i > 0 && l.free(c.Title) == c.Title { // of another procedure
+			l.ignored = append(l.ignored, l.add(ignored(c.Title, c.Type, c.Unit)))
+		}
+	}
+	return l
+}
+
+func (l *layout) add(c table.Column) int {
+	l.Columns = append(l.Columns, c)
+	return len(l.Columns) - 1
+}
+
+// free returns a heading that no column has yet.
+func (l *layout) free(head string) string {
+	if slices.ContainsFunc(l.Columns, func(c table.Column) bool { return c.Head == head }) {
+		return "台账" + head
+	}
+	return head
+}
+
+// states are those of the procedure, then those that other procedures have written.
+func (r Register) states() []string {
+	others := slices.DeleteFunc(slices.Clone(r.Shape.States), func(s string) bool { return slices.Contains(r.States, s) })
+	return slices.Concat(r.States, others)
+}
+
+// subject completes the column that names a row.
+func (r Register) subject(c *table.Column) {
+	c.Required, c.Also = true, []string{"名称"}
+	if r.Columns[0].NamesPerson() {
+		known := map[string]string{} // a name that the register has is not questioned again
+		for _, row := range r.Stored {
+			known[folded(text(row.Name))] = text(row.Name)
+		}
+		c.Kind, c.Also, c.Means = table.Name, []string{"姓名", c.Head + "姓名"}, func(name string) string { return known[name] }
+	}
+	if len(r.Shape.Columns) > 0 {
+		c.Also = append(c.Also, r.Shape.Columns[0].Title)
+	}
+}
+
+// ignored returns a column whose cells are not examined.
+func ignored(head string, t procedure.FieldType, unit string) table.Column {
+	c := table.Column{Head: head, Kind: table.Ignored, Extra: true, Units: []string{unit, "元"}}
+	if t == procedure.FieldID || documentTitle.MatchString(head) {
+		c.Also = documentHeads
+	}
+	return c
+}
+
+func (r Register) column(of procedure.Column) table.Column {
+	f := r.Definition.Field(of.Field)
+	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
+	titles := make([]string, len(f.Choices))
+	for i, choice := range f.Choices {
+		titles[i] = choice.Title
+	}
+	switch {
+	case r.isKey(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
+		c.Kind, c.Also = table.Document, documentHeads
+		if of.Private {
+			c.Note = "只用来认出同一条，号码不存入台账"
+		}
+	case of.Type == procedure.FieldChoice && len(titles) > 0:
+		return words(c, titles)
+	case of.Type == procedure.FieldYes:
+		return table.YesNo(c, "", "")
+	case of.Type == procedure.FieldLong:
+		c.Kind = table.Prose
+	case of.Type == procedure.FieldPhone:
+		c.Kind, c.Also = table.Phone, []string{"电话", "联系电话", "手机", "手机号", "手机号码", "联系方式"}
+	case of.Type == procedure.FieldMoney:
+		c.Kind, c.Note = table.Money, "单位元，最多两位小数"
+	case of.Type == procedure.FieldNumber:
+		c.Kind, c.Units, c.Note = table.Amount, []string{of.Unit}, strings.TrimSpace("数字 "+of.Unit)
+	case of.Type == procedure.FieldDate:
+		c.Kind, c.Example = table.Day, "2026-03-02"
+	case of.Type == procedure.FieldChoices:
+		c.Note = "几项用顿号隔开：" + strings.Join(titles, "、")
+	case of.Type == procedure.FieldUnit:
+		c.Note = f.Level.Title() + "的名称"
+	case of.Type == procedure.FieldUnits:
+		c.Note = f.Level.Title() + "的名称，几个用顿号隔开"
+	}
+	return c
+}
+
+// words completes a column that takes one of some words, in any width and case.
+func words(c table.Column, list []string) table.Column {
+	c.Kind, c.Words = table.Word, list
+	c.Means = func(text string) string { return wordOf(list, text) }
+	return c
+}
+
+func wordOf(list []string, text string) string {
+	if i := slices.IndexFunc(list, func(word string) bool { return folded(word) == folded(text) }); i >= 0 {
+		return list[i]
+	}
+	return ""
+}
+
+// folded is a text as table.Column.Means gets it.
+func folded(text string) string {
+	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
+}
+
+// suggestions returns the names of units for a drop-down list, which holds at most 255 characters.
+func suggestions(units []record.Unit) (names []string) {
+	for _, u := range units {
+		names = append(names, u.Name)
+	}
+	if len([]rune(strings.Join(names, ","))) > 250 {
+		return nil
+	}
+	return names
+}

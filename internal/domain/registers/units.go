@@ -1,0 +1,74 @@
+package registers
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Covers reports whether a post of one unit imports for another: its own, or a community of its street.
+func Covers(own, other record.Unit) bool {
+	return own.Code == other.Code || own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code
+}
+
+// area returns the units for which the importer may bring rows, in the order of the tree.
+func (r Register) area() (units []record.Unit) {
+	for _, u := range r.Units {
+		if Covers(r.Units[r.Unit], u) && inUse(u) {
+			units = append(units, u)
+		}
+	}
+	slices.SortFunc(units, func(a, b record.Unit) int { return strings.Compare(a.Path, b.Path) })
+	return units
+}
+
+func inUse(u record.Unit) bool { return !u.Disabled && u.MergedInto == "" }
+
+// unitEnding is what people add to the name of a street or a community, or leave off.
+var unitEnding = regexp.MustCompile(`(社区|街道)?(居民委员会|居委会|办事处)?$`)
+
+// directory finds units by their names.
+type directory struct {
+	own   record.Unit
+	named map[string][]record.Unit // by code, by name, and by the name without its ending
+}
+
+func shortName(name string) string { return "~" + unitEnding.ReplaceAllString(folded(name), "") }
+
+func newDirectory(r Register) directory {
+	d := directory{own: r.Units[r.Unit], named: map[string][]record.Unit{}}
+	for _, u := range r.Units {
+		for _, key := range slices.Compact([]string{folded(u.Code), folded(u.Name), shortName(u.Name)}) {
+			d.named[key] = append(d.named[key], u)
+		}
+	}
+	return d
+}
+
+// find returns the unit of a level (empty: any) that a text names. Of namesakes it takes the one in use in the importer's area.
+func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
+	for _, key := range []string{folded(text), shortName(text)} {
+		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })
+		for _, preferred := range []func(record.Unit) bool{inUse, func(u record.Unit) bool { return Covers(d.own, u) }} {
+			if slices.ContainsFunc(found, preferred) {
+				found = slices.DeleteFunc(found, func(u record.Unit) bool { return !preferred(u) })
+			}
+		}
+		switch {
+		case len(found) > 1:
+			return u, "有几个单位叫“" + table.Shorten(text) + "”，请写全称或者单位代码"
+		case len(found) == 1 && !inUse(found[0]):
+			return found[0], "“" + found[0].Name + "”已经停用或者合并"
+		case len(found) == 1:
+			return found[0], ""
+		}
+	}
+	if level != "" {
+		return u, "本区没有叫“" + table.Shorten(text) + "”的" + level.Title()
+	}
+	return u, "本区没有叫“" + table.Shorten(text) + "”的单位"
+}

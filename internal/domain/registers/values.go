@@ -1,0 +1,137 @@
+package registers
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
+	"gongzhi/rules"
+)
+
+var (
+	separators = regexp.MustCompile(`\s*[、,，;；]\s*`)
+	decimal    = regexp.MustCompile(`^([0-9]{1,12}|[0-9]{1,3}(?:,[0-9]{3}){1,3})(?:\.([0-9]+))?$`)
+)
+
+// text returns a stored value as people read it.
+func text(c record.RegisterCell) string {
+	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
+}
+
+func encode(value any) json.RawMessage {
+	raw, _ := json.Marshal(value) // strings, integers and booleans
+	return raw
+}
+
+// value converts a cell into the value of a field, and returns the text that shows how it was understood. why is the error, in Chinese.
+func (r *reader) value(f *flow.Field, cell table.Cell) (value any, shown, why string) {
+	switch f.Type {
+	case procedure.FieldMoney:
+		fen, why := cell.Fen()
+		return fen, rules.Yuan(fen), why
+	case procedure.FieldNumber:
+		n, why := number(f, cell)
+		return n, procedure.NumberText(n, f.Places, ""), why
+	case procedure.FieldDate:
+		day, why := cell.Day()
+		return day.String(), day.String(), why
+	case procedure.FieldYes:
+		return cell.Text == table.Yes, cell.Text, ""
+	case procedure.FieldID:
+		card, why := identity.ParseCard(cell.Text)
+		return card.Number, card.Number, why
+	case procedure.FieldChoices:
+		titles, why := choices(f, cell.Text)
+		return titles, strings.Join(titles, "、"), why
+	case procedure.FieldUnit:
+		u, why := r.directory.find(cell.Text, f.Level)
+		return u.Code, u.Name, why
+	case procedure.FieldUnits:
+		var codes, names []string
+		for _, name := range parts(cell.Text) {
+			u, why := r.directory.find(name, f.Level)
+			if why != "" {
+				return nil, "", why
+			}
+			if !slices.Contains(codes, u.Code) {
+				codes, names = append(codes, u.Code), append(names, u.Name)
+			}
+		}
+		return codes, strings.Join(names, "、"), ""
+	}
+	return cell.Text, cell.Text, ""
+}
+
+func parts(text string) []string {
+	return slices.DeleteFunc(separators.Split(text, -1), func(part string) bool { return part == "" })
+}
+
+// number reads a decimal as an integer of the field's last place.
+func number(f *flow.Field, cell table.Cell) (n int64, why string) {
+	text := strings.TrimSuffix(folded(cell.Text), folded(f.Unit))
+	m := decimal.FindStringSubmatch(text)
+	if m == nil {
+		return 0, strings.TrimSuffix("不是数字，单位须是"+f.Unit, "，单位须是")
+	}
+	fraction := strings.TrimRight(m[2], "0")
+	switch {
+	case len(fraction) > f.Places && f.Places == 0:
+		return 0, "须是整数"
+	case len(fraction) > f.Places:
+		return 0, fmt.Sprintf("最多 %d 位小数", f.Places)
+	}
+	n, err := strconv.ParseInt(strings.ReplaceAll(m[1], ",", "")+fraction+strings.Repeat("0", f.Places-len(fraction)), 10, 64)
+	if err != nil {
+		return 0, "数字太大"
+	}
+	return n, ""
+}
+
+// choices reads several choices. A title may itself contain a separator, so the longest run of parts that is one is taken.
+func choices(f *flow.Field, text string) (chosen []string, why string) {
+	for rest := parts(text); len(rest) > 0; {
+		title, length := "", 0
+		for _, c := range f.Choices {
+			own := parts(c.Title)
+			if len(own) > length && len(own) <= len(rest) && folded(strings.Join(own, ",")) == folded(strings.Join(rest[:len(own)], ",")) {
+				title, length = c.Title, len(own)
+			}
+		}
+		if length == 0 {
+			return nil, "没有“" + table.Shorten(rest[0]) + "”这个选项"
+		}
+		rest = rest[length:]
+		if !slices.Contains(chosen, title) {
+			chosen = append(chosen, title)
+		}
+	}
+	return chosen, ""
+}
+
+// phone returns the first number of a cell that the form takes, or "". A telephone number costs no row.
+func (r *reader) phone(row *table.Row, column int, f *flow.Field) string {
+	whole := row.Text(column)
+	candidates := slices.Concat([]string{whole}, parts(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
+	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 { // two numbers, which the form would take for a long one
+		candidates = candidates[1:]
+		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })
+	}
+	for _, number := range candidates {
+		if len(r.Definition.CheckPast(map[string]json.RawMessage{f.Name: encode(number)}, r.Today)) == 0 {
+			if number != whole {
+				r.table.Note(row.Sheet, row.Number, "%s只能记一个号码，记了 %s", f.Title, number)
+			}
+			return number
+		}
+	}
+	r.table.Note(row.Sheet, row.Number, "%s不像电话号码；这一格没有读", f.Title)
+	return ""
+}

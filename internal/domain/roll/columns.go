@@ -1,0 +1,73 @@
+package roll
+
+import (
+	"strconv"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+)
+
+// The columns that all rolls have. Each roll sets what is its own: whether it is required, and the note of the template.
+var (
+	Estate = table.Column{Head: "小区", Max: 30, Extra: true, Sparse: true, Several: true,
+		Also: []string{"小区名称", "所在小区", "所属小区", "楼盘", "楼盘名称", "院落", "园区"}, More: []string{"期", "期数", "分期", "期别", "组团", "分区"}}
+	Building = table.Column{Head: "楼栋", Max: 30, PerSheet: true, Sparse: true, Instead: []string{Address.Head}, Example: "1",
+		Also: []string{"幢号", "栋号", "楼号", "座号", "楼栋号", "楼幢", "楼幢号", "楼座", "楼宇", "楼宇号", "楼栋名称", "所在楼栋", "幢", "栋", "楼", "座"}}
+	Stair = table.Column{Head: "单元", Max: 20, Sparse: true, Also: []string{"单元号", "单元名称", "所在单元", "门栋", "门洞"}, Example: "1"}
+	Floor = table.Column{Head: "楼层", Max: 10, Signed: true, Also: []string{"层", "楼层号", "所在层", "所在楼层", "层次"}, Note: "地下填负数，如 -1", Example: "1"}
+	Room  = table.Column{Head: "房号", Max: 60, Example: "101",
+		Also: []string{"房间号", "室号", "房屋号", "房间", "房间号码", "房间编号", "房号室号", "户室号", "户室", "室", "门牌号", "门牌", "门牌号码"}}
+	// Address has building, stair and room in one text, as registers and property companies write them.
+	Address = table.Column{Head: "房屋坐落", Max: 120, Extra: true, Fallback: true, Detect: wholeAddress,
+		Also: []string{"坐落", "地址", "房屋地址", "不动产坐落", "房屋坐落地址", "坐落地址", "房屋坐落位置", "坐落位置", "房屋位置", "房产坐落", "房产地址", "物业地址", "物业坐落",
+			"详细地址", "具体地址", "住址", "家庭住址", "家庭地址", "居住地址", "现住址", "现居住地址", "门牌地址", "楼栋房号", "楼栋门牌号", "楼房号"}}
+
+	Document = table.Column{Head: "证件号码", Kind: table.Document, Max: 60, Example: "990101********0015",
+		Also: []string{"身份证号", "身份证号码", "身份证", "证件号", "证件编号", "公民身份号码", "居民身份证号", "居民身份证号码", "身份证件号码", "身份证件号",
+			"户主身份证号", "户主身份证号码", "业主身份证号", "业主身份证号码", "产权人身份证号", "产权人身份证号码", "产权人证件号码", "业主证件号码", "权利人证件号", "权利人证件号码"}}
+	Born = table.Column{Head: "出生日期", Kind: table.Day, Max: 30, Extra: true, Also: []string{"出生年月日", "生日", "出生年月", "出生时间"}}
+	Age  = table.Column{Head: "年龄", Kind: table.Amount, Max: 10, Extra: true, Units: []string{"岁", "周岁"}}
+)
+
+// adultMonths is the age from which a person votes (民法典第十七条).
+const adultMonths = 18 * 12
+
+// Adulthood is the days between which a person turns 18. The zero value means that nothing tells.
+type Adulthood struct{ First, Last calendar.Date }
+
+// AdulthoodOf returns what an identity number tells.
+func AdulthoodOf(n identity.Number) Adulthood {
+	day, _ := n.Of18()
+	return Adulthood{day, day}
+}
+
+// ReadAdulthood returns what a row tells: by its identity number, or else by its column born (Born), or else by its column age (Age), which is
+// taken to be about the age on day. It rejects a row whose day of birth contradicts its number.
+func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calendar.Date) Adulthood {
+	known := AdulthoodOf(n)
+	cell := row.Cells[born]
+	if row.Text(born) != "" {
+		first, last, why := cell.Span()
+		if first == last && first.Day == 1 && !known.First.IsZero() { // a spreadsheet makes the first of a month of 1950-1
+			last = first.AddMonths(1).AddDays(-1)
+		}
+		written := Adulthood{first.AddMonths(adultMonths), last.AddMonths(adultMonths)}
+		switch {
+		case why != "" && known.First.IsZero():
+			row.Reject(born, "%s", why)
+		case why != "":
+		case known.First.IsZero():
+			return written
+		case written.First.After(known.First) || known.First.After(written.Last):
+			row.Reject(born, "与证件号码里的出生日期不同")
+		}
+	}
+	years, err := strconv.Atoi(strings.TrimRight(table.Cell{Text: row.Text(age)}.Whole(), "周岁"))
+	if err != nil || years < 0 || years > 150 || !known.First.IsZero() || day.IsZero() {
+		return known
+	}
+	last := day.AddMonths(adultMonths - 12*years)
+	return Adulthood{last.AddMonths(-18), last} // the file may be some months old
+}

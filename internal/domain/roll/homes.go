@@ -1,0 +1,209 @@
+package roll
+
+import (
+	"fmt"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+)
+
+// Home is a row of a roll in which each home may stand only once.
+type Home struct {
+	identity.Place
+	Row     *table.Row
+	Code    string // how questions name it; two homes with the same code are not compared
+	Use     string // homes of different uses are not asked about
+	Parking bool   // a parking space may have the number of a home
+}
+
+// homeKey is equal for the same home on any floor.
+type homeKey struct {
+	place   string
+	parking bool
+}
+
+// Homes compares the homes of a roll.
+type Homes struct {
+	*table.Table
+	Places
+	All []*Home // those that are stored first
+	// Twice returns the reason for a row whose home stands in an earlier one.
+	Twice func(first *Home) string
+}
+
+// Compare rejects the rows whose home stands in the roll already, however it is written, and asks where only a person can tell. It gives each
+// building one name.
+func (h Homes) Compare() {
+	h.NameBuildings()
+	type floorKey struct {
+		homeKey
+		floor int
+	}
+	// Where each home is first; floors has those that say on which floor they are, open those that do not.
+	homes, floors, open := map[homeKey]*Home{}, map[floorKey]*Home{}, map[homeKey]*Home{}
+	for _, d := range h.All {
+		at := homeKey{d.Key(), d.Parking}
+		floor, known := d.Level()
+		first := open[at]
+		if first == nil && known {
+			first = floors[floorKey{at, floor}]
+		} else if first == nil {
+			first = homes[at]
+		}
+		switch {
+		case first != nil:
+			h.reject(d, first)
+			continue
+		case known:
+			floors[floorKey{at, floor}] = d
+		default:
+			open[at] = d
+		}
+		if homes[at] == nil {
+			homes[at] = d
+		}
+	}
+	h.compareJoined()
+	h.compareStairs()
+	h.compareShorter(homes)
+}
+
+// reject rejects d as the same home as other, or other if d is stored.
+func (h Homes) reject(d, other *Home) {
+	if d.Row.IsStored() {
+		d, other = other, d
+	}
+	if d.Code != other.Code {
+		d.Row.Reject(h.Room, "%s", h.Twice(other))
+	}
+}
+
+// mayBeOne reports whether two homes are worth a question: they are not known to be on different floors, and not both stored.
+func mayBeOne(a, b *Home) bool {
+	x, known := a.Level()
+	y, also := b.Level()
+	return a != b && a.Code != b.Code && (!known || !also || x == y) && (!a.Row.IsStored() || !b.Row.IsStored())
+}
+
+// NameBuildings gives each building one name: the stored one, or else the shortest of those that the file has.
+func (h Homes) NameBuildings() {
+	best := map[string]*Home{}
+	keys := map[string]string{} // of each name, most of which come often
+	for _, d := range h.All {
+		if _, known := keys[d.Building]; known {
+			continue
+		}
+		key := identity.Place{Building: d.Building}.Key()
+		keys[d.Building] = key
+		if b := best[key]; b == nil || !b.Row.IsStored() && (len(d.Building) < len(b.Building) || len(d.Building) == len(b.Building) && d.Building < b.Building) {
+			best[key] = d
+		}
+	}
+	for _, d := range h.All {
+		if key := keys[d.Building]; key != "" {
+			d.Building = best[key].Building
+		}
+	}
+}
+
+// compareJoined finds homes that stand in the roll by themselves and as a part of a larger one: 102 beside 101/102.
+func (h Homes) compareJoined() {
+	type part struct {
+		*Home
+		index int
+		room  string
+	}
+	joined := map[homeKey]part{} // the first of each
+	for i, d := range h.All {
+		for _, p := range d.Rooms() {
+			at := homeKey{p.Key(), d.Parking}
+			if other, there := joined[at]; !there {
+				joined[at] = part{d, i, p.Room}
+			} else if mayBeOne(d, other.Home) {
+				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了", table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
+			}
+		}
+	}
+	if len(joined) == 0 {
+		return
+	}
+	for i, d := range h.All {
+		switch larger, there := joined[homeKey{d.Key(), d.Parking}]; {
+		case !there || !mayBeOne(d, larger.Home):
+		case larger.index > i:
+			larger.Row.Reject(h.Room, "其中的“%s”，%s已经有了", table.Shorten(larger.room), d.Row.At())
+		default:
+			d.Row.Reject(h.Room, "%s的“%s”里已经有了", larger.Row.At(), table.Shorten(larger.Room))
+		}
+	}
+}
+
+// compareStairs asks about homes of which one row names the stair and another does not: 1幢 101 may be 1幢 1单元 101, or the home of another
+// stair.
+func (h Homes) compareStairs() {
+	without := func(d *Home) homeKey { return homeKey{d.KeyWithoutStair(), d.Parking} }
+	var lacking []*Home
+	for _, d := range h.All {
+		if d.Stair == "" {
+			lacking = append(lacking, d)
+		}
+	}
+	if len(lacking) == 0 || len(lacking) == len(h.All) {
+		return
+	}
+	stairs := map[homeKey][]*Home{}
+	for _, d := range h.All {
+		if d.Stair != "" {
+			stairs[without(d)] = append(stairs[without(d)], d)
+		}
+	}
+	for _, d := range lacking {
+		choices, about, others := []table.Choice{{Value: no, Label: "另有一处"}}, "stair\n"+d.Code, map[string]*Home{}
+		for _, other := range stairs[without(d)] {
+			if mayBeOne(d, other) && other.Code != no {
+				choices = append(choices, table.Choice{Value: other.Code, Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code))})
+				about, others[other.Code] = about+"\n"+other.Code, other
+			}
+		}
+		if len(others) == 0 {
+			continue
+		}
+		answer, _ := h.Ask(table.Question{
+			Row: d.Row.Number, Column: h.Head(h.Stair), About: about, Choices: choices,
+			Text: fmt.Sprintf("%s的 %s 没有写单元，同一幢里别的行写了单元，房号也是“%s”。是同一处吗？", d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
+		})
+		if other := others[answer]; other != nil {
+			h.reject(d, other)
+		}
+	}
+}
+
+// compareShorter asks about homes of which one is written with more words than another: 示例花园1号楼 101 may be 1号楼 101, or the home of
+// another building. One answer holds for all homes that have the same words more.
+func (h Homes) compareShorter(homes map[homeKey]*Home) {
+	names := map[string]string{} // of buildings that have two
+	for _, d := range h.All {
+		for _, s := range d.Shorter() {
+			other := homes[homeKey{s.Key, d.Parking}]
+			if other == nil || other.Use != d.Use || !mayBeOne(d, other) {
+				continue
+			}
+			answer, _ := h.Ask(table.Question{
+				Row: d.Row.Number, Column: h.Head(h.Room), About: "shorter\n" + s.Building + "\n" + s.Room,
+				Text: fmt.Sprintf("%s的“%s”和%s的“%s”，只多写了“%s”。是同一处吗？别处这样写的，也照这个回答。",
+					d.Row.At(), table.Shorten(d.String()), other.Row.At(), table.Shorten(other.String()), table.Shorten(s.Building+s.Room)),
+				Choices: []table.Choice{{Value: yes, Label: "同一处"}, {Value: no, Label: "两处"}},
+			})
+			if answer == yes {
+				h.reject(d, other)
+				names[d.Building] = other.Building
+				break
+			}
+		}
+	}
+	for _, d := range h.All {
+		if name := names[d.Building]; name != "" && !d.Row.IsStored() {
+			d.Building = name
+		}
+	}
+}

@@ -1,0 +1,126 @@
+package roll
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+)
+
+// Places says where a Spec has the columns that tell a home.
+type Places struct {
+	Estate, Building, Stair, Floor, Room, Address int
+	// Exact: building and room must be known. Otherwise an address that cannot be split is kept as the room.
+	Exact bool
+}
+
+// Of returns the home of a row.
+func (p Places) Of(row *table.Row) identity.Place {
+	return identity.Place{Building: row.Text(p.Building), Stair: row.Text(p.Stair), Floor: row.Text(p.Floor), Room: row.Text(p.Room)}
+}
+
+// wholeAddress reports whether a text is an address of its own where it stands under another heading. Numbers without a word, such as
+// 1-1-101, are one only where a room is expected: elsewhere they are codes.
+func wholeAddress(head, text string) bool {
+	a := identity.ReadAddresses([]string{text})[0]
+	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
+}
+
+// Read completes building, stair, floor and room of each row from its address and its estate.
+func (p Places) Read(t *table.Table) {
+	texts := make([]string, len(t.Rows))
+	for i, row := range t.Rows {
+		if row.Cells[p.Building].Text != "" {
+			continue
+		}
+		texts[i] = strings.Join(strings.Fields(row.Text(p.Address)), "")
+		if room := row.Text(p.Room); texts[i] != "" && room != "" {
+			if a := identity.ReadAddresses(texts[i : i+1])[0]; a.Room == "" { // 示例花园1号楼, and 101 beside it
+				texts[i] += "-" + room
+			} else if a.House {
+				row.Cells[p.Building], row.Cells[p.Address], texts[i] = row.Cells[p.Address], table.Cell{}, ""
+			}
+		}
+	}
+	for i, a := range identity.ReadAddresses(texts) {
+		p.split(t, t.Rows[i], texts[i], a)
+	}
+	p.prefixEstates(t)
+}
+
+// split puts the parts of an address into their columns.
+func (p Places) split(t *table.Table, row *table.Row, text string, a identity.Address) {
+	from := row.Cells[p.Address]
+	switch {
+	case text == "":
+		return
+	case !p.Exact && (a.Room == "" || a.Bare > 0 || a.House):
+		row.Cells[p.Room] = table.Cell{Text: text, Joined: from.Joined}
+	case a.Room == "" || !p.askNumbers(t, row, &a):
+		row.Reject(p.Address, "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”")
+		return
+	default:
+		for column, part := range map[int]string{p.Building: a.Building, p.Stair: a.Stair, p.Floor: a.Floor, p.Room: a.Room} {
+			if cell := &row.Cells[column]; cell.Text == "" {
+				*cell = table.Cell{Text: part, Joined: from.Joined}
+			}
+		}
+	}
+	row.Cells[p.Address] = table.Cell{}
+}
+
+// askNumbers asks what the numbers of an address count that has no words for it: 1-101 may be building and room, or stair and room. It
+// reports whether the address can be used.
+func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
+	const storey = "floor"
+	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}
+	switch a.Bare {
+	case 0:
+		return true
+	case 3:
+		choices = []table.Choice{{Value: yes, Label: "楼栋、单元、房号"}, {Value: storey, Label: "楼栋、楼层、房号"}, choices[1]}
+	}
+	answer, _ := t.Ask(table.Question{
+		Row: row.Number, Column: t.Head(p.Address), About: fmt.Sprintf("numbers\n%d", a.Bare), Choices: choices,
+		Text: fmt.Sprintf("%s的“%s”里，各个数字依次是什么？文件里这样写的，都照这个回答。", row.At(), table.Shorten(row.Text(p.Address))),
+	})
+	if answer == storey {
+		a.Stair, a.Floor = "", a.Stair
+	}
+	return answer != no
+}
+
+const (
+	yes = "yes"
+	no  = "no"
+)
+
+// prefixEstates makes the estate a part of the building's name where a file has several: 甲园1 and 乙园1.
+func (p Places) prefixEstates(t *table.Table) {
+	first, several := "", false
+	for _, row := range t.Rows {
+		estate := row.Text(p.Estate)
+		first = cmp.Or(first, estate)
+		several = several || estate != "" && estate != first
+	}
+	for _, row := range t.Rows {
+		estate, building := row.Text(p.Estate), &row.Cells[p.Building]
+		if several && estate != "" && (building.Text != "" || !p.Exact) {
+			parts := identity.Parts(estate)
+			for i, part := range parts {
+				if !strings.ContainsFunc(part, func(r rune) bool { return r < '0' || r > '9' }) {
+					parts[i] += "期" // a number alone would run into that of the building
+				}
+			}
+			parts = slices.DeleteFunc(parts, func(part string) bool { return strings.Contains(building.Text, part) })
+			building.Text = strings.Join(parts, "") + building.Text
+		}
+		if !row.Faulty(p.Estate) && !row.Faulty(p.Address) {
+			row.Cells[p.Estate] = table.Cell{}
+		}
+	}
+}

@@ -1,0 +1,130 @@
+package staff
+
+import (
+	"cmp"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+)
+
+// The headings of the columns of a person's contact.
+const (
+	HeadPhone     = "手机"
+	HeadMail      = "邮箱"
+	HeadWorkplace = "企业微信或钉钉账号"
+)
+
+// mention is the first row that gives a value.
+type mention struct {
+	value string
+	row   *table.Row
+}
+
+// cellOf names one column of one person.
+type cellOf struct {
+	login  string
+	column int
+}
+
+func hasContact(row *table.Row) bool {
+	return row.Text(personPhone)+row.Text(personMail)+row.Text(personWorkplace) != ""
+}
+
+// contact adds what a row changes in a person's contact. An empty cell changes nothing. A phone number or mail address that cannot be read is
+// skipped with a note; a workplace account signs in, so any doubt about it rejects the row.
+func (r *reader) contact(row *table.Row, u record.User) {
+	old, change := r.known.Contacts[u.ID], r.Contacts[u.ID]
+	phone := r.agreed(row, u, personPhone, r.phone(row))
+	if phone != old.Phone {
+		change.Phone = cmp.Or(change.Phone, phone)
+	}
+	if first, seen := r.phones[phone]; !seen {
+		r.phones[phone] = u
+	} else if phone != "" && first.ID != u.ID {
+		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对", u.Name, first.Name)
+	}
+	if mail := r.agreed(row, u, personMail, r.mail(row)); mail != old.Mail {
+		change.Mail = cmp.Or(change.Mail, mail)
+	}
+	if account := r.agreed(row, u, personWorkplace, r.workplace(row, u)); !strings.EqualFold(account, old.Workplace) {
+		change.Workplace = cmp.Or(change.Workplace, account)
+	}
+	if change == (record.Contact{}) {
+		return
+	}
+	for _, p := range u.Posts {
+		if (p.To == "" || p.To >= r.known.Today) && !strings.HasPrefix(r.known.Units[p.Unit].Path, r.known.Area) {
+			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式要由市级的系统管理员修改；这一行的没有读", u.Name, p.UnitName)
+			return
+		}
+	}
+	if r.Contacts == nil {
+		r.Contacts = map[string]record.Contact{}
+	}
+	r.Contacts[u.ID] = change
+}
+
+// agreed returns the value of a cell, and rejects it if an earlier row gives the same person another.
+func (r *reader) agreed(row *table.Row, u record.User, column int, value string) string {
+	first, seen := r.mentions[cellOf{u.ID, column}]
+	switch {
+	case value == "":
+	case !seen:
+		r.mentions[cellOf{u.ID, column}] = mention{value, row}
+	case !strings.EqualFold(first.value, value):
+		row.Reject(column, "和%s给%s写的不一样，一个人写一个", first.row.At(), u.Name)
+	default:
+		return first.value
+	}
+	return value
+}
+
+func (r *reader) phone(row *table.Row) string {
+	text := row.Text(personPhone)
+	numbers := record.Mobiles(text)
+	switch {
+	case text == "":
+		return ""
+	case len(numbers) == 0:
+		r.table.Note(row.Sheet, row.Number, "“%s”不是 11 位的手机号，收不到短信；这一格没有读", table.Shorten(text))
+		return ""
+	case len(numbers) > 1:
+		r.table.Note(row.Sheet, row.Number, "写了 %d 个手机号，短信发给第一个 %s", len(numbers), numbers[0])
+	}
+	return numbers[0]
+}
+
+func (r *reader) mail(row *table.Row) string {
+	text := row.Text(personMail)
+	if address, ok := record.ReadMail(text); ok || text == "" {
+		return address
+	}
+	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(";,；，、/ ", c) })
+	if len(parts) > 1 && strings.Count(text, "@") == len(parts) {
+		if address, ok := record.ReadMail(parts[0]); ok {
+			r.table.Note(row.Sheet, row.Number, "写了 %d 个邮箱，邮件发给第一个 %s", len(parts), address)
+			return address
+		}
+	}
+	r.table.Note(row.Sheet, row.Number, "“%s”不是邮件地址；这一格没有读", table.Shorten(text))
+	return ""
+}
+
+func (r *reader) workplace(row *table.Row, u record.User) string {
+	account, ok := record.ReadWorkplace(row.Text(personWorkplace))
+	other := r.workplaces[strings.ToLower(account)]
+	switch {
+	case account == "":
+	case !ok:
+		row.Reject(personWorkplace, "%s", record.WorkplaceRule)
+	case other == "" || other == u.ID:
+		r.workplaces[strings.ToLower(account)] = u.ID
+		return account
+	case r.known.Own[other]:
+		row.Reject(personWorkplace, "已经是%s（%s）的，一个只能给一个人用", r.known.Users[other].Name, other)
+	default:
+		row.Reject(personWorkplace, "已经填在一个不归您管的账号上")
+	}
+	return ""
+}

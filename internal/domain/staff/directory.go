@@ -1,0 +1,354 @@
+package staff
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/identity"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// Listed is a person in one department of the directory of 企业微信 or 钉钉.
+type Listed struct {
+	Account, Name, Title, Phone, Mail string
+	Department                        []string // names from the top down
+	Main, Closed                      bool
+}
+
+// DirectoryTable is a directory as a staff table. It gives existing accounts their contacts and never a post, and closes none.
+type DirectoryTable struct {
+	People  int             `json:"people" doc:"in the directory"`
+	Phones  int             `json:"phones" doc:"of them, those whose mobile number it gives"`
+	Closed  int             `json:"closed" doc:"of them, those who are disabled or have left"`
+	Rows    int             `json:"rows" doc:"of the table"`
+	Table   []byte          `json:"table,omitempty" doc:"an .xlsx file for the staff import; absent without rows"`
+	Rest    []byte          `json:"rest,omitempty" doc:"an .xlsx file of those who are left out, to complete and import"`
+	Left    []DirectoryNote `json:"left" doc:"who is left out"`
+	Check   []DirectoryNote `json:"check" doc:"who is in the table on an assumption"`
+	Missing []DirectoryNote `json:"missing" doc:"accounts in use whose workplace account is closed or not in the directory"`
+}
+
+// DirectoryNote is a remark about one person.
+type DirectoryNote struct {
+	Name    string `json:"name"`
+	Account string `json:"account"`
+	Why     string `json:"why"`
+}
+
+// entry is one person of the directory with the row that he gets.
+type entry struct {
+	Listed
+	departments [][]string // the main one first
+	units       []record.Unit
+	unit        record.Unit
+	login       string
+	isNew       bool
+	check, left string
+}
+
+type directory struct {
+	known     Known
+	districts []string                 // the folded names of the governed ones
+	units     map[string][]record.Unit // governed and in use, by unitKey
+	users     map[string][]record.User // governed, by folded name
+	bound     map[string]string        // logins, by workplace account in lower case
+	newLogins map[string]bool
+}
+
+// maxDirectoryRows leaves room for the heading within the limit of a staff table.
+const maxDirectoryRows = 2990
+
+// FromDirectory matches a directory with the existing units and accounts.
+func FromDirectory(listed []Listed, known Known) (DirectoryTable, error) {
+	d := newDirectory(known)
+	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
+	people := merge(listed)
+	out.People, out.Missing = len(people), d.missing(people)
+	people = slices.DeleteFunc(people, func(e *entry) bool { return e.Closed })
+	out.Closed = out.People - len(people)
+	claims := map[string][]*entry{}
+	for _, e := range people {
+		if e.Phone != "" {
+			out.Phones++
+		}
+		d.match(e)
+		if e.left == "" && !e.isNew && d.bound[strings.ToLower(e.Account)] == "" {
+			claims[e.login] = append(claims[e.login], e)
+		}
+	}
+	for login, rivals := range claims {
+		for _, e := range rivals {
+			if len(rivals) > 1 {
+				e.login, e.left = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填", len(rivals), login)
+			}
+		}
+	}
+	rows, err := d.importable(people)
+	if err != nil {
+		return out, err
+	}
+	var rest []*entry
+	for _, e := range people {
+		if e.left != "" {
+			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{e.Name, e.Account, e.left})
+		} else if e.check != "" {
+			out.Check = append(out.Check, DirectoryNote{e.Name, e.Account, e.check})
+		}
+	}
+	out.Rows = len(rows)
+	if out.Table, err = d.workbook(rows, false); err != nil {
+		return out, err
+	}
+	out.Rest, err = d.workbook(rest, true)
+	return out, err
+}
+
+func newDirectory(known Known) *directory {
+	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, bound: map[string]string{}, newLogins: map[string]bool{}}
+	for _, u := range known.Units {
+		if u.Level == procedure.District && strings.HasPrefix(u.Path, known.Area) {
+			d.districts = append(d.districts, identity.FoldName(u.Name))
+		}
+	}
+	for _, u := range known.Units {
+		if !u.Disabled && u.MergedInto == "" && strings.HasPrefix(u.Path, known.Area) {
+			for _, name := range slices.Compact([]string{d.unitKey(u.Name), d.unitKey(u.Plain().Name)}) {
+				d.units[name] = append(d.units[name], u)
+			}
+		}
+	}
+	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
+		if known.Own[login] {
+			u := known.Users[login]
+			d.users[identity.FoldName(u.Name)] = append(d.users[identity.FoldName(u.Name)], u)
+		}
+		if account := known.Contacts[login].Workplace; account != "" {
+			d.bound[strings.ToLower(account)] = login
+		}
+	}
+	return d
+}
+
+// unitKey is a unit's name without what people add or leave out: 梧桐里街道办事处 is 梧桐里街道, and 溪湾区财政局 is 区财政局.
+func (d *directory) unitKey(name string) string {
+	name = identity.FoldName(name)
+	for _, ending := range []string{"办事处", "人民政府", "居民委员会", "居委会"} {
+		if short := strings.TrimSuffix(name, ending); endsWith(short, "街道", "镇", "乡", "社区") {
+			name = short
+		}
+	}
+	for _, district := range d.districts {
+		if own, found := strings.CutPrefix(name, district); found && own != "" {
+			return strings.TrimPrefix(own, "区")
+		}
+	}
+	return strings.TrimPrefix(name, "区")
+}
+
+// merge returns each person once, in the order of the directory.
+func merge(listed []Listed) (people []*entry) {
+	byAccount := map[string]*entry{}
+	for _, l := range listed {
+		e := byAccount[strings.ToLower(l.Account)]
+		if e == nil {
+			e = &entry{Listed: l}
+			byAccount[strings.ToLower(l.Account)], people = e, append(people, e)
+		}
+		at := len(e.departments)
+		if l.Main {
+			at = 0
+		}
+		e.departments = slices.Insert(e.departments, at, l.Department)
+	}
+	return people
+}
+
+// missing lists the governed accounts in use whose workplace account does not work any more.
+func (d *directory) missing(people []*entry) []DirectoryNote {
+	closed := map[string]bool{}
+	for _, e := range people {
+		closed[strings.ToLower(e.Account)] = e.Closed
+	}
+	notes := []DirectoryNote{}
+	for _, account := range slices.Sorted(maps.Keys(d.bound)) {
+		u := d.known.Users[d.bound[account]]
+		isClosed, listed := closed[account]
+		why := "通讯录里没有"
+		if d.known.Own[u.ID] && !u.Disabled && (isClosed || !listed) {
+			if isClosed {
+				why = "通讯录里已停用或者已退出"
+			}
+			notes = append(notes, DirectoryNote{u.Name, d.known.Contacts[u.ID].Workplace, why + "，本系统的账号 " + u.ID + " 还在用"})
+		}
+	}
+	return notes
+}
+
+// unitOf returns the unit that a department is, or is an office of. The departments above tell namesakes apart.
+func (d *directory) unitOf(path []string) (record.Unit, bool) {
+	for i, name := range slices.Backward(path) {
+		found := d.units[d.unitKey(name)]
+		// The nearest department above that is a street must be the unit's street.
+		for _, above := range slices.Backward(path[:i]) {
+			if streets := d.units[d.unitKey(above)]; len(streets) == 1 && streets[0].Level == procedure.Street || endsWith(d.unitKey(above), "街道", "镇", "乡") {
+				found = slices.DeleteFunc(slices.Clone(found), func(u record.Unit) bool {
+					return !slices.ContainsFunc(streets, func(s record.Unit) bool { return s.Code == u.Parent })
+				})
+				break
+			}
+		}
+		switch {
+		case len(found) == 1: // below a district or a city lie units of their own, not offices
+			return found[0], i == len(path)-1 || found[0].Level != procedure.District && found[0].Level != procedure.City
+		case len(found) > 1 || endsWith(name, "社区", "村", "居委会", "村委会", "委员会", "街道", "办事处", "镇", "乡"):
+			return record.Unit{}, false
+		}
+	}
+	return record.Unit{}, false
+}
+
+func endsWith(name string, endings ...string) bool {
+	return slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) })
+}
+
+// match decides whose row a person gets. A workplace account signs in, so a name alone never ties it to an existing account.
+func (d *directory) match(e *entry) {
+	for _, path := range e.departments {
+		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
+			e.units = append(e.units, u)
+		}
+	}
+	if len(e.units) > 0 {
+		e.unit = e.units[0]
+	}
+	if login := d.bound[strings.ToLower(e.Account)]; login != "" {
+		d.existing(e, d.known.Users[login])
+		return
+	}
+	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool { return !d.mayBe(e, u) })
+	how, same := "手机号", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool {
+		return !slices.Contains(record.Mobiles(e.Phone), d.known.Contacts[u.ID].Phone)
+	})
+	if len(same) == 0 {
+		how, same = "单位", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool { return !e.worksWith(u) })
+	}
+	switch {
+	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
+		e.left = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改", same[0].ID, d.known.Contacts[same[0].ID].Workplace)
+	case len(same) == 1:
+		d.existing(e, same[0])
+		e.check = fmt.Sprintf("按姓名和%s认作已有的账号 %s，导入后可以用它登录", how, same[0].ID)
+	case len(namesakes) > 0:
+		e.left = fmt.Sprintf("本系统有同名的账号 %s，看不出是不是同一个人", namesakes[0].ID)
+	default:
+		d.newcomer(e)
+	}
+}
+
+// mayBe reports whether a namesake may be the same person: one in another unit who has a workplace account of his own is not.
+func (d *directory) mayBe(e *entry, u record.User) bool {
+	return d.known.Contacts[u.ID].Workplace == "" || e.worksWith(u)
+}
+
+func (e *entry) worksWith(u record.User) bool {
+	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
+		return slices.ContainsFunc(e.units, func(unit record.Unit) bool { return unit.Code == p.Unit })
+	})
+}
+
+// existing gives a person the row of his account, which names one of its units and no post.
+func (d *directory) existing(e *entry, u record.User) {
+	if !d.known.Own[u.ID] {
+		e.left = "已经填在一个不归您管的账号上"
+		return
+	}
+	if !identity.SameName(e.Name, u.Name) {
+		e.check = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
+	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.worksWith(u) {
+		e.check = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName + "。岗位不会改动，调动了的请另外办"
+	}
+	e.login, e.Name = u.ID, u.Name
+	for _, p := range u.Posts {
+		if unit := d.known.Units[p.Unit]; strings.HasPrefix(unit.Path, d.known.Area) && !unit.Disabled && unit.MergedInto == "" {
+			e.unit = unit
+			break
+		}
+	}
+	if e.unit.Code == "" {
+		e.left = "账号 " + u.ID + " 现在没有岗位"
+	}
+}
+
+func (d *directory) newcomer(e *entry) {
+	e.isNew, e.login = true, strings.ToLower(e.Account)
+	if _, taken := d.known.Users[e.login]; taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {
+		sum := sha256.Sum256([]byte(e.login))
+		e.login = "u" + hex.EncodeToString(sum[:4])
+	}
+	d.newLogins[e.login] = true
+	switch {
+	case len(e.units) == 0:
+		e.left = "部门“" + strings.Join(e.departments[0], "/") + "”对不上您管的单位"
+	case strings.TrimSpace(e.Title) == "":
+		e.left = "通讯录里没有写职务，不知道是什么岗位"
+	case len(e.units) > 1:
+		e.check = "在 " + fmt.Sprint(len(e.units)) + " 个单位里，只在" + e.unit.Name + "给了岗位"
+	}
+}
+
+// importable returns the rows of the table. One bad row would stop the import, so those that it would reject are left out with its reason.
+func (d *directory) importable(people []*entry) ([]*entry, error) {
+	for {
+		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.left != "" })
+		if len(rows) > maxDirectoryRows {
+			for _, e := range rows[maxDirectoryRows:] {
+				e.left = "一张表放不下，请用没有列入的人的表再导入一次"
+			}
+			rows = rows[:maxDirectoryRows]
+		}
+		content, err := d.workbook(rows, false)
+		if err != nil || len(rows) == 0 {
+			return nil, err
+		}
+		r, err := Read("directory.xlsx", content, nil, d.known)
+		rejected := false
+		for _, bad := range r.Bad {
+			if at := bad.Row - 2; at >= 0 && at < len(rows) { // the first row is the heading
+				rows[at].left, rejected = cmp.Or(rows[at].left, bad.Column+"："+bad.Why), true
+			}
+		}
+		if err != nil || !rejected {
+			return rows, err
+		}
+	}
+}
+
+// workbook returns a staff table, or nil without rows.
+func (d *directory) workbook(rows []*entry, withReasons bool) ([]byte, error) {
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	sheet := table.Sheet{Name: "人员表", Heads: []any{"单位", "单位代码", "姓名", "账号", "岗位", HeadPhone, HeadMail, HeadWorkplace}, Texts: []float64{20, 12, 12, 18, 18, 16, 26, 22}}
+	if withReasons {
+		sheet.Heads, sheet.Texts = append(sheet.Heads, "没有列入的原因"), append(sheet.Texts, 60)
+	}
+	for _, e := range rows {
+		unit, title := e.unit.Name, ""
+		if path := e.departments[0]; unit == "" && len(path) > 0 {
+			unit = path[len(path)-1]
+		}
+		if e.isNew {
+			title = e.Title
+		}
+		row := []any{unit, e.unit.Code, e.Name, e.login, title, e.Phone, e.Mail, e.Account, e.left}
+		sheet.Rows = append(sheet.Rows, row[:len(sheet.Heads)])
+	}
+	return table.Workbook("人员表", []table.Sheet{sheet})
+}

@@ -1,0 +1,28 @@
+package staff
+
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+)
+
+// askNamesake handles a row that gives only a name which several units have, below a row that has identified one of them. It asks once
+// for each such unit whether the rows below mean the same, and writes the answer into the row. It returns false while the question is open.
+func (r *reader) askNamesake(row *table.Row, above placedRow) bool {
+	namesakes := r.named(row.Cells[unitName])
+	if len(namesakes) < 2 || row.Cells[unitCode].Text != "" || row.Cells[unitParent].Text != "" ||
+		!slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.unit.Code }) {
+		return true
+	}
+	const same, other = "same", "other"
+	name := r.known.Units[above.unit.Parent].Name + "的" + above.unit.Plain().Name
+	answer, answered := r.table.Ask(table.Question{Row: row.Number, Column: r.table.Head(unitName), About: above.unit.Code,
+		Text:    fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。", len(namesakes), row.Cells[unitName].Text, name, above.unit.Code),
+		Choices: []table.Choice{{Value: same, Label: "都是" + name + "（建议）"}, {Value: other, Label: "不都是，我去表里写上单位代码"}}})
+	if answer == same {
+		row.Cells[unitCode] = table.Cell{Text: above.unit.Code}
+	}
+	return answered
+}

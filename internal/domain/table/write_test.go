@@ -1,0 +1,36 @@
+package table_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/domain/table"
+	"gongzhi/test/filetest"
+)
+
+func TestFormKeepsInputAsText(t *testing.T) {
+	t.Parallel()
+	content, err := table.Form{
+		Name: "清单", Columns: []table.Guide{{Head: "事项"}, {Head: "类别", Choices: []string{"职责", "协助"}}}, Rows: [][]any{{"=1+1", "1/2"}},
+		MaxRows: 9, Width: 16, Help: [][]any{{"这一栏"}, nil, {"说明"}}, HelpWidth: 48,
+	}.XLSX()
+	require.NoError(t, err)
+	book := filetest.OpenWorkbook(t, content)
+
+	rows := filetest.Rows(t, book, "清单")
+	require.Equal(t, [][]string{{"事项", "类别"}, {"=1+1", "1/2"}}, rows)
+	for _, cell := range []string{"A1", "A2", "B2", "B9"} {
+		id, err := book.GetCellStyle("清单", cell)
+		require.NoError(t, err)
+		style, err := book.GetStyle(id)
+		require.NoError(t, err)
+		require.Equal(t, 49, style.NumFmt, cell)
+	}
+	lists, err := book.GetDataValidations("清单")
+	require.NoError(t, err)
+	require.Len(t, lists, 1)
+	require.Equal(t, "B2:B10", lists[0].Sqref)
+	help := filetest.Rows(t, book, "填写说明")
+	require.Equal(t, [][]string{{"这一栏"}, nil, {"说明"}}, help)
+}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -65,9 +66,9 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 func (r *Reader) Vault() *Vault { return r.vault }
 
 // VisibleCases returns the SQL condition that a scope sees the case whose number is in a column of a table.
-func VisibleCases(s record.Scope, table, column string) (sql string, args []any) {
+func VisibleCases(s record.Scope, table, column string) clause.Expr {
 	c := seen(s, table, column)
-	return c.sql, c.args
+	return gorm.Expr(c.sql, c.args...)
 }
 
 // ReadCases returns some cases as their rows store them, by number. It checks no scope, and leaves out unknown cases.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
@@ -133,8 +134,7 @@ func (r *Reader) IncidentCases(
 ) (record.Page[ops.Affected], error) {
 	var page record.Page[ops.Affected]
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		visible, args := affected(s)
-		q, limit, err := affectedOrder.Page(db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(visible, args...), after, limit)
+		q, limit, err := affectedOrder.Page(db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(affected(s)), after, limit)
 		if err != nil {
 			return err
 		}
@@ -156,9 +156,9 @@ func (r *Reader) IncidentCases(
 var affectedOrder = db.Alphabetic("incident.cases", "case_number", "task")
 
 // affected is the condition for the cases of incidents that exist and that a scope sees.
-func affected(s record.Scope) (sql string, args []any) {
-	sql, args = store.VisibleCases(s, affectedTable, "case_number")
-	return sql + " AND EXISTS (SELECT 1 FROM cases WHERE cases.number = " + affectedTable + ".case_number)", args
+func affected(s record.Scope) clause.Expr {
+	return gorm.Expr("? AND EXISTS (SELECT 1 FROM cases WHERE cases.number = incident_cases.case_number)",
+		store.VisibleCases(s, affectedTable, "case_number"))
 }
 
 // titled are cases of incidents with what the cases show.
@@ -183,11 +183,10 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 	}
 	first := make(map[string][]ops.Affected, len(ids))
 	err := r.db.Planned(ctx, func(tx *gorm.DB) error {
-		visible, args := affected(s)
 		var found []struct{ ID, Keys string }
 		err := db.Fresh(tx).Raw(`SELECT id, coalesce((SELECT string_agg(case_number || ' ' || task, ',') FROM (SELECT case_number, task
-			FROM `+affectedTable+` WHERE incident = incidents.id AND `+visible+` ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
-			FROM incidents WHERE id IN ?`, append(slices.Clone(args), n, ids)...).Scan(&found).Error
+			FROM `+affectedTable+` WHERE incident = incidents.id AND ? ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
+			FROM incidents WHERE id IN ?`, affected(s), n, ids).Scan(&found).Error
 		if err != nil {
 			return err
 		}

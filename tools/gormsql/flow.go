@@ -288,8 +288,9 @@ func (f *flow) constant(text ast.Expr) bool {
 
 // madeOf are functions, by their package, whose result is made of their first argument.
 var madeOf = map[string][]string{
-	"strings":          {"Repeat", "TrimSuffix", "TrimPrefix"},
-	"gongzhi/store/db": {"Repeated"},
+	"strings":                   {"Repeat", "TrimSuffix", "TrimPrefix"},
+	"gongzhi/store/db":          {"Repeated"},
+	"gongzhi/store/peoplestore": {"Confers"}, // sqlWrappers checks its other arguments
 }
 
 // returnsConstants reports whether a call can only give a text of constants: a function of this package that returns nothing else, or

@@ -21,9 +21,10 @@ var sqlAt = map[string]int{
 // sqlWrappers lists, by package, the project's functions that pass SQL text to GORM, with the argument positions of that text. Calls to
 // them are checked like calls to GORM, so their bodies may trust these parameters.
 var sqlWrappers = map[string]map[string][]int{
-	"gongzhi/store": {"FilterCases": {2}},
+	"gongzhi/store":             {"FilterCases": {2}, "VisibleCases": {1, 2}, "Containing": {1}, "ContainingPhrase": {1}},
+	"gongzhi/store/peoplestore": {"Confers": {0, 1, 2}},
 	"gongzhi/store/db": {
-		"Each": {2}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
+		"Each": {2}, "Gather": {3}, "RequireRow": {1}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
 		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
 	},
 }

@@ -2,6 +2,8 @@
 package imports
 
 import (
+	"fmt"
+	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -26,24 +28,19 @@ func run(pass *analysis.Pass) (any, error) {
 	if !ours || len(files) == 0 {
 		return nil, nil
 	}
-	rule, known := find(Table, folder)
-	if !known {
+	if _, known := findLayer(folder); !known {
 		pass.Reportf(files[0].Name.Pos(), "no import rule covers the folder %q: decide where it stands in tools/imports/table.go", folder)
 		return nil, nil
 	}
 	for _, file := range files {
 		name := filepath.Base(pass.Fset.File(file.Pos()).Name())
 		for _, spec := range file.Imports {
-			path, err := strconv.Unquote(spec.Path.Value)
+			imported, err := strconv.Unquote(spec.Path.Value)
 			if err != nil {
 				return nil, err
 			}
-			reason := refuse(rule, folder, path)
-			if kind := kindOf(path); reason == "" && kind != "" && !knows(folder, name, kind) && !usesPort(folder, path) {
-				reason = "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
-			}
-			if reason != "" {
-				pass.Reportf(spec.Pos(), "%s must not import %s: %s", folder, path, reason)
+			if reason := refuse(folder, name, imported); reason != "" {
+				pass.Reportf(spec.Pos(), "%s must not import %s: %s", folder, imported, reason)
 			}
 		}
 	}
@@ -51,10 +48,10 @@ func run(pass *analysis.Pass) (any, error) {
 }
 
 // kindOf is the kind of procedure that a path belongs to, or nothing.
-func kindOf(path string) string {
-	target, ours := module.Cut(path)
+func kindOf(imported string) string {
+	target, ours := module.Cut(imported)
 	kind, below := strings.CutPrefix(target, "procedure/")
-	if !ours || !below || kind == "catalog" || kind == "flow" { // the format of procedures as data is part of the kit
+	if !ours || !below || kind == "catalog" || kind == "flow" || kind == "blocks" { // the formats of definitions and notices are part of the kit
 		return ""
 	}
 	kind, _, _ = strings.Cut(kind, "/")
@@ -70,51 +67,68 @@ func knows(folder, file, kind string) bool {
 	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
 }
 
-// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or app,
-// which connects the two.
-func usesPort(folder, path string) bool {
-	target, _ := module.Cut(path)
+// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or one
+// of portUsers.
+func usesPort(folder, imported string) bool {
+	target, _ := module.Cut(imported)
 	feature, isPort := ports[target]
-	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") || folder == "app")
+	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") || slices.Contains(portUsers, folder))
 }
 
-// find returns the rule of the nearest folder at or above the given one.
-func find(table []Rule, folder string) (Rule, bool) {
-	for {
-		for _, rule := range table {
-			if rule.Folder == folder {
-				return rule, true
+// findLayer returns the layer of the nearest pattern at or above a folder. Of two that match one folder, the longer wins.
+func findLayer(folder string) (found Layer, known bool) {
+	for ; folder != "."; folder = path.Dir(folder) {
+		longest := 0
+		for _, layer := range Table {
+			for _, pattern := range layer.Folders {
+				if matches, _ := path.Match(pattern, folder); matches && len(pattern) > longest {
+					found, longest = layer, len(pattern)
+				}
 			}
 		}
-		cut := strings.LastIndexByte(folder, '/')
-		if cut < 0 {
-			return Rule{}, false
+		if longest > 0 {
+			return found, true
 		}
-		folder = folder[:cut]
 	}
+	return found, false
 }
 
-// refuse returns why a folder may not import a path, or nothing when it may.
-func refuse(rule Rule, folder, path string) string {
-	for _, never := range rule.Never {
-		if module.Within(path, never) {
-			return never + " is forbidden in " + rule.Folder
+// featureOf returns the name of the feature that a folder belongs to, or "".
+func featureOf(folder string) string {
+	below, isFeature := strings.CutPrefix(folder, "internal/features/")
+	if !isFeature {
+		return ""
+	}
+	name, _, _ := strings.Cut(below, "/")
+	return name
+}
+
+// refuse returns why a file in a folder may not import a package, or "" if it may.
+func refuse(folder, file, imported string) string {
+	layer, _ := findLayer(folder)
+	for _, never := range layer.Never {
+		if module.Within(imported, never) && !slices.Contains(parsers, imported) {
+			return fmt.Sprintf("%s is forbidden in the layer %q", never, layer.Name)
 		}
 	}
-	target, ours := module.Cut(path)
+	target, ours := module.Cut(imported)
 	if !ours {
 		return ""
 	}
-	if module.Within(target, folder) {
+	if from, to := featureOf(folder), featureOf(target); from != "" && to != "" && from != to {
+		return "no feature imports another"
+	}
+	if kind := kindOf(imported); kind != "" && !knows(folder, file, kind) && !usesPort(folder, imported) {
+		return "only the catalogue, the workflow of the kind and the demonstration know a kind of procedure"
+	}
+	other, _ := findLayer(target)
+	switch {
+	case slices.Contains(layer.Uses, other.Name), slices.Contains(layer.Uses, "*"):
 		return ""
+	case other.Name == layer.Name && module.Within(target, folder):
+		return ""
+	case len(layer.Uses) == 0:
+		return fmt.Sprintf("the layer %q imports nothing of ours", layer.Name)
 	}
-	for _, allowed := range rule.Ours {
-		if allowed == "*" || module.Within(target, allowed) {
-			return ""
-		}
-	}
-	if len(rule.Ours) == 0 {
-		return rule.Folder + " imports nothing of ours"
-	}
-	return rule.Folder + " may import only " + strings.Join(rule.Ours, ", ")
+	return fmt.Sprintf("it is in the layer %q, and %q may import only %s", other.Name, layer.Name, strings.Join(layer.Uses, ", "))
 }

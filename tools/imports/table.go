@@ -1,12 +1,14 @@
 package imports
 
-// Rule says what the packages of one folder may import. A folder below it follows the same rule unless it has its own.
-// What lies below a package's own folder may always be imported, and so may the standard library and foreign modules,
-// except what Never names.
-type Rule struct {
-	Folder string   // relative to the module root
-	Ours   []string // folders of this module that may be imported, with everything below them; "*" is all of them
-	Never  []string // import paths that may not be imported, with everything below them
+import "slices"
+
+// Layer is a set of folders that follow one rule. Its packages may import the standard library, foreign modules, what lies below their
+// own folder in the same layer, and the layers in Uses.
+type Layer struct {
+	Name    string
+	Folders []string // patterns of path.Match, relative to the module root; each covers the folders below it that no other pattern matches
+	Uses    []string // names of layers; "*" is all of them
+	Never   []string // import paths that may not be imported, with everything below them
 }
 
 const (
@@ -14,183 +16,91 @@ const (
 	server   = "go.temporal.io/server"
 	gin      = "github.com/gin-gonic/gin"
 	gorm     = "gorm.io"
-	database = "gongzhi/store/db" // exposes GORM
+	catalog  = "gongzhi/procedure/catalog"
 )
 
 var (
-	// pure are the packages without effects: law, time, the description of procedures and the rows folded from events.
-	pure = []string{"rules", "calendar", "procedure", "internal/record", "internal/identity", "internal/domain/vacancy", "internal/domain/awaited"}
-	// services are what every handler builds on.
-	services = join(pure, []string{"internal/access", "internal/cases", "internal/clock", "internal/domain/document", "internal/module", "internal/platform/idempotency", "internal/platform/urlpath", "internal/domain/table", "internal/telemetry", "server/auth", "server/rest"})
-	// areas are the modules of the core.
-	areas = []string{"gongzhi/server/admin", "gongzhi/server/caseapi", "gongzhi/server/connections", "gongzhi/server/definitions", "gongzhi/server/feedback", "gongzhi/server/notifyapi", "gongzhi/server/opsapi",
-		"gongzhi/server/reporting", "gongzhi/server/residents", "gongzhi/server/systems", "gongzhi/server/workplaceapi"}
-	// fixtures are what a feature's test fixture builds on.
-	fixtures = join(services, []string{"internal/domain/roll", "server/servertest", "store"})
-	// featureStores are what the store of a feature builds on, and modules what a feature is assembled from.
-	featureStores = join(pure, []string{"internal/notify", "internal/domain/personal", "internal/domain/roll", "store"})
-	modules       = join(services, []string{"internal/notify", "internal/ops", "internal/domain/personal", "internal/domain/roll", "store"})
-	// effects reach outside of the process. Pure packages and workflows stay away from them.
-	effects = []string{"os", "net", "syscall", "database/sql", "log"}
-	// frameworks stay away from the pure packages.
 	frameworks = []string{temporal, gin, gorm}
+	// effects reach outside of the process. parsers lie below them, and have none.
+	effects = []string{"os", "net", "syscall", "database/sql", "log"}
+	parsers = []string{"net/mail", "net/url"}
+
+	impure     = slices.Concat(frameworks, effects)
+	exceptSDK  = []string{gin, gorm, server}
+	exceptGin  = []string{temporal, gorm}
+	exceptGORM = []string{temporal, gin}
+
+	// pure are the layers without effects, and featureDomain those of the features.
+	pure          = []string{"primitives", "law", "domain"}
+	featureDomain = []string{"tallies", "feature domain"}
+	// base is what every layer with effects builds on, and handling what handlers do.
+	base     = with(pure, "platform")
+	handling = with(base, "services", "adapters", "HTTP")
 )
 
-// Table lists the allowed imports of every folder. A package that no row covers fails the check, so that nobody adds a folder without deciding what
-// it may import.
+// Table lists the layers from the bottom up. A package that none covers fails the check, so that nobody adds a folder without deciding
+// where it stands. Whatever their layers, no feature imports another.
 //
-//	write   console -> server -> Temporal client -> workflow -> activity -> store
-//	read    console -> server -> store.Reader
-//	ballot  console -> server -> ballot -> store
-var Table = []Rule{
-	{Folder: "rules", Ours: []string{"calendar", "internal/identity"}, Never: join(frameworks, effects)},
-	{Folder: "calendar", Never: join(frameworks, effects)},
-	{Folder: "procedure", Ours: []string{"rules", "calendar", "procedure", "internal/identity"}, Never: join(frameworks, effects)},
-
-	{Folder: "internal/record", Ours: pure, Never: join(frameworks, effects)},
-
-	// The API and the command line parse a list's table with the same code.
-	{Folder: "internal/domain/lists", Ours: join(pure, []string{"internal/domain/table"}), Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/domain/registers", Ours: join(pure, []string{"internal/domain/table"}), Never: join(frameworks, effects)},
-	// What cases wait for is derived from the rows that it is given.
-	{Folder: "internal/domain/awaited", Ours: pure, Never: join(frameworks, effects)},
-	{Folder: "internal/domain/vacancy", Ours: []string{"procedure", "internal/record"}, Never: join(frameworks, effects)},
-	{Folder: "internal/domain/staff", Ours: join(pure, []string{"internal/domain/table"}), Never: join(frameworks, effects)},
-
-	{Folder: "activities", Ours: join(pure, []string{"internal/notify"}), Never: []string{gin, gorm, server}},
-	{Folder: "workflows", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/postponement", "internal/notify"}), Never: join(effects, []string{gin, gorm, server})},
-	// A forecast runs a workflow that it is given. It knows the activities' types, but can call none of them.
-	{Folder: "internal/forecast", Ours: join(pure, []string{"activities", "internal/features/polls/ballot", "internal/features/elections/count"}), Never: []string{gin, gorm, server}},
-	// A recovery plays workflows on what the record says. It can call no activity that writes.
-	{Folder: "internal/recovery", Ours: join(pure, []string{"activities", "workflows"}), Never: []string{gin, gorm, server}},
-	{Folder: "worker", Ours: join(pure, []string{"workflows", "activities"}), Never: []string{gin, gorm, server}},
-
-	// Telemetry is given its data: it reads neither cases nor the database.
-	{Folder: "internal/telemetry", Never: frameworks},
-	{Folder: "internal/telemetry/temporal", Ours: []string{"internal/telemetry"}, Never: []string{gin, gorm, server}},
-
-	{Folder: "internal/platform/idempotency", Never: join(frameworks, effects)},
-	{Folder: "internal/platform/urlpath", Never: frameworks},
-	{Folder: "internal/platform/envfile", Never: join(frameworks, effects)},
-	{Folder: "internal/platform/groupcommit", Never: join(frameworks, effects)},
-	{Folder: "store", Ours: join(pure, []string{"store", "internal/domain/document", "internal/platform/groupcommit", "internal/domain/indicators", "internal/notify", "internal/ops", "internal/domain/personal", "internal/platform/seal", "internal/telemetry", "internal/workplace"}), Never: []string{temporal, gin}},
-	// Opening and querying a database is independent of what it stores; refusals are procedure.Error everywhere.
-	{Folder: "store/db", Ours: []string{"procedure", "internal/platform/sqlitepool", "store/pooler"}, Never: []string{temporal, gin}},
-	{Folder: "internal/platform/sqlitepool", Ours: []string{"internal/platform/groupcommit"}, Never: frameworks},
-	{Folder: "store/dump", Ours: []string{"store/pooler"}, Never: frameworks},
-	{Folder: "store/pooler", Never: frameworks},
-	// The backup file is given its members. It reads the engine's tables without the engine's code.
-	{Folder: "internal/backup", Ours: []string{"calendar"}, Never: []string{gin, gorm, server}},
-	// The inventory of personal data, which the store is checked against, and the privacy notices.
-	{Folder: "internal/domain/personal", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
-	// Rolls are encrypted and searched in one way, whatever they are for.
-	{Folder: "store/rolls", Ours: []string{"internal/record", "internal/platform/seal", "store/db"}, Never: []string{temporal, gin}},
-	{Folder: "store/storetest", Ours: []string{"calendar", "rules", "procedure", "internal/record", "internal/ops", "store"}, Never: []string{temporal, gin, "gongzhi/procedure/catalog"}},
-	// Uploaded tables are parsed in one place, which does not know what they are for.
-	{Folder: "internal/domain/table", Ours: []string{"calendar", "internal/identity", "procedure", "rules"}, Never: join(frameworks, effects)},
-	{Folder: "internal/features/polls/ballot", Ours: join(pure, []string{"internal/platform/groupcommit", "internal/domain/roll", "internal/platform/seal", "internal/domain/table"}), Never: join(frameworks, effects)},
-	// The print layout of a notice: it is given the text and knows no case.
-	{Folder: "internal/domain/noticedoc", Ours: join(pure, []string{"internal/domain/document"}), Never: join(frameworks, effects)},
-	// Templates are filled with the data that they are given: the package reads neither cases nor the database.
-	{Folder: "internal/domain/document", Ours: join(pure, []string{"internal/domain/document"}), Never: join(frameworks, effects)},
-	{Folder: "internal/features/elections/count", Ours: pure, Never: join(frameworks, effects)},
-	// The check of stored results reads only records, and uses none of the code that produced them.
-	{Folder: "internal/domain/resultcheck", Ours: pure, Never: join(frameworks, effects)},
-	// A contract's state is computed from its entries alone.
-	{Folder: "internal/features/purchases/contracts", Ours: join(pure, []string{"internal/domain/table"}), Never: join(frameworks, effects)},
-	// The definition and scoring of indicators are independent of the queries that count them.
-	{Folder: "internal/domain/indicators", Ours: pure, Never: join(frameworks, effects)},
-	// The recipient of an archive can verify it: the package knows files, and no case.
-	{Folder: "internal/domain/archive", Never: join(frameworks, effects)},
-	// The client speaks HTTP, and shares only the types of the record with the server.
-	{Folder: "internal/apiclient", Ours: pure, Never: frameworks},
-	{Folder: "internal/sampleform", Ours: pure, Never: join(frameworks, effects)},
-	// Checks pictures from the public, and removes their metadata.
-	{Folder: "internal/platform/picture", Never: join(frameworks, effects)},
-	// One implementation of encryption at rest, whatever is encrypted.
-	{Folder: "internal/platform/seal", Never: join(frameworks, effects)},
-	// Offers are encrypted and opened in one place; its storage is injected.
-	{Folder: "internal/features/purchases/committee", Ours: pure, Never: join(frameworks, effects)},
-	{Folder: "internal/features/purchases/placement", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/features/purchases/bidding", Ours: join(pure, []string{"internal/platform/seal"}), Never: join(frameworks, effects)},
-	// Who may vote, and how many voted for whom, are kept apart.
-	{Folder: "internal/features/elections/electorate", Ours: join(pure, []string{"internal/domain/roll", "internal/domain/table"}), Never: join(frameworks, effects)},
-	// People and addresses are compared in one place, whatever the list is for.
-	{Folder: "internal/identity", Ours: []string{"calendar"}, Never: join(frameworks, effects)},
-	{Folder: "internal/identity/strokes", Ours: []string{"internal/identity"}, Never: join(frameworks, effects)},
+//	write   console -> API area -> services -> engine -> workflow; the sender stores the events that it returns
+//	timer   workflow -> activity -> store
+//	read    console -> API area -> store
+var Table = []Layer{
 	// A recount is worth something only if it shares no code with the count.
-	{Folder: "verify", Never: join(frameworks, effects)},
-	// Choosing messages, recipients and times is pure; only the channels below do I/O.
-	{Folder: "internal/notify", Ours: pure, Never: join(frameworks, []string{"os", "net/http", "database/sql", "log"})},
-	{Folder: "internal/platform/webhook", Never: frameworks},
-	// Calls of definitions leave through the same allow-list as webhooks.
-	{Folder: "internal/calls", Ours: join(pure, []string{"internal/platform/netfault", "internal/notify/channel", "internal/platform/webhook"}), Never: frameworks},
-	{Folder: "internal/platform/netfault", Never: frameworks},
-	{Folder: "internal/notify/channel", Ours: join(pure, []string{"internal/platform/netfault", "internal/notify"}), Never: frameworks},
-	// Single sign-on establishes identity, and knows nothing of accounts and posts.
-	{Folder: "internal/sso", Never: frameworks},
-	// The app in 企业微信 or 钉钉 knows workplace accounts and parcels; its storage is injected.
-	{Folder: "internal/workplace", Ours: []string{"calendar", "internal/platform/netfault", "internal/notify"}, Never: frameworks},
-	{Folder: "internal/ops", Ours: pure, Never: []string{gin, gorm, server}},
-	{Folder: "internal/engine", Ours: pure, Never: []string{gin, gorm, server}},
+	{Name: "recount", Folders: []string{"verify"}, Never: impure},
+	{Name: "primitives", Folders: []string{"internal/platform/seal", "internal/platform/groupcommit"}, Never: impure},
+	// The platform knows nothing of cases.
+	{Name: "platform", Folders: []string{"internal/platform", "internal/telemetry"}, Uses: []string{"primitives", "platform"}, Never: frameworks},
+	{Name: "law", Folders: []string{"calendar", "rules", "procedure", "internal/identity"}, Uses: []string{"law"}, Never: impure},
+	{Name: "domain", Folders: []string{"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform"},
+		Uses: pure, Never: impure},
 
-	// The core of the API, from the bottom up. None of it imports a feature.
-	{Folder: "internal/clock", Ours: pure, Never: join(frameworks, effects)},
-	{Folder: "server/rest", Ours: []string{"calendar", "procedure", "internal/access/policy", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry"}, Never: []string{temporal, gorm}},
-	{Folder: "internal/access", Ours: join(pure, []string{"internal/clock"}), Never: join(frameworks, []string{"net/http"})},
-	{Folder: "internal/cases", Ours: join(pure, []string{"internal/access", "internal/clock", "internal/domain/document", "internal/domain/noticedoc", "internal/platform/idempotency", "internal/platform/urlpath", "internal/telemetry"}), Never: join(frameworks, []string{"net/http"})},
-	{Folder: "internal/cases/caseforms", Ours: join(pure, []string{"internal/cases", "internal/domain/document"}), Never: join(frameworks, effects)},
-	{Folder: "internal/module", Ours: join(pure, []string{"internal/cases", "internal/domain/document", "internal/ops", "server/rest"}), Never: frameworks},
-	// Events are read with the scope of their reader, and leave through the same allow-list as webhooks.
-	{Folder: "internal/events", Ours: join(pure, []string{"internal/access", "internal/platform/netfault", "internal/notify/channel", "internal/platform/webhook"}), Never: frameworks},
-	{Folder: "internal/domain/roll", Ours: join(pure, []string{"internal/domain/table"}), Never: join(frameworks, effects)},
-	// The server registers the modules that it is given, and imports none of them.
-	{Folder: "server", Ours: join(services, []string{"internal/ops"}), Never: join([]string{temporal, gorm}, areas)},
-	// No area imports another.
-	{Folder: "server/auth", Ours: join(services, []string{"internal/domain/personal", "internal/sso", "internal/workplace"}), Never: []string{temporal, gorm}},
-	{Folder: "server/admin", Ours: join(services, []string{"internal/notify", "internal/ops", "internal/domain/staff"}), Never: frameworks},
-	{Folder: "server/caseapi", Ours: join(services, []string{"internal/domain/archive", "internal/domain/lists", "internal/domain/noticedoc", "internal/domain/personal"}), Never: frameworks},
-	{Folder: "server/connections", Ours: join(services, []string{"internal/platform/webhook"}), Never: frameworks},
-	{Folder: "server/definitions", Ours: services, Never: frameworks},
-	{Folder: "server/feedback", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
-	{Folder: "server/notifyapi", Ours: join(services, []string{"internal/notify"}), Never: frameworks},
-	{Folder: "server/opsapi", Ours: join(services, []string{"internal/notify", "internal/ops"}), Never: frameworks},
-	{Folder: "server/reporting", Ours: join(services, []string{"internal/domain/indicators", "internal/domain/registers"}), Never: frameworks},
-	{Folder: "server/residents", Ours: join(services, []string{"internal/domain/personal", "internal/platform/picture"}), Never: frameworks},
-	{Folder: "server/systems", Ours: join(services, []string{"internal/events", "internal/notify", "internal/ops", "internal/platform/webhook"}), Never: frameworks},
-	{Folder: "server/workplaceapi", Ours: join(services, []string{"internal/ops", "internal/domain/staff", "internal/workplace"}), Never: frameworks},
-	{Folder: "server/servertest", Ours: []string{"*"}, Never: []string{temporal, gorm, "gongzhi/internal/features", "gongzhi/procedure/catalog", "gongzhi/procedure/purchase", "gongzhi/procedure/election"}},
+	// The services are called by handlers, activities and commands, so they know no HTTP.
+	{Name: "services", Folders: []string{"internal/access", "internal/cases"}, Uses: with(base, "services"), Never: with(frameworks, "net/http")},
+	// Adapters talk to other systems or watch this one. Their storage is injected.
+	{Name: "adapters", Folders: []string{"internal/apiclient", "internal/calls", "internal/events", "internal/notify/channel", "internal/ops",
+		"internal/sso", "internal/workplace"}, Uses: with(base, "services", "adapters"), Never: frameworks},
 
-	// A feature imports the core and itself, and no other feature. Only its store uses GORM; its handlers reach neither the database nor the engine.
-	{Folder: "internal/features/polls", Ours: modules, Never: join(frameworks, []string{database})},
-	{Folder: "internal/features/polls/store", Ours: join(featureStores, []string{"internal/features/polls/ballot", "internal/platform/groupcommit", "internal/ops"}), Never: []string{temporal, gin}},
-	{Folder: "internal/features/elections", Ours: modules, Never: join(frameworks, []string{database})},
-	{Folder: "internal/features/elections/store", Ours: join(featureStores, []string{"internal/features/elections/count", "internal/features/elections/electorate"}), Never: []string{temporal, gin}},
-	{Folder: "internal/features/purchases", Ours: modules, Never: join(frameworks, []string{database})},
-	{Folder: "internal/features/purchases/store", Ours: join(featureStores, []string{"internal/features/purchases/placement", "internal/features/purchases/bidding", "internal/features/purchases/committee", "internal/features/purchases/contracts"}), Never: []string{temporal, gin}},
-	{Folder: "internal/features/polls/api", Ours: join(services, []string{"internal/features/polls/ballot", "internal/notify", "internal/domain/personal", "internal/domain/roll"}), Never: []string{temporal, gorm}},
-	{Folder: "internal/features/polls/pollstest", Ours: join(fixtures, []string{"internal/features/polls", "internal/features/polls/ballot"}), Never: frameworks},
-	{Folder: "internal/features/elections/api", Ours: join(services, []string{"internal/features/elections/count", "internal/features/elections/electorate", "internal/features/elections/papers", "internal/domain/roll"}), Never: []string{temporal, gorm}},
-	// The papers only read: the record of a case, its counts and its roll.
-	{Folder: "internal/features/elections/papers", Ours: join(pure, []string{"internal/domain/document", "internal/features/elections/count", "internal/features/elections/electorate", "internal/domain/roll"}), Never: join(frameworks, effects)},
-	{Folder: "internal/features/elections/electionstest", Ours: join(fixtures, []string{"internal/features/elections", "internal/features/elections/count"}), Never: frameworks},
-	{Folder: "internal/features/purchases/papers", Ours: join(pure, []string{"internal/domain/document", "internal/features/purchases/contracts"}), Never: join(frameworks, effects)},
-	{Folder: "internal/features/purchases/api", Ours: join(services, []string{"internal/features/purchases/papers", "internal/features/purchases/placement", "internal/features/purchases/bidding", "internal/features/purchases/committee", "internal/features/purchases/contracts", "internal/notify", "internal/domain/personal"}), Never: []string{temporal, gorm}},
-	// The papers of a small purchase read only the record of its case.
-	{Folder: "internal/features/purchases/smallpapers", Ours: join(pure, []string{"internal/domain/document", "internal/features/purchases/contracts", "internal/record"}), Never: join(frameworks, effects)},
-	{Folder: "internal/features/purchases/purchasestest", Ours: join(fixtures, []string{"internal/apiclient", "internal/features/purchases", "internal/features/purchases/bidding"}), Never: frameworks},
+	// Only these two layers and the features' stores use GORM.
+	{Name: "database", Folders: []string{"store/db", "store/dump", "store/pooler", "store/rolls"}, Uses: with(base, "database"), Never: exceptGORM},
+	{Name: "store", Folders: []string{"store"}, Uses: with(base, "adapters", "database", "store"), Never: with(exceptGORM, catalog)},
 
-	{Folder: "internal/embedded", Ours: []string{"calendar", "internal/platform/sqlitepool"}, Never: []string{gin, gorm}},
-	{Folder: "web", Never: frameworks},
-	{Folder: "internal/demo", Ours: join(pure, []string{"internal/apiclient", "internal/sampleform", "internal/features/polls/ballot", "internal/features/purchases/contracts", "internal/features/elections/electorate", "verify"}), Never: []string{gin, gorm, server}},
+	// Handlers reach neither the database nor the engine. No area imports another, and the router is given the areas that it serves.
+	{Name: "HTTP", Folders: []string{"server/rest", "server/htmlpage", "server/auth", "internal/module"}, Uses: handling, Never: exceptGin},
+	{Name: "API area", Folders: []string{"server/*"}, Uses: handling, Never: frameworks},
+	{Name: "router", Folders: []string{"server"}, Uses: handling, Never: exceptGin},
+	{Name: "API fixture", Folders: []string{"server/servertest"}, Uses: with(handling, "store", "API area", "router", "tests"),
+		Never: with(exceptGin, catalog, "gongzhi/procedure/purchase", "gongzhi/procedure/election")},
 
-	// The composition roots. GORM stays in store, and Temporal's server in embedded, which only cmd/gongzhi imports.
-	{Folder: "app", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},
-	{Folder: "cmd", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/internal/embedded", "gongzhi/test"}},
-	{Folder: "cmd/gongzhi", Ours: []string{"*"}, Never: []string{gorm, database, server, "gongzhi/test"}},
-	{Folder: "test", Ours: []string{"*"}, Never: []string{gorm, database}},
-	{Folder: "deploy", Ours: []string{"app"}, Never: frameworks},
-	{Folder: "docs", Never: frameworks},
+	// Who may vote, and how many voted for whom, are kept apart.
+	{Name: "tallies", Folders: []string{"internal/features/elections/electorate", "internal/features/elections/count"}, Uses: pure, Never: impure},
+	{Name: "feature domain", Folders: []string{"internal/features/*/*"}, Uses: with(pure, featureDomain...), Never: impure},
+	{Name: "feature store", Folders: []string{"internal/features/*/store"}, Uses: slices.Concat(with(base, "adapters", "database", "store"), featureDomain),
+		Never: exceptGORM},
+	{Name: "feature API", Folders: []string{"internal/features/*/api"}, Uses: with(handling, featureDomain...), Never: exceptGin},
+	{Name: "feature", Folders: []string{"internal/features/*"}, Uses: slices.Concat(with(handling, "store", "feature store", "feature API"), featureDomain),
+		Never: frameworks},
+	{Name: "feature fixture", Folders: []string{"internal/features/*/*test"},
+		Uses: slices.Concat(with(handling, "store", "API fixture", "feature store", "feature API", "feature"), featureDomain), Never: frameworks},
+
+	// Workflows and forecasts name the features' activities, which lie in their domain packages.
+	{Name: "engine", Folders: []string{"internal/engine", "internal/telemetry/temporal"}, Uses: base, Never: exceptSDK},
+	{Name: "activities", Folders: []string{"activities"}, Uses: base, Never: exceptSDK},
+	{Name: "workflows", Folders: []string{"workflows"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: with(exceptSDK, effects...)},
+	{Name: "forecast", Folders: []string{"internal/forecast"}, Uses: slices.Concat(with(pure, "activities"), featureDomain), Never: exceptSDK},
+	{Name: "workers", Folders: []string{"worker", "internal/recovery"}, Uses: with(base, "activities", "workflows"), Never: exceptSDK},
+	{Name: "embedded engine", Folders: []string{"internal/embedded"}, Uses: base, Never: []string{gin, gorm}},
+
+	// The installation is what programs and commands share: settings, keys and files.
+	{Name: "installation", Folders: []string{"internal/installation"}, Uses: with(handling, "store", "engine", "installation"), Never: exceptSDK},
+	{Name: "maintenance", Folders: []string{"internal/maintenance"}, Uses: []string{"*"},
+		Never: with(exceptSDK, "gongzhi/app", "gongzhi/store/db", "gongzhi/internal/embedded", "gongzhi/test")},
+	{Name: "demo", Folders: []string{"internal/demo"}, Uses: slices.Concat(with(base, "adapters", "recount"), featureDomain), Never: exceptSDK},
+	{Name: "assets", Folders: []string{"web", "docs", "deploy"}, Never: frameworks},
+	// Only the program for one machine contains Temporal's server.
+	{Name: "programs", Folders: []string{"app", "cmd"}, Uses: []string{"*"},
+		Never: []string{gorm, server, "gongzhi/store/db", "gongzhi/internal/embedded", "gongzhi/test"}},
+	{Name: "one machine", Folders: []string{"cmd/gongzhi"}, Uses: []string{"*"}, Never: []string{gorm, server, "gongzhi/store/db", "gongzhi/test"}},
+	{Name: "tests", Folders: []string{"test"}, Uses: []string{"*"}, Never: []string{gorm, "gongzhi/store/db"}},
 }
 
 // knowers are the folders that may know every kind of procedure: the catalogue, the demo, and tests. A programme of renewal opens the elections of
@@ -208,10 +118,7 @@ var ports = map[string]string{
 // related are the workflows of procedures that lie below another kind: they are written with its parts.
 var related = map[string][]string{"election": {"paper_vote.go", "recall.go", "departure.go", "byelection.go"}, "purchase": {"grant.go", "grant_project.go"}}
 
-func join(lists ...[]string) []string {
-	var all []string
-	for _, list := range lists {
-		all = append(all, list...)
-	}
-	return all
-}
+// portUsers may import every port: they connect procedures and features, or check their results.
+var portUsers = []string{"app", "internal/maintenance/integrity"}
+
+func with(list []string, more ...string) []string { return slices.Concat(list, more) }

@@ -3,8 +3,9 @@ package rules
 import (
 	_ "gongzhi/calendar"
 	_ "gongzhi/rules/cn"
-	_ "gongzhi/store" // want `rules may import only calendar`
+	_ "gongzhi/store" // want `it is in the layer "store", and "law" may import only law`
 	_ "net/http"      // want `rules must not import net/http`
-	_ "os"            // want `rules must not import os: os is forbidden in rules`
+	_ "net/url"
+	_ "os" // want `rules must not import os: os is forbidden in the layer "law"`
 	_ "strings"
 )

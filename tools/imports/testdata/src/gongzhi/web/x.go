@@ -1,3 +1,3 @@
 package web
 
-import _ "gongzhi/rules" // want `web imports nothing of ours`
+import _ "gongzhi/rules" // want `the layer "assets" imports nothing of ours`

@@ -1,6 +1,6 @@
 package db
 
 import (
-	_ "gongzhi/internal/features/polls/ballot" // want `store/db may import only procedure`
+	_ "gongzhi/internal/features/polls/ballot" // want `it is in the layer "feature domain"`
 	_ "gongzhi/procedure"
 )

@@ -115,7 +115,7 @@ func (c *services) assemble(list []feature) error {
 		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
 		connections.New(connections.Deps{Store: s, Caller: c.caller}).Module(),
 		systems.New(systems.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Store: s, Hosts: c.allowed, Clock: c.clock, Logger: c.log}).Module(),
-		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Residents: s, Periods: c.periods,
+		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Residents: s, Periods: c.periods,
 			SMS: slices.Contains(c.notifying.Channels, notify.SMS), Clock: c.clock, Logger: c.log}).Module(),
 		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
 			Topics: module.Topics(c.features)}).Module(),

@@ -73,6 +73,12 @@ func AsError(err error) *Error {
 	return nil
 }
 
+// IsNotFound reports whether err is a refusal of the kind NotFound.
+func IsNotFound(err error) bool {
+	refusal := AsError(err)
+	return refusal != nil && refusal.Kind == NotFound
+}
+
 // BlockReason is why something cannot be done yet; empty means that it can. Activities return it instead of an error, which Temporal would
 // retry for ever although a person must act first.
 type BlockReason struct {

@@ -54,7 +54,7 @@ func (s *Server) jump(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Repl
 			return nil, err
 		}
 		if !ok {
-			return nil, procedure.Errorf(procedure.Conflict, "clock.nothing", "没有未到的期限，不必快进。")
+			return nil, procedure.Conflictf("clock.nothing", "没有未到的期限，不必快进。")
 		}
 		to = at
 	} else {

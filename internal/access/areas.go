@@ -71,7 +71,7 @@ func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Uni
 // RequireInUse returns unit.disabled for a disabled unit, which takes no new cases, tasks or posts.
 func RequireInUse(u record.Unit) error {
 	if u.Disabled {
-		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用，不再接收新的办件、待办和任职。", u.Name)
+		return procedure.Conflictf("unit.disabled", "「%s」已停用，不再接收新的办件、待办和任职。", u.Name)
 	}
 	return nil
 }

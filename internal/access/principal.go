@@ -48,6 +48,9 @@ func holder(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
 
+// Units returns all units by code, as they were when the principal was read. The map must not be modified. A resident has none.
+func (p *Principal) Units() record.Tree { return p.units }
+
 // Actor returns the user as an actor in the active post.
 func (p *Principal) Actor() procedure.Actor { return p.actorIn(p.Active) }
 

@@ -172,6 +172,6 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	}
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
 	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
-	return cmp.Or(err, error(procedure.Errorf(procedure.Conflict, CodeSamePerson, "「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s",
+	return cmp.Or(err, error(procedure.Conflictf(CodeSamePerson, "「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s",
 		step.Title, DescribeControls(shared), way)))
 }

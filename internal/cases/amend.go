@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/idempotency"
@@ -32,7 +31,7 @@ func (s *Service) amend(ctx context.Context, a Amendment) error {
 		return err
 	}
 	ctx = access.NewContext(ctx, who)
-	task, err := s.amendmentTask(ctx, a.Case, a.Stage)
+	task, err := s.findOpenTask(ctx, access.Everything, a.Case, a.Stage)
 	if err != nil {
 		return err
 	}
@@ -41,22 +40,12 @@ func (s *Service) amend(ctx context.Context, a Amendment) error {
 		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open, nil)); err != nil {
 			return err
 		}
-		if task, err = s.amendmentTask(ctx, a.Case, a.Stage); err != nil {
+		if task, err = s.findOpenTask(ctx, access.Everything, a.Case, a.Stage); err != nil {
 			return err
 		}
 	}
 	answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Submit, Opinion: a.Reason, Form: a.Form}
 	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(a.Key+".answer"), task, answer))
-}
-
-// amendmentTask returns the id of a stage's open task; empty: it has none.
-func (s *Service) amendmentTask(ctx context.Context, number, stage string) (string, error) {
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
-	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() && t.Added == "" })
-	if err != nil || i < 0 {
-		return "", err
-	}
-	return desk.Tasks[i].ID, nil
 }
 
 // requireDone turns a pending action into ErrUnconfirmed, so that the caller tries again.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -21,10 +20,7 @@ func (s *Service) withWindows(ctx context.Context, m Loaded) (Loaded, error) {
 	if m.windows.waits, err = s.Reader.CaseWaits(ctx, m.Case.Number); err != nil {
 		return m, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return m, err
-	}
+	units := m.who.Units()
 	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets }) {
 		filing, err := s.Filed(ctx, m.Case.Number)
 		if err != nil {
@@ -110,9 +106,9 @@ func (m Loaded) decider(name string) procedure.Actor {
 	return m.who.Actor()
 }
 
-// openTask is the id of the open task of a stage; empty: there is none.
-func (s *Service) openTask(ctx context.Context, number, stage string) (string, error) {
-	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, number)
+// findOpenTask returns the id of the open task of a stage, or "" if there is none.
+func (s *Service) findOpenTask(ctx context.Context, scope record.Scope, number, stage string) (string, error) {
+	desk, err := s.Reader.CaseDesk(ctx, scope, number)
 	if i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() }); i >= 0 {
 		return desk.Tasks[i].ID, nil
 	}

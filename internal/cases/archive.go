@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/internal/record"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 )
 
@@ -108,10 +108,7 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 	if err != nil {
 		return err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
+	units := m.who.Units()
 	files, err := s.withReadableFiles(ctx, m, events, hidden)
 	if err != nil {
 		return err
@@ -127,14 +124,14 @@ func (s *Service) filesOf(ctx context.Context, m Loaded, list *Archive, part fun
 			}
 		}
 		stage, _ := m.proc.Stage(p.Stage)
-		text, _ := record.Tree(units).Sentence(e)
+		text, _ := units.Sentence(e)
 		for _, f := range filesAmong(files, e.Files...) {
 			what, label := text, ""
 			if f.Field != "" { // the name of its file may be that of a person
 				label = fieldTitle(m.proc, f.Field)
 				what = "「" + label + "」" + text
 			}
-			list.Add(part(stage), ArchiveFile{Name: f.Name, What: what, Label: label, At: e.At, Link: "/api/v1/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
+			list.Add(part(stage), ArchiveFile{Name: f.Name, What: what, Label: label, At: e.At, Link: urlpath.API + "/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
 				Content: func(ctx context.Context) ([]byte, error) {
 					r, err := s.Blobs.Open(ctx, f.SHA256)
 					if err != nil {

@@ -124,10 +124,7 @@ func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(p
 	if err != nil {
 		return procedure.Intake{}, procedure.Filer{}, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return procedure.Intake{}, procedure.Filer{}, err
-	}
+	units := access.From(ctx).Units()
 	who := starters[0]
 	if who.Service != nil { // the definition may have changed since the account was allowed to start it
 		if no := FitsSystem(p, units[who.Active.Unit]); no != nil {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/procedure"
 )
 
-var errNoContact = procedure.Errorf(procedure.Invalid, "answer.no_contact",
+var errNoContact = procedure.Invalidf("answer.no_contact",
 	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
 
 // withoutContact returns the answers of a task that only report what a resident said, if the form asks for a telephone number and has

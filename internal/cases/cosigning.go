@@ -21,7 +21,7 @@ func Cosigned(t record.Task) string {
 
 // SecondSeat returns the error for giving a holder a second seat in one 会签.
 func SecondSeat(to procedure.Holder, stage string) *procedure.Error {
-	return procedure.Errorf(procedure.Invalid, "target.cosigner",
+	return procedure.Invalidf("target.cosigner",
 		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())
 }
 

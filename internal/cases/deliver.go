@@ -58,9 +58,8 @@ func (s *Service) StoredOnce(ctx context.Context, call idempotency.Call, store f
 // storedCommand returns the command that is stored under the call's key, or nil.
 func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*record.Command, error) {
 	stored, err := s.Reader.Command(ctx, call.Key)
-	var refusal *procedure.Error
 	switch {
-	case errors.As(err, &refusal) && refusal.Kind == procedure.NotFound:
+	case procedure.IsNotFound(err):
 		return nil, nil
 	case err != nil:
 		return nil, err
@@ -116,16 +115,15 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
-	var gone *procedure.Error
 	switch {
 	case err == nil:
 		out.Case = &kase
 		if c.Action == procedure.ActAmend {
-			if out.Task, err = s.openTask(ctx, c.Case, c.Stage); err != nil {
+			if out.Task, err = s.findOpenTask(ctx, access.From(ctx).Scope, c.Case, c.Stage); err != nil {
 				return nil, err
 			}
 		}
-	case errors.As(err, &gone) && gone.Kind == procedure.NotFound: // one has handed it on, and no longer sees it
+	case procedure.IsNotFound(err): // one has handed it on, and no longer sees it
 	default:
 		return nil, err
 	}

@@ -160,10 +160,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := m.who.Units()
 	doubts, err := s.doubtsByTask(ctx, m, hidden)
 	if err != nil {
 		return nil, err
@@ -178,7 +175,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 			return nil, err
 		}
 		line := EventView{Event: e}
-		line.Text, line.Icon = record.Tree(units).Sentence(e)
+		line.Text, line.Icon = units.Sentence(e)
 		if line.Text, err = s.withCause(ctx, m, e, line.Text); err != nil {
 			return nil, err
 		}

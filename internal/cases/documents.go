@@ -37,7 +37,7 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 
 // documentCase returns the record of a case without what the session may not read.
 func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
-	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks}
+	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks, Units: m.who.Units()}
 	if c.Hidden, err = m.hidden(); err != nil {
 		return c, err
 	}
@@ -67,8 +67,7 @@ func (s *Service) documentCase(ctx context.Context, m Loaded) (c document.Case, 
 	for i, n := range c.Notices {
 		c.Notices[i] = s.displayedNotice(m.proc, n)
 	}
-	c.Units, err = s.Access.Units(ctx)
-	return c, err
+	return c, nil
 }
 
 // readableDocuments calls visit for the documents of every kind that the session may read.

@@ -70,7 +70,7 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 func (s *Service) keptAnswer(ctx context.Context, task string) (*KeptAnswer, error) {
 	user := access.From(ctx).User.ID
 	d, err := s.Reader.Draft(ctx, user, record.OpinionDraftID(user, task))
-	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
+	if procedure.IsNotFound(err) {
 		return nil, nil
 	}
 	if err != nil {

@@ -46,7 +46,7 @@ func (s *Service) repeatAnswer(ctx context.Context, r procedure.Repetition) erro
 		return err
 	}
 	ctx = access.NewContext(ctx, who)
-	task, err := s.openTask(ctx, r.Child, r.Stage)
+	task, err := s.findOpenTask(ctx, access.From(ctx).Scope, r.Child, r.Stage)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -58,8 +57,7 @@ func (s *Service) dropDraft(ctx context.Context, id string) {
 	if id == "" {
 		return
 	}
-	var refusal *procedure.Error
-	if err := s.Drafts.DeleteDraft(ctx, access.From(ctx).User.ID, id); err != nil && !errors.As(err, &refusal) {
+	if err := s.Drafts.DeleteDraft(ctx, access.From(ctx).User.ID, id); err != nil && procedure.AsError(err) == nil {
 		s.Logger.WarnContext(ctx, "draft could not be removed", "error", err)
 	}
 }

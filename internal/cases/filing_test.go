@@ -64,7 +64,7 @@ func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
 		require.Len(t, check.Findings, want)
 		require.Contains(t, check.Findings, own)
 	}
-	malformed := procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对")
+	malformed := procedure.Invalidf("form.malformed", "表格格式不对")
 	_, err := withRefused(procedure.Check{}, malformed, []procedure.Finding{limit})
 	require.Equal(t, malformed, err)
 }

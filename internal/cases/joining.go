@@ -38,13 +38,12 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 		return nil, err
 	}
 	filter := record.CaseFilter{Kind: m.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
-	var open []record.Case
-	for more := true; more; more = filter.After != "" {
-		page, err := s.Reader.Cases(ctx, m.who.Scope, filter)
-		if err != nil {
-			return nil, err
-		}
-		open, filter.After = append(open, page.Items...), page.Next
+	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
+		filter.After = after
+		return s.Reader.Cases(ctx, m.who.Scope, filter)
+	})
+	if err != nil {
+		return nil, err
 	}
 	scores := map[string]int{}
 	for _, k := range open {

@@ -48,10 +48,7 @@ func (s *Service) checkLinked(ctx context.Context, t record.Task, by procedure.A
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, procedure.Check{}, err
-	}
+	units := access.From(ctx).Units()
 	child, _ := s.Procedure(opens.Kind)
 	given := flow.Given(child, fromParent, func(code string) string { return units[code].Name })
 	form, changed, err := withGiven(typed, fromParent, given)

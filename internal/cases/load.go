@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -148,8 +147,7 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 	number := id[:max(0, strings.LastIndexByte(id, '.'))]
 	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {
 		m, err := s.loadForActing(ctx, number, read)
-		var refusal *procedure.Error
-		if err != nil && !(errors.As(err, &refusal) && refusal.Kind == procedure.NotFound) {
+		if err != nil && !procedure.IsNotFound(err) {
 			return Loaded{}, record.Task{}, err
 		}
 		if i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {

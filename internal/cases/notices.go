@@ -15,10 +15,7 @@ import (
 // NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its
 // public link.
 func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]NoticeView, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	var numbers []string
 	for _, n := range notices {
 		if n.Case != "" {

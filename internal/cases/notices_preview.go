@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"strings"
 
@@ -70,7 +69,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		}
 	}
 	filed, _, err := intake.File(ctx, form, m.applicant(t), s.Clock.Now())
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) { // it is not filled in far enough: the check says where
+	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
 	if err != nil {

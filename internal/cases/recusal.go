@@ -198,7 +198,7 @@ func fitLevel(to *procedure.Addressee, c procedure.Command) error {
 	if c.Level == want || want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community {
 		return nil
 	}
-	return procedure.Errorf(procedure.Invalid, "target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
+	return procedure.Invalidf("target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
 		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
 }
 

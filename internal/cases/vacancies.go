@@ -4,16 +4,14 @@ import (
 	"context"
 	"encoding/json"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/procedure"
 )
 
 // vacancies returns a warning for each vacant post at which a filing would stop.
 func (s *Service) vacancies(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	roster, err := vacancy.Load(ctx, s.Reader, units, who.District, s.Clock.Today())
 	if err != nil {
 		return nil, err

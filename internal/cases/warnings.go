@@ -71,7 +71,7 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	}
 	found, err := s.recheck(ctx, t)
 	if i := slices.IndexFunc(found, IsBlocking); i >= 0 {
-		return procedure.Errorf(procedure.Conflict, found[i].Code, "%s", found[i].Message)
+		return procedure.Conflictf(found[i].Code, "%s", found[i].Message)
 	}
 	return err
 }

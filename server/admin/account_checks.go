@@ -149,7 +149,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 		case slices.ContainsFunc(a.controls, func(c record.Control) bool { return !chosen[c.ID] }):
 			return nil, procedure.Conflictf("account.moved", "%s的账号又有变动。请刷新页面，重新向本人核实。", a.Name)
 		case a.WhyNot != "":
-			return nil, procedure.Errorf(procedure.Conflict, "account.unverifiable", "不能核实%s的账号：%s", a.Name, a.WhyNot)
+			return nil, procedure.Conflictf("account.unverifiable", "不能核实%s的账号：%s", a.Name, a.WhyNot)
 		default:
 			controls = append(controls, a.controls...)
 		}

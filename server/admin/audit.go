@@ -63,8 +63,7 @@ func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*re
 			return nil, procedure.Invalidf("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
 		}
 	}
-	page, err := s.Audit.AuditEntries(ctx, f)
-	return rest.Answer(page), err
+	return rest.ReplyOf(s.Audit.AuditEntries(ctx, f))
 }
 
 // maxExported limits the rows of an exported workbook, which is built in memory.
@@ -90,10 +89,7 @@ func (s *Service) auditXLSX(ctx context.Context, in *AuditQuery) (*rest.Stream, 
 			d.What, d.Name, d.Thing, changesOf(d), d.Hash})
 	}
 	content, err := table.Workbook("管理记录", []table.Sheet{lines})
-	if err != nil {
-		return nil, err
-	}
-	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), nil
+	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
 }
 
 // changesOf formats the changes of an entry for one cell.

@@ -128,8 +128,7 @@ func (s *Service) calendarChanges(ctx context.Context, _ *rest.None) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.changes(ctx, cal)
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.changes(ctx, cal))
 }
 
 // maxShown is how many changed deadlines a response lists; the rest are only counted.

@@ -72,11 +72,8 @@ func (s *Service) userContact(ctx context.Context, in *rest.IDPath) (*rest.Reply
 }
 
 func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInput]) (*rest.Reply[UserContact], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	change, err := in.Body.read()

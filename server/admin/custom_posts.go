@@ -55,7 +55,7 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
+	units := access.From(ctx).Units()
 	area, views := access.From(ctx).Area, []CustomPostView{}
 	for _, c := range all {
 		owner := units[c.Owner]
@@ -63,7 +63,7 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 			views = append(views, CustomPostView{CustomPost: c, OwnerName: owner.Name, MayChange: own})
 		}
 	}
-	return views, err
+	return views, nil
 }
 
 func (s *Service) customPost(ctx context.Context, id string) (CustomPostView, error) {

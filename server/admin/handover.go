@@ -29,8 +29,7 @@ type Handover struct {
 }
 
 func (s *Service) openWork(ctx context.Context, in *rest.IDPath) (*rest.Reply[OpenWork], error) {
-	w, err := s.workOf(ctx, in.ID)
-	return rest.Answer(w), err
+	return rest.ReplyOf(s.workOf(ctx, in.ID))
 }
 
 func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err error) {
@@ -38,10 +37,7 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 	if err != nil {
 		return w, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return w, err
-	}
+	units := access.From(ctx).Units()
 	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also what he has from posts that have ended
 	for _, p := range u.Posts {
 		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
@@ -60,18 +56,16 @@ func (s *Service) workOf(ctx context.Context, login string) (w OpenWork, err err
 			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		}
 	}
-	for f := (record.TaskFilter{Box: record.BoxTodo, Limit: 200}); ; {
-		page, err := s.Reader.Tasks(ctx, record.Scope{court}, f)
-		for _, t := range page.Items {
-			if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
-				w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
-					Unit: record.Tree(units).Successor(t.Holder.Unit)})
-			}
-		}
-		if f.After = page.Next; f.After == "" {
-			return w, err
+	tasks, err := record.ReadAll(func(after string) (record.Page[record.Task], error) {
+		return s.Reader.Tasks(ctx, record.Scope{court}, record.TaskFilter{Box: record.BoxTodo, After: after, Limit: 200})
+	})
+	for _, t := range tasks {
+		if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
+			w.Tasks = append(w.Tasks, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
+				Unit: units.Successor(t.Holder.Unit)})
 		}
 	}
+	return w, err
 }
 
 // handOver gives a departing user's posts to a successor atomically, then each task assigned to that user by name. If

@@ -43,11 +43,8 @@ func (s *Service) userIdentity(ctx context.Context, in *rest.IDPath) (*rest.Repl
 // bindIdentity lets somebody sign in as an account, so it has the rules of a password reset. It ends the account's sessions, except those
 // of the administrator himself.
 func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBinding]) (*rest.Reply[Person], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	login := auth.FoldLogin(strings.TrimSpace(width.Fold.String(in.Body.Login)))

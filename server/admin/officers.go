@@ -34,10 +34,7 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	if !slices.Contains(procedure.Separated(), p.Role) {
 		return s.People.SavePost(ctx, p)
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
+	units := access.From(ctx).Units()
 	officers, err := s.Access.OfficersOf(ctx, area, "")
 	if err != nil {
 		return err

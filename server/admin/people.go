@@ -41,11 +41,7 @@ func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	found := FoundPeople{People: make([]Person, len(users)), More: more}
-	for i, u := range users {
-		found.People[i] = person(u)
-	}
-	return rest.Answer(found), nil
+	return rest.Answer(FoundPeople{People: personViews(users), More: more}), nil
 }
 
 func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]Person], error) {
@@ -59,11 +55,7 @@ func (s *Service) listUsers(ctx context.Context, in *usersInput) (*rest.Reply[[]
 	if err != nil {
 		return nil, err
 	}
-	people := []Person{}
-	for _, u := range users {
-		people = append(people, person(u))
-	}
-	return rest.Answer(people), nil
+	return rest.Answer(personViews(users)), nil
 }
 
 // userInArea returns an account in the administrator's area. Any other is reported as not found.
@@ -78,19 +70,17 @@ func (s *Service) userInArea(ctx context.Context, login string) (record.User, er
 	return users[0], nil
 }
 
-// requireWhollyInArea refuses to change an account that also has posts outside the administrator's area: whoever sets its password
-// could act there.
-func (s *Service) requireWhollyInArea(ctx context.Context, u record.User) error {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
+// findChangeableUser is userInArea, and refuses an account that also has posts outside the administrator's area: whoever sets its
+// password could act there.
+func (s *Service) findChangeableUser(ctx context.Context, login string) (record.User, error) {
+	who := access.From(ctx)
+	u, err := s.userInArea(ctx, login)
 	for _, p := range u.Posts {
-		if (p.To == "" || p.To >= s.Clock.Today()) && !access.InArea(units[p.Unit], access.From(ctx).Area) {
-			return procedure.Errorf(procedure.Conflict, "user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Name, p.UnitName)
+		if !p.Ended(s.Clock.Today()) && !access.InArea(who.Units()[p.Unit], who.Area) {
+			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Name, p.UnitName)
 		}
 	}
-	return nil
+	return u, err
 }
 
 func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest.Reply[Person], error) {
@@ -114,11 +104,8 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 }
 
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	if in.Body.Disabled != nil && *in.Body.Disabled && u.ID == access.From(ctx).User.ID {
@@ -261,13 +248,19 @@ func person(u record.User) Person {
 	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
 }
 
+// personViews converts accounts to their public views.
+func personViews(users []record.User) []Person {
+	views := make([]Person, len(users))
+	for i, u := range users {
+		views[i] = person(u)
+	}
+	return views
+}
+
 // resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions.
 func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
-	u, err := s.userInArea(ctx, in.ID)
+	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
-		return nil, err
-	}
-	if err := s.requireWhollyInArea(ctx, u); err != nil {
 		return nil, err
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {

@@ -40,11 +40,8 @@ func (d ruledDistrict) inForce() record.RuleVersion { return d.versions[0] }
 
 // ruledDistrict finds a district of the session's area; without a code, the first.
 func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistrict, err error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return d, err
-	}
 	who := access.From(ctx)
+	units := who.Units()
 	for _, u := range units {
 		if access.DistrictOf(u.Code, units) == u.Code && (u.Code == who.District || who.District == "" && strings.HasPrefix(u.Path, who.Area)) {
 			d.all = append(d.all, RuleDistrict{u.Code, u.Name})
@@ -67,10 +64,7 @@ func (s *Service) ruledDistrict(ctx context.Context, code string) (d ruledDistri
 
 // joinedRules returns the matching streets of the session's area that had rules of their own before they joined a district.
 func (s *Service) joinedRules(ctx context.Context, match func(record.Unit) bool) (streets []ruledDistrict, err error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	for _, u := range units {
 		if !u.Joined || !match(u) || !access.InArea(u, access.From(ctx).Area) {
 			continue

@@ -45,10 +45,7 @@ func (s *Service) offered(district string) []procedure.Procedure {
 }
 
 func (s *Service) setup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	var v Setup
 	for _, u := range units {
 		if access.DistrictOf(u.Code, units) == u.Code && access.InArea(u, access.From(ctx).Area) && !u.Disabled {

@@ -52,7 +52,7 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 // parent.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
-		return record.Unit{}, procedure.Errorf(procedure.Conflict, "unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
+		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
 	}
 	name, err := rest.RequireName(in.Name)
 	if err != nil {
@@ -108,9 +108,9 @@ func checkEnabledParents(u record.Unit, units []record.Unit) error {
 	for _, other := range units {
 		switch {
 		case u.Disabled && other.Parent == u.Code && !other.Disabled:
-			return procedure.Errorf(procedure.Conflict, "unit.above", "「%s」的下级「%s」仍在使用，请先停用下级。", u.Name, other.Name)
+			return procedure.Conflictf("unit.above", "「%s」的下级「%s」仍在使用，请先停用下级。", u.Name, other.Name)
 		case !u.Disabled && other.Code == u.Parent && other.Disabled:
-			return procedure.Errorf(procedure.Conflict, "unit.below", "「%s」的上级「%s」已停用，请先恢复上级。", u.Name, other.Name)
+			return procedure.Conflictf("unit.below", "「%s」的上级「%s」已停用，请先恢复上级。", u.Name, other.Name)
 		}
 	}
 	return nil

@@ -24,8 +24,7 @@ func (in *reorganisationInput) order(ctx context.Context, preview bool) record.R
 }
 
 func (s *Service) previewReorganisation(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {
-	done, err := s.People.Reorganise(ctx, in.order(ctx, true))
-	return rest.Answer(done), err
+	return rest.ReplyOf(s.People.Reorganise(ctx, in.order(ctx, true)))
 }
 
 func (s *Service) reorganise(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {

@@ -18,7 +18,7 @@ const maxCodes = 100
 var (
 	errCodeNeeded = rest.NewProblem(http.StatusUnauthorized, "login.code", "请输入手机上的动态口令。")
 	errCodeWrong  = rest.NewProblem(http.StatusUnauthorized, "login.code_wrong", "动态口令不正确，或者已经用过。请等手机上换了新的 6 位数字再输入。")
-	errFactorLost = procedure.Errorf(procedure.Conflict, "factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
+	errFactorLost = procedure.Conflictf("factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
 )
 
 // secondFactor checks the code of a user who has a second factor. Other users pass.

@@ -55,7 +55,7 @@ const (
 
 var (
 	errSSOFailed = rest.NewProblem(http.StatusUnauthorized, "sso.failed", "统一身份认证没有通过，或者已经过时。请重新登录。")
-	errSSODown   = procedure.Errorf(procedure.Conflict, "sso.down", "统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
+	errSSODown   = procedure.Conflictf("sso.down", "统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
 	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 

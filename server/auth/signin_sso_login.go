@@ -33,7 +33,7 @@ func (s *Service) accountNamed(ctx context.Context, login string) (string, error
 	}
 	other, _, err := s.Logins.AssignedLogin(ctx, folded)
 	if err == nil && other != "" {
-		err = procedure.Errorf(procedure.Conflict, "sso.taken", "账号 %s 绑定的是统一身份认证里的另一个登录名。确实是您的，请系统管理员重新绑定。", folded)
+		err = procedure.Conflictf("sso.taken", "账号 %s 绑定的是统一身份认证里的另一个登录名。确实是您的，请系统管理员重新绑定。", folded)
 	}
 	return folded, err
 }

@@ -3,7 +3,6 @@ package caseapi
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"gongzhi/internal/access"
@@ -26,8 +25,7 @@ func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[reco
 		return nil, err
 	}
 	eraseMetadata(kind, file.Content)
-	a, err := s.Cases.KeepFile(ctx, file.Name, kind, file.Content)
-	return rest.Answer(a), err
+	return rest.ReplyOf(s.Cases.KeepFile(ctx, file.Name, kind, file.Content))
 }
 
 type downloadInput struct {
@@ -40,7 +38,7 @@ type downloadInput struct {
 func (s *Service) readableFile(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, id)
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) {
+	if procedure.AsError(err) != nil {
 		return a, missing
 	}
 	if err != nil {
@@ -63,11 +61,7 @@ func (s *Service) readableFile(ctx context.Context, id string) (record.Attachmen
 }
 
 func (s *Service) aboutAttachment(ctx context.Context, in *rest.IDPath) (*rest.Reply[record.Attachment], error) {
-	a, err := s.readableFile(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(a), nil
+	return rest.ReplyOf(s.readableFile(ctx, in.ID))
 }
 
 func (s *Service) download(ctx context.Context, in *downloadInput) (*rest.Stream, error) {

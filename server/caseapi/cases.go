@@ -78,48 +78,44 @@ func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 	return rest.Answer(CommandView{ID: c.ID, State: c.State, Code: c.Code, Reason: c.Reason, Case: c.Case, Seq: c.Seq}), nil
 }
 
-func (s *Service) getCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseDetail], error) {
+func (s *Service) getCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[*cases.CaseDetail], error) {
 	return rest.ReplyOf(s.Cases.Detail(ctx, in.Number))
 }
 
 func (s *Service) caseEvents(ctx context.Context, in *eventsInput) (*rest.Reply[[]cases.EventView], error) {
-	list, err := s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.Cases.Events(ctx, in.Number, in.AfterSeq, in.Limit))
 }
 
-func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.Verification], error) {
+func (s *Service) verifyCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[*cases.Verification], error) {
 	return rest.ReplyOf(s.Cases.Verify(ctx, in.Number))
 }
 
 func (s *Service) caseArchive(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]cases.ArchivePart], error) {
-	list, err := s.Cases.Archive(ctx, in.Number)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.Cases.Archive(ctx, in.Number))
 }
 
-func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[cases.TaskDetail], error) {
+func (s *Service) getTask(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*cases.TaskDetail], error) {
 	return rest.ReplyOf(s.Cases.Task(ctx, in.ID))
 }
 
 func (s *Service) duplicates(ctx context.Context, in *rest.TaskPath) (*rest.Reply[[]cases.DuplicateCase], error) {
-	list, err := s.Cases.Duplicates(ctx, in.ID)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.Cases.Duplicates(ctx, in.ID))
 }
 
-func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[record.Page[cases.TaskRow]], error) {
+func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*record.Page[cases.TaskRow]], error) {
 	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{Box: record.TaskBox(in.Box), Due: in.Due, Today: s.Clock.Today(), Text: in.Text,
 		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
 }
 
-func (s *Service) checkCorrection(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[procedure.Check], error) {
+func (s *Service) checkCorrection(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckCorrection(ctx, in.ID, in.Body.Form))
 }
 
 func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {
-	list, err := s.Cases.PreviewNotices(ctx, in.ID, in.Body)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.Cases.PreviewNotices(ctx, in.ID, in.Body))
 }
 
-func (s *Service) check(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[procedure.Check], error) {
+func (s *Service) check(ctx context.Context, in *rest.KindBody[CheckInput]) (*rest.Reply[*procedure.Check], error) {
 	return rest.ReplyOf(s.Cases.CheckFiling(ctx, procedure.Kind(in.Kind), in.Body.Form))
 }
 
@@ -161,11 +157,9 @@ func (s *Service) standings(ctx context.Context, in *rest.KindPath) (*rest.Reply
 }
 
 func (s *Service) counts(ctx context.Context, _ *rest.None) (*rest.Reply[record.Counts], error) {
-	c, err := s.Cases.Counts(ctx, access.From(ctx))
-	return rest.Answer(c), err
+	return rest.ReplyOf(s.Cases.Counts(ctx, access.From(ctx)))
 }
 
 func (s *Service) listCopies(ctx context.Context, in *copiesInput) (*rest.Reply[record.Page[record.Copy]], error) {
-	page, err := s.Reader.Copies(ctx, access.From(ctx).Scope, in.Unread, in.After, in.Limit)
-	return rest.Answer(page), err
+	return rest.ReplyOf(s.Reader.Copies(ctx, access.From(ctx).Scope, in.Unread, in.After, in.Limit))
 }

@@ -30,10 +30,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	kinds := map[procedure.Kind]procedure.Procedure{}
 	for _, p := range s.Cases.Catalog() {
 		kinds[p.Kind] = p
@@ -61,10 +58,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *CaseQuery) (*rest.Stream, e
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about})
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
 func minute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }

@@ -27,8 +27,7 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 			readable = append(readable, d)
 		}
 	}
-	views, err := s.draftViews(ctx, readable)
-	return rest.Answer(views), err
+	return rest.ReplyOf(s.draftViews(ctx, readable))
 }
 
 // readableDraft returns a draft of the session's user, unless he has left the post in which he wrote it.
@@ -109,7 +108,7 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*r
 		return nil, err
 	}
 	if d.Version != in.Body.Version {
-		return nil, procedure.Errorf(procedure.Conflict, "draft.stale", "这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。", cases.ClockTime(d.Saved, s.Clock.Now()))
+		return nil, procedure.Conflictf("draft.stale", "这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。", cases.ClockTime(d.Saved, s.Clock.Now()))
 	}
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
 	"gongzhi/internal/record"
@@ -131,10 +132,7 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	var lines, words bytes.Buffer
 	for _, e := range events[:checked.Events] {
 		if e, err = export.Event(e); err != nil {
@@ -143,7 +141,7 @@ func (s *Service) recordFiles(ctx context.Context, export cases.Export, checked 
 		if err := json.NewEncoder(&lines).Encode(e); err != nil {
 			return nil, err
 		}
-		text, _ := record.Tree(units).Sentence(e)
+		text, _ := units.Sentence(e)
 		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, archiveTime(e.At), oneLine(text))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))

@@ -3,7 +3,6 @@ package caseapi
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,8 +37,7 @@ func (s *Service) currentList(ctx context.Context, district string) (record.List
 	if err != nil {
 		return list, err
 	}
-	units, err := s.Access.Units(ctx)
-	present := record.Tree(units).PresentNames(district)
+	present := access.From(ctx).Units().PresentNames(district)
 	list.Items = slices.Clone(list.Items)
 	for i, item := range list.Items {
 		if item.Case == "" {
@@ -53,7 +51,7 @@ func (s *Service) currentList(ctx context.Context, district string) (record.List
 		}
 		list.Items[i].Department, list.Items[i].Communities = cmp.Or(present[item.Department], item.Department), names
 	}
-	return list, err
+	return list, nil
 }
 
 func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[ListDiff], error) {
@@ -69,14 +67,13 @@ func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[Lis
 }
 
 func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[[]procedure.ListHit], error) {
-	hits, err := s.searched(ctx, in)
-	return rest.Answer(hits), err
+	return rest.ReplyOf(s.searched(ctx, in))
 }
 
 // searched looks a text up in the items in force, with the matcher that checks the forms.
 func (s *Service) searched(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.currentList(ctx, in.District)
-	if isNotFound(err) {
+	if procedure.IsNotFound(err) {
 		return nil, errNoList
 	}
 	if err != nil {
@@ -148,19 +145,16 @@ func withStart(a ListAnswer, hits []procedure.ListHit, today calendar.Date) List
 // forCommunities narrows the answer yes to the communities for which the work was admitted. It answers for the caller's own community, or
 // for all of the district if the active post is not in one.
 func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return yes, err
-	}
+	units := access.From(ctx).Units()
 	var bound []string
 	for _, h := range hits {
 		current, err := s.Reader.CaseForm(ctx, h.Item.Case)
-		if err != nil && !isNotFound(err) {
+		if err != nil && !procedure.IsNotFound(err) {
 			return yes, err
 		}
 		bound = append(bound, procedure.AdmittedFor(current)...)
 	}
-	if bound = record.Tree(units).Successors(bound); len(bound) == 0 {
+	if bound = units.Successors(bound); len(bound) == 0 {
 		return yes, nil
 	}
 	const named = 5
@@ -173,7 +167,7 @@ func (s *Service) forCommunities(ctx context.Context, in *searchInput, hits []pr
 		only += fmt.Sprintf("等 %d 个社区", len(bound))
 	}
 	if own := units[access.From(ctx).Active.Unit]; own.Level == procedure.Community {
-		if slices.Contains(bound, record.Tree(units).Successor(own.Code)) {
+		if slices.Contains(bound, units.Successor(own.Code)) {
 			return yes, nil
 		}
 		return ListAnswer{Is: "ask", Title: "没有对本社区准入", Text: "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。"}, nil
@@ -216,9 +210,3 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 
 // errNoList is the response in a district without a list, unless admitted work matches. An empty result would read as permission.
 var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")
-
-// isNotFound reports whether a read found nothing.
-func isNotFound(err error) bool {
-	var refusal *procedure.Error
-	return errors.As(err, &refusal) && refusal.Kind == procedure.NotFound
-}

@@ -58,10 +58,7 @@ func (s *Service) requireListKeeper(ctx context.Context, district, verb string) 
 	if who.District != district {
 		return procedure.Errorf(procedure.Forbidden, "list.district", "只能%s本区的清单。", verb)
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
+	units := who.Units()
 	ofDistrict := func(p record.Post) bool {
 		_, leftover := access.JoinedStreet(p.Unit, units)
 		return !leftover && units[p.Unit].District == district

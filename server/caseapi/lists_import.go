@@ -70,7 +70,7 @@ func (s *Service) listTable(ctx context.Context, in *DistrictPath) (*rest.Stream
 // current is the list in force; one without a version when there is none.
 func (s *Service) current(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
-	if isNotFound(err) {
+	if procedure.IsNotFound(err) {
 		return record.ListVersion{District: district}, nil
 	}
 	return list, err
@@ -152,5 +152,5 @@ func (s *Service) publishList(ctx context.Context, current record.ListVersion, w
 }
 
 func errListMoved(current record.ListVersion) error {
-	return procedure.Errorf(procedure.Conflict, "list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
+	return procedure.Conflictf("list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
 }

@@ -12,23 +12,23 @@ type PreparationReturn struct {
 	Reason string `json:"reason" maxLength:"500" text:"lines"`
 }
 
-func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Reply[cases.PreparationDesk], error) {
+func (s *Service) listPreparations(ctx context.Context, _ *rest.None) (*rest.Reply[*cases.PreparationDesk], error) {
 	return rest.ReplyOf(s.Cases.PreparationDesk(ctx))
 }
 
-func (s *Service) getPreparation(ctx context.Context, in *rest.IDPath) (*rest.Reply[cases.PreparationView], error) {
+func (s *Service) getPreparation(ctx context.Context, in *rest.IDPath) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.Preparation(ctx, in.ID))
 }
 
-func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.PreparedFiling]) (*rest.Reply[cases.PreparationView], error) {
+func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.PreparedFiling]) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareFiling(ctx, in.Body))
 }
 
-func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest.Reply[cases.CaseDetail], error) {
+func (s *Service) preparingDetail(ctx context.Context, in *rest.TaskPath) (*rest.Reply[*cases.CaseDetail], error) {
 	return rest.ReplyOf(s.Cases.PreparingDetail(ctx, in.ID))
 }
 
-func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*rest.Reply[cases.PreparationView], error) {
+func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
 }
 

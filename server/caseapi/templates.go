@@ -84,11 +84,8 @@ type templateUploadInput struct {
 
 // administered returns the districts of the session's area, and the one with a code; without a code, the first.
 func (s *Service) administered(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, found, err
-	}
 	who := access.From(ctx)
+	units := who.Units()
 	for _, u := range units {
 		if u.IsDistrict() && (u.Code == who.District || who.District == "" && access.InArea(u, who.Area)) {
 			all = append(all, TemplateDistrict{u.Code, u.Name})

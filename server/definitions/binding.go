@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"slices"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/identity"
 	"gongzhi/internal/record"
@@ -23,10 +24,7 @@ func (s *Service) bind(ctx context.Context, district string, text *flow.Definiti
 		return err
 	}
 	text.BindUnits(departments(roster))
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
+	units := access.From(ctx).Units()
 	posts, err := s.Reader.CustomPosts(ctx)
 	if err != nil {
 		return err

@@ -21,10 +21,7 @@ type NamedUnitRow struct {
 
 // ownPosts returns the custom posts that the definitions of a district can use.
 func (s *Service) ownPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	all, err := s.Reader.CustomPosts(ctx)
 	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
 }
@@ -73,10 +70,7 @@ func (s *Service) titled(ctx context.Context, d defined) (*flow.Definition, erro
 
 // staffFindings returns what stands against the units, posts and people that a valid definition names.
 func (s *Service) staffFindings(ctx context.Context, d defined, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
+	units := access.From(ctx).Units()
 	text, err := s.titled(ctx, d)
 	if err != nil {
 		return nil, nil, err

@@ -170,7 +170,7 @@ func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*re
 func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) error {
 	id := idempotency.SubKey(m.ID, c.Case)
 	stored, err := s.Cases.Reader.Command(ctx, id)
-	if no := procedure.AsError(err); no != nil && no.Kind == procedure.NotFound {
+	if procedure.IsNotFound(err) {
 		var t trial
 		if t, err = s.try(ctx, c.Case, m.Version); err != nil {
 			return err

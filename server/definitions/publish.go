@@ -150,10 +150,7 @@ func (s *Service) findingsOf(ctx context.Context, d defined) (findings, error) {
 
 // roster returns who holds which post in a district today.
 func (s *Service) roster(ctx context.Context, district string) (*vacancy.Roster, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
@@ -191,8 +188,7 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revi
 	if err != nil {
 		return nil, err
 	}
-	progress, err := s.rehearseDraft(ctx, d, pollTime)
-	return rest.Answer(progress), err
+	return rest.ReplyOf(s.rehearseDraft(ctx, d, pollTime))
 }
 
 // provenDraft waits for the rehearsal as long as the request may take, so that a client need not ask for progress.

@@ -99,7 +99,7 @@ func (s *Service) list(ctx context.Context, r roster, f record.FeedbackFilter, p
 	for _, one := range found.Items {
 		page.Items = append(page.Items, s.view(r, one))
 	}
-	return rest.ReplyOf(&page, err)
+	return rest.Answer(page), err
 }
 
 // find returns the feedback with an id, if the filter admits it.
@@ -141,7 +141,7 @@ func (s *Service) countWaiting(ctx context.Context, _ *rest.None) (*rest.Reply[F
 	f := r.received(access.From(ctx).User.ID)
 	f.State = record.FeedbackWaiting
 	n, err := s.Store.CountFeedback(ctx, f)
-	return rest.ReplyOf(&FeedbackCount{Waiting: n}, err)
+	return rest.Answer(FeedbackCount{Waiting: n}), err
 }
 
 // readersOf returns the people at both desks who would read the caller's feedback.
@@ -167,7 +167,7 @@ func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[Feed
 		return nil, err
 	}
 	readers, err := s.readersOf(ctx, r)
-	return rest.ReplyOf(&FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}, err)
+	return rest.Answer(FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}), err
 }
 
 func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
@@ -199,7 +199,7 @@ func (s *Service) write(ctx context.Context, in *rest.Body[FeedbackInput]) (*res
 	}
 	tell := addressed(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearest(readers))
 	view := s.view(r, f)
-	return rest.ReplyOf(&view, s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell))
+	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell)
 }
 
 func (s *Service) withdraw(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {

@@ -93,12 +93,12 @@ func (s *Service) saveChoice(ctx context.Context, in *rest.Body[ChoiceInput]) (*
 	}
 	for _, ch := range c.Channels {
 		if !slices.Contains(s.Notifying.Channels, ch) {
-			return nil, procedure.Errorf(procedure.Invalid, "notify.unconfigured", "%s，不能选择。请联系系统管理员。", notify.Unconfigured(ch))
+			return nil, procedure.Invalidf("notify.unconfigured", "%s，不能选择。请联系系统管理员。", notify.Unconfigured(ch))
 		}
 	}
 	if c.Wants(notify.Webhook) {
 		if err := s.Notifying.Webhook(c.URL); err != nil {
-			return nil, procedure.Errorf(procedure.Invalid, notify.CodeChoice, "机器人地址不能使用：%s。请联系系统管理员。", err.Error())
+			return nil, procedure.Invalidf(notify.CodeChoice, "机器人地址不能使用：%s。请联系系统管理员。", err.Error())
 		}
 	}
 	if err := s.Notifying.Messages.SaveNotifyChoice(ctx, user, c); err != nil {
@@ -115,7 +115,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 		return nil, err
 	}
 	if !c.Wants(notify.Webhook) || s.Notifying.Robot == nil {
-		return nil, procedure.Errorf(procedure.Conflict, "notify.no_robot", "还没有设置机器人，请先填写并保存。")
+		return nil, procedure.Conflictf("notify.no_robot", "还没有设置机器人，请先填写并保存。")
 	}
 	err = s.Notifying.Robot(ctx, notify.Parcel{
 		ID: rand.Text(), Kind: notify.Trial, At: s.Clock.Now(), Person: notify.Person{User: who.User.ID, Name: who.User.Name}, Choice: c,

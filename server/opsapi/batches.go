@@ -27,10 +27,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err != nil {
 		return nil, err
 	}
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
+	area := monitoredArea(ctx)
 	raw, err := json.Marshal(order)
 	if err != nil {
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
@@ -118,11 +115,7 @@ func batchView(who *access.Principal, b ops.Batch) BatchView {
 }
 
 func (s *Service) listBatches(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[BatchView]], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
-	page, err := s.Batches.Batches(ctx, area, in.After, in.Limit)
+	page, err := s.Batches.Batches(ctx, monitoredArea(ctx), in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -134,11 +127,7 @@ func (s *Service) listBatches(ctx context.Context, in *rest.Paging) (*rest.Reply
 }
 
 func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[BatchView], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
-	b, err := s.Batches.Batch(ctx, area, in.ID)
+	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -146,15 +135,10 @@ func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[Ba
 }
 
 func (s *Service) batchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
-	area, err := s.area(ctx)
-	if err != nil {
+	if _, err := s.Batches.Batch(ctx, monitoredArea(ctx), in.ID); err != nil {
 		return nil, err
 	}
-	if _, err := s.Batches.Batch(ctx, area, in.ID); err != nil {
-		return nil, err
-	}
-	page, err := s.Batches.BatchItems(ctx, in.ID, in.State, in.After, in.Limit)
-	return rest.Answer(page), err
+	return rest.ReplyOf(s.Batches.BatchItems(ctx, in.ID, in.State, in.After, in.Limit))
 }
 
 func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
@@ -197,11 +181,7 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 
 // provenForBatch requires re-authentication if a batch's remedy is irreversible.
 func (s *Service) provenForBatch(ctx context.Context, id string) error {
-	area, err := s.area(ctx)
-	if err != nil {
-		return err
-	}
-	b, err := s.Batches.Batch(ctx, area, id)
+	b, err := s.Batches.Batch(ctx, monitoredArea(ctx), id)
 	if err != nil || !b.Second {
 		return err
 	}
@@ -209,10 +189,7 @@ func (s *Service) provenForBatch(ctx context.Context, id string) error {
 }
 
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
+	area := monitoredArea(ctx)
 	who := access.From(ctx)
 	a.By = who.User.ID
 	a.ByName = who.User.Title()

@@ -1,6 +1,7 @@
 package opsapi
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -58,10 +59,7 @@ func (s *Service) freeze(ctx context.Context, in BatchOrder) (*frozen, error) {
 }
 
 func (s *Service) freezeCases(ctx context.Context, in BatchCases, f *frozen) error {
-	var err error
-	if f.words, err = s.describeCases(ctx, in); err != nil {
-		return err
-	}
+	f.words = s.describeCases(ctx, in)
 	open, n := true, 0
 	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
 	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: &open, Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
@@ -109,14 +107,8 @@ func (s *Service) freezeCase(ctx context.Context, kase record.Case, stage string
 }
 
 func (s *Service) freezeIncidents(ctx context.Context, in BatchIncidents, f *frozen) error {
-	var err error
-	if f.words, err = s.describeIncidents(ctx, in); err != nil {
-		return err
-	}
-	area, err := s.area(ctx)
-	if err != nil {
-		return err
-	}
+	f.words = describeIncidents(ctx, in)
+	area := monitoredArea(ctx)
 	if in.ID != "" {
 		i, err := s.Incidents.Incident(ctx, area, in.ID)
 		if err == nil && i.Kind != in.Kind {
@@ -175,14 +167,14 @@ func (s *Service) freezeIncident(ctx context.Context, i ops.Incident, f *frozen)
 }
 
 // describeCases is a filter of cases in words.
-func (s *Service) describeCases(ctx context.Context, in BatchCases) (string, error) {
+func (s *Service) describeCases(ctx context.Context, in BatchCases) string {
 	kind, _ := s.Cases.Procedure(in.Kind)
 	parts := []string{"未办结的办件", kind.Name, map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
 		map[string]string{"yellow": "黄牌", "red": "红牌"}[in.Card]}
 	if in.Stage != "" {
 		parts = append(parts, "在「"+s.stageTitle(in.Kind, in.Stage)+"」")
 	}
-	return s.describeRest(ctx, parts, in.Unit, in.Text)
+	return describeRest(ctx, parts, in.Unit, in.Text)
 }
 
 // stageTitle is the title of a stage, of a kind or of whichever has one of that name.
@@ -196,7 +188,7 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 }
 
 // describeIncidents is a filter of incidents in words.
-func (s *Service) describeIncidents(ctx context.Context, in BatchIncidents) (string, error) {
+func describeIncidents(ctx context.Context, in BatchIncidents) string {
 	parts := []string{"卡住的事：" + in.Kind.Title(), map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State]}
 	if in.ID != "" {
 		parts = append(parts, "其中一件事的办件")
@@ -207,23 +199,14 @@ func (s *Service) describeIncidents(ctx context.Context, in BatchIncidents) (str
 	if in.Assignee != "" {
 		parts = append(parts, "有指派人")
 	}
-	return s.describeRest(ctx, parts, in.Unit, in.Text)
+	return describeRest(ctx, parts, in.Unit, in.Text)
 }
 
-func (s *Service) describeRest(ctx context.Context, parts []string, unit, text string) (string, error) {
-	if unit != "" {
-		units, err := s.Access.Units(ctx)
-		if err != nil {
-			return "", err
-		}
-		name := units[unit].Name
-		if name == "" {
-			name = unit
-		}
-		parts = append(parts, name)
-	}
+// describeRest adds a filter's unit and text to the other parts of its description, and joins those that are not empty.
+func describeRest(ctx context.Context, parts []string, unit, text string) string {
+	parts = append(parts, cmp.Or(access.From(ctx).Units()[unit].Name, unit))
 	if text != "" {
 		parts = append(parts, "含「"+text+"」")
 	}
-	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "，"), nil
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "，")
 }

@@ -24,7 +24,7 @@ func TestBatch_MovedOn(t *testing.T) {
 	c := w.As("operator")
 	b := w.Decide(c, w.Make(c, urgeAll), "run")
 	w.AgreeTask(tasks[0], "member")
-	refused := procedure.Errorf(procedure.Conflict, "task.closed", "刚刚办结")
+	refused := procedure.Conflictf("task.closed", "刚刚办结")
 	w.OnSend = func(c record.Command) error {
 		if c.Task == tasks[1] {
 			return refused

@@ -1,6 +1,7 @@
 package opsapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -17,36 +18,21 @@ import (
 // shownCases is how many cases a line of the list shows.
 const shownCases = 3
 
-// area returns the path of the subtree that the session monitors: the district of its post, or the unit of a post
+// monitoredArea returns the path of the subtree that the session monitors: the district of its post, or the unit of a post
 // above districts. If there is none, it returns a path that matches no unit.
-func (s *Service) area(ctx context.Context) (string, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return "", err
-	}
+func monitoredArea(ctx context.Context) string {
 	who := access.From(ctx)
-	code := who.District
-	if code == "" {
-		code = who.Active.Unit
-	}
-	if path := units[code].Path; path != "" {
-		return path, nil
-	}
-	return "?", nil
+	return cmp.Or(who.Units()[cmp.Or(who.District, who.Active.Unit)].Path, "?")
 }
 
 func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.Reply[record.Page[IncidentView]], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
 	f := ops.Filter{
 		Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Text: in.Text, After: in.After, Limit: in.Limit,
 	}
 	if f.Assignee == "me" {
 		f.Assignee = access.From(ctx).User.ID
 	}
-	page, err := s.Incidents.Incidents(ctx, area, f)
+	page, err := s.Incidents.Incidents(ctx, monitoredArea(ctx), f)
 	if err != nil {
 		return nil, err
 	}
@@ -55,10 +41,7 @@ func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.
 }
 
 func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]IncidentView, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	ids := make([]string, len(list))
 	for i, one := range list {
 		ids[i] = one.ID
@@ -83,11 +66,7 @@ func incidentRights(who *access.Principal, i ops.Incident) IncidentRights {
 }
 
 func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Reply[IncidentPage], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
-	i, err := s.Incidents.Incident(ctx, area, in.ID)
+	i, err := s.Incidents.Incident(ctx, monitoredArea(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -107,21 +86,15 @@ func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Rep
 }
 
 func (s *Service) incidentCounts(ctx context.Context, _ *rest.None) (*rest.Reply[ops.Counts], error) {
-	c, err := s.countIncidents(ctx)
-	return rest.Answer(c), err
+	return rest.ReplyOf(s.countIncidents(ctx))
 }
 
 func (s *Service) countIncidents(ctx context.Context) (ops.Counts, error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return ops.Counts{}, err
-	}
-	return s.Incidents.IncidentCounts(ctx, area, calendar.DateOf(s.Clock.Now()))
+	return s.Incidents.IncidentCounts(ctx, monitoredArea(ctx), calendar.DateOf(s.Clock.Now()))
 }
 
 func (s *Service) incidentRuns(ctx context.Context, _ *rest.None) (*rest.Reply[RunsView], error) {
-	v, err := s.runs(ctx)
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.runs(ctx))
 }
 
 func (s *Service) runs(ctx context.Context) (RunsView, error) {
@@ -176,10 +149,7 @@ func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentR
 
 // assignIncident gives an incident to somebody who can see it: a post of those who watch over the area.
 func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAssignment]) (*rest.Reply[IncidentView], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
+	area := monitoredArea(ctx)
 	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {
 		return nil, err // before anything is said of other people
 	}
@@ -191,15 +161,12 @@ func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAs
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	watches := func(p record.Post) bool {
 		return slices.Contains(access.Watchers, p.Role) && access.InArea(units[p.Unit], area)
 	}
 	if to.Disabled || !slices.ContainsFunc(posts, watches) {
-		return nil, procedure.Errorf(procedure.Conflict, "incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
+		return nil, procedure.Conflictf("incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
 	}
 	return s.actOnIncident(ctx, in.ID, ops.Act{
 		What: ops.Assign, Version: in.Body.Version, To: to.ID, ToName: to.Title(), Text: in.Body.Text,
@@ -207,13 +174,9 @@ func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAs
 }
 
 func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*rest.Reply[IncidentView], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
 	who := access.From(ctx)
 	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
-	i, err := s.Incidents.ActOnIncident(ctx, area, id, a)
+	i, err := s.Incidents.ActOnIncident(ctx, monitoredArea(ctx), id, a)
 	if err != nil {
 		return nil, err
 	}

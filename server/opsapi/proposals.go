@@ -82,11 +82,7 @@ func (s *Service) confirmWatched(ctx context.Context, area string, p ops.Proposa
 }
 
 func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.Reply[[]ProposalView], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
-	list, err := s.Proposals.Proposals(ctx, area, in.State, in.After, in.Limit)
+	list, err := s.Proposals.Proposals(ctx, monitoredArea(ctx), in.State, in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -152,9 +148,7 @@ func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watch
 
 // proposalToDecide returns the caller's area and a proposal in it. It refuses a caller who may not be its second person.
 func (s *Service) proposalToDecide(ctx context.Context, id string) (area string, p ops.Proposal, err error) {
-	if area, err = s.area(ctx); err != nil {
-		return area, p, err
-	}
+	area = monitoredArea(ctx)
 	if p, err = s.Proposals.Proposal(ctx, area, id); err != nil {
 		return area, p, err
 	}
@@ -200,8 +194,7 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 		return nil, err
 	}
 	order.Reason = strings.TrimSuffix(order.Reason, "。") + "（" + access.From(ctx).User.Title() + "复核）"
-	r, err := s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases)
-	return rest.Answer(r), err
+	return rest.ReplyOf(s.applyRemedy(access.NewContext(ctx, proposer), area, i, order, p.Cases))
 }
 
 // requireApplicable refuses an order that none of the cases allows, so that nobody is asked to approve it and it is

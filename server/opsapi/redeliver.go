@@ -2,8 +2,10 @@ package opsapi
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -12,21 +14,13 @@ var errDelivered = procedure.Conflictf("remedy.delivered", "这件办件没有�
 
 // undelivered are the messages about a case that did not arrive; a refusal when there are none.
 func (s *Service) undelivered(ctx context.Context, number string) ([]notify.Delivery, error) {
-	var failed []notify.Delivery
-	for after := ""; ; {
-		page, err := s.Deliveries.CaseDeliveries(ctx, number, after, 200)
-		if err != nil {
-			return nil, err
-		}
-		for _, d := range page.Items {
-			if d.State == notify.Failed {
-				failed = append(failed, d)
-			}
-		}
-		if after = page.Next; after == "" {
-			break
-		}
+	all, err := record.ReadAll(func(after string) (record.Page[notify.Delivery], error) {
+		return s.Deliveries.CaseDeliveries(ctx, number, after, 200)
+	})
+	if err != nil {
+		return nil, err
 	}
+	failed := slices.DeleteFunc(all, func(d notify.Delivery) bool { return d.State != notify.Failed })
 	if len(failed) == 0 {
 		return nil, errDelivered
 	}

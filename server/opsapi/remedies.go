@@ -3,7 +3,6 @@ package opsapi
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -28,14 +27,13 @@ func (s *Service) remedyOffers(ctx context.Context, i ops.Incident, affected []o
 	var task *record.Task
 	if i.Count == 1 && len(affected) == 1 { // of one case it is known what it allows; of many each says for itself
 		one, err := s.Cases.Load(ctx, affected[0].Number)
-		var refusal *procedure.Error
 		switch {
 		case err == nil:
 			m = &one
 			if n := slices.IndexFunc(one.Tasks, func(t record.Task) bool { return t.ID == affected[0].Task }); n >= 0 {
 				task = &one.Tasks[n]
 			}
-		case !errors.As(err, &refusal):
+		case procedure.AsError(err) == nil:
 			return nil, err
 		}
 	}
@@ -101,10 +99,7 @@ var remediesNeed = map[ops.Remedy]cases.Needs{
 // remedy applies a remedy to the cases of an incident, or stores it for a second person's approval. The action and
 // its outcome go into the incident's history; a change to a case is also in that case's record.
 func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
-	area, err := s.area(ctx)
-	if err != nil {
-		return nil, err
-	}
+	area := monitoredArea(ctx)
 	i, err := s.Incidents.Incident(ctx, area, in.ID)
 	if err != nil {
 		return nil, err
@@ -135,8 +130,7 @@ func (s *Service) remedy(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*re
 		return nil, err
 	}
 	if !order.Remedy.Second() {
-		r, err := s.applyRemedy(ctx, area, i, order, cases)
-		return rest.Answer(r), err
+		return rest.ReplyOf(s.applyRemedy(ctx, area, i, order, cases))
 	}
 	offers, err := s.remedyOffers(ctx, i, cases)
 	if err != nil {

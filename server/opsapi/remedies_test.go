@@ -300,7 +300,7 @@ func TestRemedy_NothingDone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	retries := w.Stuck(ops.Retrying, "", "XW-ZR-2026-014")
-	w.Inspector.Refuse = procedure.Errorf(procedure.Conflict, "machine.idle", "没有失败的动作")
+	w.Inspector.Refuse = procedure.Conflictf("machine.idle", "没有失败的动作")
 	w.Mend(retries)
 	r := remedy(w, retries, ops.Retry)
 	require.False(t, r.Results[0].Done)

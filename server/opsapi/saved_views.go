@@ -9,15 +9,13 @@ import (
 )
 
 func (s *Service) listViews(ctx context.Context, in *viewsInput) (*rest.Reply[[]ops.View], error) {
-	views, err := s.Views.Views(ctx, access.From(ctx).User.ID, in.Page)
-	return rest.Answer(views), err
+	return rest.ReplyOf(s.Views.Views(ctx, access.From(ctx).User.ID, in.Page))
 }
 
 // getView opens any user's view by its link. A view is only a filter; the data behind it is read with the reader's
 // own rights.
 func (s *Service) getView(ctx context.Context, in *ViewPath) (*rest.Reply[ops.View], error) {
-	v, err := s.Views.View(ctx, in.ID)
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.Views.View(ctx, in.ID))
 }
 
 func (s *Service) saveView(ctx context.Context, in *viewInput) (*rest.Reply[ops.View], error) {

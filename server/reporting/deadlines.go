@@ -96,10 +96,7 @@ func (s *Service) dueBoard(ctx context.Context, in *BoardFilter) (*rest.Reply[Du
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	v := DueBoardView{Now: f.Now, Today: today.String(), Total: DueUnit{Name: "合计"}}
 	for n := range in.Days + 1 {
 		d := today.AddDays(n)

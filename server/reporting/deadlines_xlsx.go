@@ -33,10 +33,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	sheet := table.Sheet{Name: "待办", Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
 		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"}}
 	for _, t := range tasks {
@@ -69,8 +66,5 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	}
 	title := "期限看板 " + today.String()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about})
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return rest.File(title+".xlsx", rest.XLSX, content), err
 }

@@ -67,12 +67,13 @@ type ScoredIndicator struct {
 }
 
 // indicatorQuestion is what a session asks, once it may, with the sheet that applies.
-func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice, units map[string]record.Unit) (indicators.Question, indicators.Sheet, error) {
+func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
 	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
+	units := who.Units()
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
 	if q.Unit == "" {
 		q.Unit = who.Active.Unit
-		if all := districtsOf(who, units); len(all) > 0 && oversees(who, units[all[0]]) {
+		if all := districtsOf(who); len(all) > 0 && oversees(who, units[all[0]]) {
 			q.Unit = all[0]
 		}
 	}
@@ -89,11 +90,8 @@ func (s *Service) indicatorQuestion(ctx context.Context, in IndicatorChoice, uni
 }
 
 func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*rest.Reply[IndicatorsView], error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	q, sheet, err := s.indicatorQuestion(ctx, *in, units)
+	units := access.From(ctx).Units()
+	q, sheet, err := s.indicatorQuestion(ctx, *in)
 	if err != nil {
 		return nil, err
 	}
@@ -146,11 +144,7 @@ func communitiesOf(top record.Unit, units map[string]record.Unit) int {
 }
 
 func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	q, sheet, err := s.indicatorQuestion(ctx, in.IndicatorChoice, units)
+	q, sheet, err := s.indicatorQuestion(ctx, in.IndicatorChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -165,6 +159,5 @@ func (s *Service) indicatorItems(ctx context.Context, in *indicatorItemsInput) (
 	if in.Counts != "" {
 		l.Counts = new(in.Counts == "yes")
 	}
-	page, err := s.Indicators.IndicatorItems(ctx, access.From(ctx).Scope, one.Source, q, l)
-	return rest.Answer(page), err
+	return rest.ReplyOf(s.Indicators.IndicatorItems(ctx, access.From(ctx).Scope, one.Source, q, l))
 }

@@ -85,10 +85,7 @@ func (c *OverviewCounts) add(n record.CaseCount) {
 
 func (s *Service) overview(ctx context.Context, in *overviewInput) (*rest.Reply[OverviewView], error) {
 	scope := access.From(ctx).Scope
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
+	units := access.From(ctx).Units()
 	covered := coveredUnits(scope, units, in.Area)
 	if _, ok := covered[in.Area]; in.Area != "" && !ok {
 		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "没有这个单位，或者它不在您的查看范围内。")

@@ -87,7 +87,8 @@ func oversees(who *access.Principal, u record.Unit) bool {
 }
 
 // districtsOf are the district of a session, and after it those that it oversees, in the order of the tree.
-func districtsOf(who *access.Principal, units map[string]record.Unit) []string {
+func districtsOf(who *access.Principal) []string {
+	units := who.Units()
 	var others []string
 	for code, u := range units {
 		if u.IsDistrict() && code != who.District && oversees(who, u) {
@@ -113,31 +114,26 @@ func (c DistrictChoice) among(districts []string) (string, error) {
 }
 
 func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.Reply[RegisterList], error) {
-	units, err := s.Access.Units(ctx)
+	who := access.From(ctx)
+	districts := districtsOf(who)
+	district, err := in.among(districts)
 	if err != nil {
 		return nil, err
 	}
-	list := RegisterList{Districts: districtsOf(access.From(ctx), units)}
-	if list.District, err = in.among(list.Districts); err != nil {
-		return nil, err
-	}
-	list.Items, err = s.Registers.Registers(ctx, registerReader(access.From(ctx), units), list.District)
-	return rest.Answer(list), err
+	items, err := s.Registers.Registers(ctx, registerReader(who), district)
+	return rest.Answer(RegisterList{District: district, Districts: districts, Items: items}), err
 }
 
-// registerFilter is what a session asks for, once it may, with the units by which rows are put into words.
-func (s *Service) registerFilter(ctx context.Context, in RegisterChoice) (record.RegisterFilter, map[string]record.Unit, error) {
-	f := record.RegisterFilter{Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
-	units, err := s.Access.Units(ctx)
-	if err == nil {
-		f.Reader = registerReader(access.From(ctx), units)
-		f.District, err = in.among(districtsOf(access.From(ctx), units))
-	}
-	return f, units, err
+// registerFilter returns the filter that a session asks for, if it may read that district.
+func registerFilter(who *access.Principal, in RegisterChoice) (f record.RegisterFilter, err error) {
+	f = record.RegisterFilter{Reader: registerReader(who), Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
+	f.District, err = in.among(districtsOf(who))
+	return f, err
 }
 
 func (s *Service) registerRows(ctx context.Context, in *registerRowsInput) (*rest.Reply[record.Page[RegisterRowView]], error) {
-	f, units, err := s.registerFilter(ctx, in.RegisterChoice)
+	units := access.From(ctx).Units()
+	f, err := registerFilter(access.From(ctx), in.RegisterChoice)
 	if err != nil {
 		return nil, err
 	}
@@ -194,11 +190,7 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 
 // registerNames suggests names while a form is filled in: from the district in which the case would be filed.
 func (s *Service) registerNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, err
-	}
-	all, reader := []string{}, registerReader(access.From(ctx), units)
+	all, reader := []string{}, registerReader(access.From(ctx))
 	for _, who := range access.From(ctx).InEachPost() {
 		names, err := s.Registers.RegisterNames(ctx, reader, who.District, who.Active.Unit, in.Register, in.Text)
 		if err != nil {

@@ -80,11 +80,8 @@ type registerWithdrawalInput struct {
 var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
 
 // targets lists what the session may import: the registers of the procedures that one of its own posts may file.
-func (s *Service) targets(ctx context.Context) ([]RegisterTarget, map[string]record.Unit, error) {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
+func (s *Service) targets(ctx context.Context) ([]RegisterTarget, error) {
+	units := access.From(ctx).Units()
 	list := []RegisterTarget{}
 	for _, post := range access.From(ctx).Usable() {
 		unit, district := units[post.Unit], access.DistrictOf(post.Unit, units)
@@ -95,7 +92,7 @@ func (s *Service) targets(ctx context.Context) ([]RegisterTarget, map[string]rec
 			}
 			published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 			if err != nil {
-				return nil, nil, err
+				return nil, err
 			}
 			if published == nil {
 				continue
@@ -108,17 +105,16 @@ func (s *Service) targets(ctx context.Context) ([]RegisterTarget, map[string]rec
 			}
 		}
 	}
-	return list, units, nil
+	return list, nil
 }
 
 func (s *Service) registerTargets(ctx context.Context, _ *struct{}) (*rest.Reply[[]RegisterTarget], error) {
-	list, _, err := s.targets(ctx)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.targets(ctx))
 }
 
 // target returns the chosen target, and its register without the stored rows.
 func (s *Service) target(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
-	list, units, err := s.targets(ctx)
+	list, err := s.targets(ctx)
 	if err != nil {
 		return RegisterTarget{}, registers.Register{}, err
 	}
@@ -129,7 +125,7 @@ func (s *Service) target(ctx context.Context, in RegisterTargetChoice) (Register
 		return RegisterTarget{}, registers.Register{}, procedure.Errorf(procedure.Forbidden, "register.import",
 			"您不能导入这本台账：能发起记入它的事项的岗位，才能为本单位导入。")
 	}
-	t := list[i]
+	t, units := list[i], access.From(ctx).Units()
 	r := registers.Register{Written: t.written, Definition: t.definition, Unit: t.Unit, Units: map[string]record.Unit{}, Today: calendar.DateOf(s.Clock.Now())}
 	for code, u := range units {
 		if access.DistrictOf(code, units) == t.district {
@@ -145,10 +141,7 @@ func (s *Service) registerTemplate(ctx context.Context, in *RegisterTargetChoice
 		return nil, err
 	}
 	content, err := registers.Template(r)
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(t.Register+"（空表）.xlsx", rest.XLSX, content), nil
+	return rest.File(t.Register+"（空表）.xlsx", rest.XLSX, content), err
 }
 
 // readRegister reads a file, and compares it with the rows that the session reads. It also returns the name of the file.
@@ -168,11 +161,7 @@ func (s *Service) readRegister(ctx context.Context, t RegisterTarget, r register
 }
 
 func (s *Service) addStored(ctx context.Context, t RegisterTarget, r *registers.Register) error {
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return err
-	}
-	f := record.RegisterFilter{Reader: registerReader(access.From(ctx), units), District: t.district, Register: t.Register}
+	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
 	if err != nil {
 		return err
@@ -251,8 +240,7 @@ func (s *Service) registerImports(ctx context.Context, in *RegisterTargetChoice)
 	if err != nil {
 		return nil, err
 	}
-	list, err := s.importsOf(ctx, r)
-	return rest.Answer(list), err
+	return rest.ReplyOf(s.importsOf(ctx, r))
 }
 
 func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdrawalInput) (*rest.Done, error) {

@@ -3,7 +3,6 @@ package reporting
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -13,7 +12,8 @@ import (
 
 // registerReader is the session as a reader of registers. A post of a street or a community reads for its own unit, any other for its
 // whole district.
-func registerReader(who *access.Principal, units map[string]record.Unit) record.RegisterReader {
+func registerReader(who *access.Principal) record.RegisterReader {
+	units := who.Units()
 	r := record.RegisterReader{Scope: who.Scope}
 	for _, post := range who.Usable() {
 		area := units[post.Unit]
@@ -103,7 +103,7 @@ type caseForm struct {
 
 func (s *Service) caseForm(ctx context.Context, number string) (caseForm, error) {
 	values, hidden, err := s.Cases.ReadableForm(ctx, number)
-	if refusal := (*procedure.Error)(nil); errors.As(err, &refusal) && refusal.Kind == procedure.NotFound {
+	if procedure.IsNotFound(err) {
 		return caseForm{unseen: true}, nil
 	}
 	return caseForm{hidden: hidden, values: values}, err

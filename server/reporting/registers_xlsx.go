@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -16,7 +17,8 @@ import (
 
 // registerXLSX is a register as a workbook: all rows that the filters leave, with all columns.
 func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.Stream, error) {
-	f, units, err := s.registerFilter(ctx, *in)
+	units := access.From(ctx).Units()
+	f, err := registerFilter(access.From(ctx), *in)
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +61,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *RegisterChoice) (*rest.S
 	}
 	title := f.Register + " " + s.Clock.Today()
 	content, err := table.Workbook(title, []table.Sheet{out})
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
 func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units map[string]record.Unit) []any {

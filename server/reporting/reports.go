@@ -104,8 +104,7 @@ type PerformanceView struct {
 }
 
 func (s *Service) performance(ctx context.Context, in *reportInput) (*rest.Reply[PerformanceView], error) {
-	v, err := s.report(ctx, in)
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.report(ctx, in))
 }
 
 func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView, error) {
@@ -128,10 +127,7 @@ func (s *Service) report(ctx context.Context, in *reportInput) (PerformanceView,
 	if err != nil {
 		return PerformanceView{}, err
 	}
-	units, err := s.Access.Units(ctx)
-	if err != nil {
-		return PerformanceView{}, err
-	}
+	units := access.From(ctx).Units()
 	units = namedOn(units, f.To)
 	v := PerformanceView{From: f.From.String(), To: f.To.String(), Today: today.String(), Kind: in.Kind, Unit: in.Unit}
 	if in.Unit != "" {

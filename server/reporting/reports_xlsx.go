@@ -16,10 +16,7 @@ func (s *Service) performanceXLSX(ctx context.Context, in *reportInput) (*rest.S
 	}
 	title := "效能报表 " + v.From + " 至 " + v.To
 	content, err := table.Workbook(title, sheets(v))
-	if err != nil {
-		return nil, err
-	}
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
 // figureHeads are the columns of Figures.

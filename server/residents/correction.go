@@ -183,7 +183,7 @@ func (s *Service) storeCorrection(ctx context.Context, filed record.Command, b R
 	if err := among(asked.Answers, b); err != nil {
 		return nil, err
 	}
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
+	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
 	}

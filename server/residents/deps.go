@@ -2,7 +2,6 @@
 package residents
 
 import (
-	"context"
 	"log/slog"
 
 	"gongzhi/internal/access"
@@ -10,7 +9,6 @@ import (
 	"gongzhi/internal/clock"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/module"
-	"gongzhi/internal/record"
 	"gongzhi/server/auth"
 )
 
@@ -19,7 +17,6 @@ type Deps struct {
 	Access    *access.Directory
 	Cases     *cases.Service
 	Auth      *auth.Service
-	Reader    Reader
 	Residents ResidentCodes
 	Periods   personal.Periods // the zero value: for ever
 	SMS       bool             // text messages are set up
@@ -42,12 +39,4 @@ func New(d Deps) *Service {
 // Module returns the service's routes.
 func (s *Service) Module() module.Module {
 	return module.Module{Name: "residents", Routes: append(s.routes(), s.objectionRoutes()...)}
-}
-
-// Reader is the part of the store that this package reads.
-type Reader interface {
-	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
-	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
-	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
-	Command(ctx context.Context, id string) (record.Command, error)
 }

@@ -218,11 +218,16 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	telemetry.NoteCase(ctx, stored.Case)
-	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
-		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
-	}
+	s.startCase(ctx, *stored)
 	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent, s.texted(version.Definition, form)}), nil
+}
+
+// startCase sends a stored filing to the engine. A failure is only logged, because the relay sends it again.
+func (s *Service) startCase(ctx context.Context, filing record.Command) {
+	telemetry.NoteCase(ctx, filing.Case)
+	if _, err := s.Cases.Send(ctx, filing); err != nil {
+		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", filing.ID, "case", filing.Case, "error", err)
+	}
 }
 
 // storeReport validates and stores a resident's report. The filing is written last: until then the code and the

@@ -98,7 +98,7 @@ func (s *Service) filingByCode(ctx context.Context, typed string) (record.Comman
 	if id == "" {
 		return record.Command{}, cmp.Or[error](s.rateLimit(ctx, "code", maxWrongCodes), errWrongCode)
 	}
-	first, err := s.Reader.Command(ctx, id)
+	first, err := s.Cases.Reader.Command(ctx, id)
 	if err != nil {
 		return record.Command{}, err
 	}
@@ -127,7 +127,7 @@ func (s *Service) followed(ctx context.Context, filed record.Command) (*rest.Rep
 	} else if filed.Actor.Role != procedure.Resident {
 		out.Steps[0].Text = "工作人员替您登记了这件事"
 	}
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
+	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
 		return rest.Answer(out), nil
 	}

@@ -19,7 +19,7 @@ func (s *Service) addLinked(ctx context.Context, f *Followed, desk record.Desk) 
 		p, _ := s.Cases.Procedure(child.Kind)
 		name := p.Name + "（" + child.Number + "）"
 		if p.Board != "" {
-			notices, err := s.Reader.CaseNotices(ctx, child.Number)
+			notices, err := s.Cases.Reader.CaseNotices(ctx, child.Number)
 			if err != nil {
 				return err
 			}

@@ -10,7 +10,7 @@ import (
 // addNotices adds what a case has published to its steps: the day and place of a meeting, its result. While nobody has a task, the latest
 // notice says where the case stands.
 func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk) error {
-	notices, err := s.Reader.CaseNotices(ctx, desk.Case.Number)
+	notices, err := s.Cases.Reader.CaseNotices(ctx, desk.Case.Number)
 	for _, n := range notices {
 		f.Steps = append(f.Steps, FollowedStep{n.From, "已公布：" + n.Title, n.Text})
 		if s.Cases.TakesObjections(desk.Case, n) {

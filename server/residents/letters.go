@@ -81,7 +81,7 @@ func (s *Service) residentLetter(ctx context.Context, in *rest.Body[LetterChoice
 	if err != nil {
 		return nil, err
 	}
-	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
+	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
 		return nil, errNoLetter
 	}

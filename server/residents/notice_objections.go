@@ -70,7 +70,7 @@ var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found", "没
 
 // display finds a notice that takes objections or has taken them. The id of a notice names its case: «number.nseq».
 func (s *Service) display(ctx context.Context, id string) (record.Case, record.Notice, error) {
-	notices, err := s.Reader.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
+	notices, err := s.Cases.Reader.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
 	if err != nil && procedure.AsError(err) == nil {
 		return record.Case{}, record.Notice{}, err
 	}
@@ -170,8 +170,7 @@ func (s *Service) raise(ctx context.Context, code string, k record.Case, n recor
 }
 
 func (s *Service) caseObjections(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseObjections], error) {
-	all, err := s.Cases.CaseObjections(ctx, in.Number)
-	return rest.Answer(all), err
+	return rest.ReplyOf(s.Cases.CaseObjections(ctx, in.Number))
 }
 
 func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[ObjectionReply]) (*rest.Reply[cases.CaseObjections], error) {
@@ -190,7 +189,7 @@ func (s *Service) followObjection(ctx context.Context, code string) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
-	c, err := s.Reader.Command(ctx, id)
+	c, err := s.Cases.Reader.Command(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
-	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/server/rest"
@@ -69,8 +68,8 @@ func reopeningKey(code, number string) string {
 // latest follows the reopenings of a filing to the last one.
 func (s *Service) latest(ctx context.Context, code string, filed record.Command) (record.Command, error) {
 	for {
-		next, err := s.Reader.Command(ctx, reopeningKey(code, filed.Case))
-		if no := procedure.AsError(err); no != nil && no.Kind == procedure.NotFound {
+		next, err := s.Cases.Reader.Command(ctx, reopeningKey(code, filed.Case))
+		if procedure.IsNotFound(err) {
 			return filed, nil
 		}
 		if err != nil {
@@ -92,10 +91,7 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	if err != nil {
 		return nil, err
 	}
-	telemetry.NoteCase(ctx, stored.Case)
-	if _, err := s.Cases.Send(ctx, *stored); err != nil { // it is stored: the relay starts it
-		s.Logger.WarnContext(ctx, "start is not confirmed yet", "command", stored.ID, "case", stored.Case, "error", err)
-	}
+	s.startCase(ctx, *stored)
 	return s.followed(ctx, *stored)
 }
 

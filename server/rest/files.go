@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-var errFileName = procedure.Errorf(procedure.Invalid, "file.name", "文件名无效，请改名后重新上传。")
+var errFileName = procedure.Invalidf("file.name", "文件名无效，请改名后重新上传。")
 
 // FileName strips the folders from a file name sent by a browser. It refuses a name that is empty, hidden, too long or
 // contains control characters.

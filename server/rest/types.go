@@ -103,10 +103,10 @@ func ShownPDF(log *slog.Logger, name string, size int64, content io.ReadCloser) 
 	return storedFile(log, "inline"+strings.TrimPrefix(Disposition(name), "attachment"), policy, PDF, size, content)
 }
 
-// ReplyOf wraps the result of a service call in a Reply.
-func ReplyOf[T any](body *T, err error) (*Reply[T], error) {
+// ReplyOf wraps the result of a call in a Reply, and passes its error on.
+func ReplyOf[T any](body T, err error) (*Reply[T], error) {
 	if err != nil {
 		return nil, err
 	}
-	return Answer(*body), nil
+	return Answer(body), nil
 }

@@ -150,7 +150,7 @@ func (w *World) assemble(c Config) {
 	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
 		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: k}).Module(),
 		connections.New(connections.Deps{Store: f, Caller: caller{}}).Module(),
-		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Residents: f, Clock: k, Logger: log}).Module(),
+		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Residents: f, Clock: k, Logger: log}).Module(),
 		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: k, Topics: module.Topics(features)}).Module(),
 		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: k, Logger: log}).Module(),
 	}, features...)

@@ -149,7 +149,7 @@ func listInForce(ctx context.Context, s *stores.Store, district string) (record.
 		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 写明是哪一个：%s", len(known), strings.Join(known, "、"))
 	}
 	list, err := s.List(ctx, known[0], "")
-	if refusal := new(procedure.Error); errors.As(err, &refusal) && refusal.Kind == procedure.NotFound {
+	if procedure.IsNotFound(err) {
 		return record.ListVersion{District: known[0]}, nil
 	}
 	return list, err

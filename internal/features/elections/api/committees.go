@@ -61,8 +61,7 @@ func (s *Service) listCommittees(ctx context.Context, in *committeesInput) (*res
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.committees(ctx, cases, in.Unit)
-	return rest.Answer(all), err
+	return rest.ReplyOf(s.committees(ctx, cases, in.Unit))
 }
 
 // leaving is somebody who has left the committee of a unit.

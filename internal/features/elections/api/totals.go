@@ -67,8 +67,7 @@ func (s *Service) electionTotals(ctx context.Context, in *committeesInput) (*res
 	if err != nil {
 		return nil, err
 	}
-	totals, err := s.totals(ctx, cases, planned)
-	return rest.Answer(totals), err
+	return rest.ReplyOf(s.totals(ctx, cases, planned))
 }
 
 func (s *Service) totals(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {

@@ -57,11 +57,7 @@ type PollNext struct {
 
 // List lists the votes of the cases that the session sees.
 func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[record.Page[PollRow]], error) {
-	page, err := h.pollPage(ctx, in.PollQuery, in.After, in.Limit)
-	if err != nil {
-		return nil, err
-	}
-	return rest.Answer(page), nil
+	return rest.ReplyOf(h.pollPage(ctx, in.PollQuery, in.After, in.Limit))
 }
 
 func (h *Handlers) pollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {

@@ -23,8 +23,7 @@ const (
 
 // Public returns the public view of a vote.
 func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
-	p, err := h.publicView(ctx, in.Number)
-	return rest.Answer(p), err
+	return rest.ReplyOf(h.publicView(ctx, in.Number))
 }
 
 // publicView is what everybody may know of a vote: its terms, its roll by the fingerprint, its checkpoints, its result.
@@ -86,8 +85,7 @@ func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ba
 	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	proof, err := h.Checkpointer.Proof(ctx, in.Number, tracker(in.Tracker))
-	return rest.Answer(proof), err
+	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, tracker(in.Tracker)))
 }
 
 // tracker reads what people type of a tracker.

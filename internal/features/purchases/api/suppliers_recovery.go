@@ -260,8 +260,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	if r.Confirmed {
 		s.tellSupplier(ctx, r.Code, "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。")
 	}
-	v, err := s.viewReset(ctx, r)
-	return rest.Answer(v), err
+	return rest.ReplyOf(s.viewReset(ctx, r))
 }
 
 // mayConfirmReset makes the checks that only a confirmation needs.
